@@ -1,9 +1,9 @@
-using Storage;
 using Grains.Registry;
 using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
+using Storage;
 
 namespace Grains;
 

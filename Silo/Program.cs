@@ -8,6 +8,12 @@ using Web.Study;
 // Set in the project file, the number could not be raised while the database is silent (PostgresPools).
 ThreadPool.SetMinThreads(3, 3);
 
+// Windows writes in its code page, which outside China has no Chinese.
+if (OperatingSystem.IsWindows())
+{
+    WindowsConsole.UseUtf8();
+}
+
 return args switch
 {
     // The hub starts itself once more to confine a converter, and to work on a file that a member sent.

@@ -64,6 +64,6 @@ public sealed class Spool(string data)
         return true;
     }
 
-    /// <summary>Bytes that are free for the hub on that disk, where SQLite and its pictures stand too.</summary>
-    public long Free() => new DriveInfo(PrivateFiles.Create(_folder)).AvailableFreeSpace;
+    /// <summary>Bytes that are free for the hub on that disk, where SQLite and its pictures stand too; null if unknown.</summary>
+    public long? Free() => DiskSpace.Of(PrivateFiles.Create(_folder))?.Free;
 }

@@ -55,6 +55,7 @@ public sealed class Daemon : IAsyncDisposable
 
     private async Task<Process> BeginAsync(string[] command)
     {
+        Tools.RequireLinux();
         command = [Tools.Require(command[0]), .. command[1..]];
         if (Environment.IsPrivilegedProcess)
         {

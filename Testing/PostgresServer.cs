@@ -220,6 +220,7 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private static async Task<PostgresServer> WithoutDataAsync()
     {
+        Tools.RequireLinux();
         var binaries = Tools.RequirePostgres();
         var folder = Directory.CreateTempSubdirectory("hub-pg-").FullName;
         if (Environment.IsPrivilegedProcess)

@@ -49,6 +49,7 @@ public sealed class ServerProcess : IAsyncDisposable
         bool anywhere = false
     )
     {
+        Tools.RequireLinux();
         string[] inside = space is null ? [] : ["ip", "netns", "exec", space];
         string[] core = anywhere ? [] : [Tools.Require("taskset"), "-c", "0"];
         string[] command = [.. inside, .. core, program, .. arguments];

@@ -8,6 +8,11 @@ version=$(sed -n 's:.*<Version>\(.*\)</Version>.*:\1:p' "$root/Directory.Build.p
 
 say() { printf 'hub: %s\n' "$*" >&2; }
 
+# macOS has BSD's tools.
+sum=(sha256sum) owner=(--owner=0 --group=0)
+command -v sha256sum >/dev/null || sum=(shasum -a 256)
+[[ $(tar --version) == *GNU* ]] || owner=(--uid 0 --gid 0 --no-xattrs)
+
 [[ $# -gt 0 ]] || set -- x64 arm64
 for processor in "$@"; do
   [[ $processor == x64 || $processor == arm64 ]] || { say "there is no archive for $processor; there are x64 and arm64"; exit 2; }
@@ -26,12 +31,14 @@ for processor in "$@"; do
   cp -r "$root"/{LICENSE,CHANGELOG.md,SECURITY.md,deploy,docs} "$root"/release/README*.md "$folder"
   rm -r "$folder/docs/images"
   # Links to what is only in the sources become plain words.
-  sed -i -E 's#\[([^]]+)\]\((Web\.Tests/|\.\./CONTRIBUTING)[^)]+\)#\1#g' "$folder/SECURITY.md" "$folder"/docs/*.md
+  sed -i.old -E 's#\[([^]]+)\]\((Web\.Tests/|\.\./CONTRIBUTING)[^)]+\)#\1#g' "$folder/SECURITY.md" "$folder"/docs/*.md
+  rm "$folder/SECURITY.md.old" "$folder"/docs/*.md.old
   node "$root/release/components.mjs" "$root" "linux-$processor" "$version" "$folder"
-  (cd "$folder" && find . -type f -printf '%P\0' | sort -z | xargs -0 sha256sum >"$out/sums" && mv "$out/sums" SHA256SUMS)
+  (cd "$folder" && find . -type f | cut -c 3- | sort | tr '\n' '\0' | xargs -0 "${sum[@]}" >"$out/sums" && mv "$out/sums" SHA256SUMS)
 
-  tar -C "$out" --sort=name --owner=0 --group=0 --numeric-owner --mode=go-w,a+rX -czf "$folder.tar.gz" "$name"
+  chmod -R go-w,a+rX "$folder"
+  (cd "$out" && find "$name" | LC_ALL=C sort | COPYFILE_DISABLE=1 tar -czf "$name.tar.gz" "${owner[@]}" --numeric-owner --no-recursion -T -)
   rm -rf "$folder" "$out/published"
   say "  $folder.tar.gz, $(du -m "$folder.tar.gz" | cut -f1) MB"
 done
-(cd "$out" && sha256sum "hub-$version"-*.tar.gz >SHA256SUMS)
+(cd "$out" && "${sum[@]}" "hub-$version"-*.tar.gz >SHA256SUMS)

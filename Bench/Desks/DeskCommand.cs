@@ -182,10 +182,7 @@ internal static class DeskCommand
         var assessment = await LookAsync($"/api/nodes/{root.Node}/assessment");
 
         // The deadline is brought forward, because the hub's clock is the machine's.
-        await database.Execute(
-            $"update report_form set due_at = {TestDate.Now} where id = {form}",
-            cancellation
-        );
+        await database.Execute($"update report_form set due_at = {TestDate.Now} where id = {form}", cancellation);
         watch.Restart();
         Sql unsent = $"select count(*) from report where form = {form} and sent_at is null";
         await UntilAsync(unsent);

@@ -143,13 +143,13 @@ internal static class BackedUp
     )
     {
         var clock = Stopwatch.StartNew();
-        using var process = Process.Start(
-            new ProcessStartInfo("dotnet", [plan.Hub, .. arguments, "--data", storage.Data])
-            {
-                RedirectStandardOutput = true,
-                Environment = { ["HUB_DATABASE"] = storage.Postgres },
-            }
-        )!;
+        var start = new ProcessStartInfo("dotnet", [plan.Hub, .. arguments, "--data", storage.Data])
+        {
+            RedirectStandardOutput = true,
+            Environment = { ["HUB_DATABASE"] = storage.Postgres },
+        };
+        TestDate.PassOn(start);
+        using var process = Process.Start(start)!;
         await process.StandardOutput.ReadToEndAsync(cancellation);
         await process.WaitForExitAsync(cancellation);
         return process.ExitCode == 0

@@ -33,12 +33,7 @@ internal sealed class VirtualJoin(ProvinceHttp http, (string Id, long Rules) bra
     {
         var branch = await FoundAsync(http, founder, "万人虚拟党支部", cancellation);
         await using var database = await HubDatabase.OpenAsync(storage, cancellation);
-        var full = await new VirtualBranchBulk(database).FillAsync(
-            branch.Id,
-            size - 1,
-            TestDate.Now,
-            cancellation
-        );
+        var full = await new VirtualBranchBulk(database).FillAsync(branch.Id, size - 1, TestDate.Now, cancellation);
         await Console.Error.WriteLineAsync(
             $"province: the virtual branch has {full} members; {joiners.Length} more will join"
         );

@@ -132,11 +132,7 @@ internal static class SearchCommand
     )
     {
         // From now on: members find nothing from before they came.
-        var (store, start, heads) = (
-            new GatheringStore(database),
-            TestDate.Now,
-            new Dictionary<string, long>()
-        );
+        var (store, start, heads) = (new GatheringStore(database), TestDate.Now, new Dictionary<string, long>());
         for (var i = 0; i < Branches; i++)
         {
             var node = Provision.NodeOf(i, Branches);

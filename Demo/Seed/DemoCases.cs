@@ -106,9 +106,7 @@ internal sealed class DemoCases(IServiceProvider services)
         var typed = new TypedDecision(
             kind,
             (await appeals.Choices(by)).Bodies[level].Id,
-            kind == DecisionKind.Sanction
-                ? new DateOnly(2019, 4, 18)
-                : DemoTime.Today(services).AddDays(-40),
+            kind == DecisionKind.Sanction ? new DateOnly(2019, 4, 18) : DemoTime.Today(services).AddDays(-40),
             null
         );
         var (refusal, id) = await appeals.File(by, new FileAppeal(Request, null, typed, subject, text));

@@ -20,7 +20,12 @@ internal static class DemoDisclosures
     private const string Session = "demo";
 
     /// <param name="inspectors">The 纪检委员 of the headquarters, then of the root.</param>
-    public static async Task FileAsync(HubDatabase database, RosterPlan plan, RosterMember[] inspectors, TimeProvider clock)
+    public static async Task FileAsync(
+        HubDatabase database,
+        RosterPlan plan,
+        RosterMember[] inspectors,
+        TimeProvider clock
+    )
     {
         var headquarters = plan.Nodes.First(static node => node.Name == DemoTree.Headquarters);
         var branch = plan.Nodes.Last(node => node.Parent == headquarters.Id);

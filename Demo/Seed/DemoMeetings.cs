@@ -71,7 +71,10 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             await PlanAsync(GatheringType.ThemeDay, DemoTalk.Planned, noon.AddDays(1));
         }
 
-        if (new DemoPlans(database, _organisation, secretary, node.Name, now) is var plans && !await plans.IsRecordedAsync())
+        if (
+            new DemoPlans(database, _organisation, secretary, node.Name, now) is var plans
+            && !await plans.IsRecordedAsync()
+        )
         {
             await (_plans = plans).RecordAsync(journal);
         }

@@ -12,7 +12,13 @@ namespace Demo.Seed;
 /// <summary>
 /// Next week's 党员大会 with a paper, replies and a proposed item, and the 支委会 that prepared it and published one decision.
 /// </summary>
-internal sealed class DemoPlans(HubDatabase database, OrganisationStore organisation, Actor secretary, string branch, DateTimeOffset now)
+internal sealed class DemoPlans(
+    HubDatabase database,
+    OrganisationStore organisation,
+    Actor secretary,
+    string branch,
+    DateTimeOffset now
+)
 {
     private const string Planned = "g-demo-plan0000000000000";
     private const string Committee = "g-demo-published00000000";
@@ -81,10 +87,7 @@ internal sealed class DemoPlans(HubDatabase database, OrganisationStore organisa
             Afternoon(-3)
         );
         var roster = await meeting.OpenAsync(_store);
-        var holders = await organisation.Actors(
-            [.. roster.Select(static line => line.Member)],
-            default
-        );
+        var holders = await organisation.Actors([.. roster.Select(static line => line.Member)], default);
         await meeting.TellAsync(
             opened,
             [.. holders.Values.Select(static who => new Enter(who, "demo")), new GoToItem(secretary, 1)]

@@ -81,10 +81,7 @@ internal static class DemoRecords
     /// <summary>Done once, by the way anybody does it.</summary>
     public static async Task AskAsync(IServiceProvider services, Actor secretary, Actor member)
     {
-        var (database, today) = (
-            services.GetRequiredService<HubDatabase>(),
-            DemoTime.Today(services)
-        );
+        var (database, today) = (services.GetRequiredService<HubDatabase>(), DemoTime.Today(services));
         var root = secretary.Path.Split('/')[1];
         if (
             await database.First<int>($"select count(*) from report_form") > 0

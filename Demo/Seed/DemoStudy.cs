@@ -100,7 +100,12 @@ internal static class DemoStudy
                 and r.nth % 25 < length(i.title)
             """;
 
-    private static async Task<string> StorePictureAsync(HubDatabase database, TimeProvider clock, string editor, string item)
+    private static async Task<string> StorePictureAsync(
+        HubDatabase database,
+        TimeProvider clock,
+        string editor,
+        string item
+    )
     {
         await using var jpeg = typeof(DemoStudy).Assembly.GetManifestResourceStream(Picture)!;
         return (

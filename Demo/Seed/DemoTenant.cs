@@ -70,11 +70,7 @@ internal static class DemoTenant
         await DemoTraining.RecordAsync(database, plan, registered, clock.GetUtcNow());
         await new DemoActivities(plan, registered, clock.GetUtcNow()).RecordAsync(database);
         await new DemoElections(plan, registered, clock.GetUtcNow()).RecordAsync(database);
-        await new DemoDuties(plan, clock.GetUtcNow()).RecordAsync(
-            database,
-            registered.Node,
-            absent: signIns[2].Number
-        );
+        await new DemoDuties(plan, clock.GetUtcNow()).RecordAsync(database, registered.Node, absent: signIns[2].Number);
         await new DemoContacts(plan, registered, clock.GetUtcNow()).RecordAsync(database);
         await DemoStudy.PublishAsync(database, plan, clock);
         await DemoRecords.RecordAsync(database, plan, registered, clock.GetUtcNow());
@@ -84,7 +80,8 @@ internal static class DemoTenant
         await DemoDisclosures.FileAsync(
             database,
             plan,
-            [.. signIns.TakeLast(2).Select(signIn => plan.Members.First(member => member.Number == signIn.Number))], clock
+            [.. signIns.TakeLast(2).Select(signIn => plan.Members.First(member => member.Number == signIn.Number))],
+            clock
         );
         await DemoOutreach.RecordAsync(
             database,

@@ -37,7 +37,12 @@ internal static class DemoYear
     /// <summary>A number without a common factor with that of the people: it spreads them over all branches.</summary>
     private const int Spread = 7_919;
 
-    public static async Task ImportAsync(HubDatabase database, RosterPlan plan, TimeProvider clock, CancellationToken cancellation)
+    public static async Task ImportAsync(
+        HubDatabase database,
+        RosterPlan plan,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var posts = plan.Offices.Select(static office => office.Member).ToHashSet();
         var people = plan.Members.Where(member => member.CredentialHash is null && !posts.Contains(member.Id)).ToList();
@@ -104,6 +109,10 @@ internal static class DemoYear
         List<RosterMember> Take(int count) => [.. Enumerable.Range(0, count).Select(_ => some.Dequeue())];
 
         Task WriteAsync(double monthsAgo, RosterPlan part) =>
-            new RosterWriter(database, DemoTime.Ago(clock, monthsAgo * MonthDays)).ImportAsync(part, null, cancellation);
+            new RosterWriter(database, DemoTime.Ago(clock, monthsAgo * MonthDays)).ImportAsync(
+                part,
+                null,
+                cancellation
+            );
     }
 }

@@ -14,6 +14,7 @@ internal static class ConverterCheck
 
     public static async IAsyncEnumerable<Finding> RunAsync(
         string data,
+        string libreOffice,
         [EnumeratorCancellation] CancellationToken cancellation
     )
     {
@@ -30,13 +31,14 @@ internal static class ConverterCheck
         try
         {
             var (spool, log) = (new Spool(scratch.FullName), new Complaints());
-            using var office = new OfficeConverter(log);
+            var options = Options.Create(new UploadOptions { LibreOffice = libreOffice });
+            using var office = new OfficeConverter(options, log);
             using var slides = new SlideTrial(spool, office, log);
-            using var media = new MediaConverter(spool, Options.Create(new UploadOptions()), TimeProvider.System, log);
+            using var media = new MediaConverter(spool, options, TimeProvider.System, log);
             (string Subject, Func<CancellationToken, Task<Finding>> Run)[] trials =
             [
                 ("converters", async limit => Confinement(await slides.ConfinementAsync(limit))),
-                ("slides", limit => SlidesAsync(slides, limit)),
+                ("slides", limit => SlidesAsync(slides, office, libreOffice, limit)),
                 ("HEIC", limit => HeicAsync(media, limit)),
                 ("HEVC", limit => HevcAsync(media, limit)),
             ];
@@ -72,7 +74,12 @@ internal static class ConverterCheck
                 "use Linux 5.13 or later with Landlock enabled, and a container that allows it; keep the tools patched"
             );
 
-    private static async Task<Finding> SlidesAsync(SlideTrial trial, CancellationToken limit)
+    private static async Task<Finding> SlidesAsync(
+        SlideTrial trial,
+        OfficeConverter office,
+        string setting,
+        CancellationToken limit
+    )
     {
         const string Subject = "slides";
         if (!await trial.DrawsPdfAsync(limit))
@@ -84,12 +91,21 @@ internal static class ConverterCheck
             );
         }
 
-        if (!OfficeConverter.IsInstalled)
+        if (!office.IsInstalled)
         {
-            return Finding.Ok(
-                Subject,
-                "PDF and pictures only; for PPTX, PPT and DOCX install LibreOffice (libreoffice-impress, libreoffice-writer)"
-            );
+            return setting switch
+            {
+                "" => Finding.Ok(
+                    Subject,
+                    "PDF and pictures only; for PPTX, PPT and DOCX install LibreOffice (libreoffice-impress, libreoffice-writer)"
+                ),
+                OfficeConverter.Off => Finding.Ok(Subject, "PDF and pictures only: Uploads:LibreOffice is off"),
+                _ => Finding.Fail(
+                    Subject,
+                    $"there is no program at {setting}",
+                    "set Uploads:LibreOffice to the full path of soffice, or leave it empty"
+                ),
+            };
         }
 
         using var pptx = Sample("slides.pptx");
@@ -98,7 +114,7 @@ internal static class ConverterCheck
             true => Finding.Fail(
                 Subject,
                 "LibreOffice put a picture from this machine's disk on a sample's page",
-                "take LibreOffice off the hub's PATH until converters are confined"
+                "set Uploads:LibreOffice to off until converters are confined"
             ),
             null => Broken(Subject, "LibreOffice", "DOCX", "libreoffice-writer, and keep /tmp writable"),
             _ when !await trial.DrawsPptxAsync(pptx.ToArray(), limit) => Broken(

@@ -6,6 +6,7 @@ using Grains.Admin;
 using Microsoft.Extensions.Logging.Abstractions;
 using Silo.Commands;
 using Silo.Hosting;
+using Storage;
 using Web.Live;
 
 namespace Silo.Check;
@@ -37,23 +38,33 @@ internal static class MachineCheck
             );
         }
 
-        var disk = new DriveInfo(there);
+        if (DiskSpace.Of(there) is not { } disk)
+        {
+            return Finding.Warn(
+                Subject,
+                $"the free space of {wanted} is unknown",
+                "set Data to a folder on a local disk"
+            );
+        }
+
         var state =
-            $"{wanted} {(there == wanted ? "can be written" : "will be made")}; {disk.AvailableFreeSpace / Megabyte} MB are free";
-        return disk.AvailableFreeSpace < freeMegabytes * Megabyte
+            $"{wanted} {(there == wanted ? "can be written" : "will be made")}; {disk.Free / Megabyte} MB are free";
+        return disk.Free < freeMegabytes * Megabyte
                 ? Finding.Fail(
                     Subject,
                     state,
                     $"make room: uploads are refused below {freeMegabytes} MB (Uploads:FreeMegabytes)"
                 )
-            : disk.AvailableFreeSpace * 100.0 / disk.TotalSize < 100 - DiskFullPercent
+            : disk.Free * 100.0 / disk.Total < 100 - DiskFullPercent
                 ? Finding.Warn(Subject, state, $"make room: the disk is over {DiskFullPercent} % full")
             : Finding.Ok(Subject, state);
     }
 
     /// <summary>The folder or, before it is made, the nearest above it.</summary>
     public static string Existing(string folder) =>
-        Path.GetFullPath(folder) is var full && Path.Exists(full) ? full : Existing(Path.GetDirectoryName(full)!);
+        Path.GetFullPath(folder) is var full && !Path.Exists(full) && Path.GetDirectoryName(full) is { } above
+            ? Existing(above)
+            : full;
 
     public static IEnumerable<Finding> Ports(RunSettings settings)
     {

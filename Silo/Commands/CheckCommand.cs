@@ -31,7 +31,7 @@ internal static class CheckCommand
             static (settings, cancellation) =>
                 Finding.ReportAsync(
                     FindAsync(settings, TimeProvider.System, cancellation)
-                        .Concat(ConverterCheck.RunAsync(settings.Data, cancellation)),
+                        .Concat(ConverterCheck.RunAsync(settings.Data, LibreOffice(settings), cancellation)),
                     settings.Output
                 )
         );
@@ -176,6 +176,12 @@ internal static class CheckCommand
         {
             return null;
         }
+    }
+
+    private static string LibreOffice(RunSettings settings)
+    {
+        using var services = Services(settings, SettingHistory.Empty, settings.Clock);
+        return services.GetRequiredService<IOptions<UploadOptions>>().Value.LibreOffice;
     }
 
     /// <summary>The options and the providers as a hub would have them, without its database and its grains.</summary>

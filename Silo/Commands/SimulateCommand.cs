@@ -1,6 +1,6 @@
-using Storage;
 using System.CommandLine;
 using Demo.Simulate;
+using Storage;
 
 namespace Silo.Commands;
 

@@ -55,7 +55,9 @@ internal static class HubHost
         var started = false;
         var builder = Builder(settings, https, () => started);
         await using var phones =
-            signIns.Count > 0 ? await DemoPhones.StartAsync(builder.Configuration, database, settings.Clock, cancellation) : null;
+            signIns.Count > 0
+                ? await DemoPhones.StartAsync(builder.Configuration, database, settings.Clock, cancellation)
+                : null;
         await Composition.AddAsync(builder, settings, database, cancellation);
         settings.Adjust?.Invoke(builder.Services);
         await using var app = builder.Build();

@@ -1,6 +1,6 @@
-using Storage;
 using System.Net;
 using Grains.Core;
+using Storage;
 
 namespace Silo.Hosting;
 

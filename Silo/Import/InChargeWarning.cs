@@ -14,7 +14,8 @@ internal static class InChargeWarning
     {
         var (id, name) =
             plan.Nodes.FirstOrDefault(static it => it.Parent is null) is { } founded ? (founded.Id, founded.Name)
-            : await Secretaries.Leaderless(database, ProcessClock.Current.GetUtcNow()) is { } root ? (root.Id, root.Name)
+            : await Secretaries.Leaderless(database, ProcessClock.Current.GetUtcNow()) is { } root
+                ? (root.Id, root.Name)
             : default;
         if (
             id is not null

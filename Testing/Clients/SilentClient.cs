@@ -26,6 +26,7 @@ public sealed class SilentClient : IDisposable
     /// </summary>
     public static Dictionary<int, long> HeldBy(int server)
     {
+        Tools.RequireLinux();
         var local = $":{server:X4}";
         // The kernel may tell of one twice while others come and go.
         return File.ReadLines("/proc/net/tcp")

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
@@ -24,6 +25,9 @@ public sealed class SecondOpinion : IAsyncDisposable
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            // Windows would take the console's code page.
+            StandardInputEncoding = new UTF8Encoding(),
+            StandardOutputEncoding = Encoding.UTF8,
             Environment = { ["NO_PROXY"] = "127.0.0.1,localhost", ["no_proxy"] = "127.0.0.1,localhost" },
         };
         _node = Process.Start(start)!;

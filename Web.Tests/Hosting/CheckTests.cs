@@ -120,6 +120,7 @@ public sealed class CheckTests : IDisposable
     [Fact]
     public async Task Check_lists_everything_that_will_not_work_with_what_to_do()
     {
+        Tools.RequireUnix();
         using var taken = new TcpListener(IPAddress.Loopback, 0);
         taken.Start();
         var (code, lines) = await CheckAsync(

@@ -68,12 +68,16 @@ public sealed class DemoTests : IDisposable
     [Fact]
     public async Task It_is_made_once_and_its_sign_ins_are_kept_for_the_owner_alone()
     {
+        Tools.RequireUnix();
         await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = _folder.Path });
         var made = await DemoTenant.EnsureAsync(database, _folder.Path, TestDate.Clock, CancellationToken.None);
         Assert.Equal(12, made.Count);
         // Typed on a phone without changing the keyboard.
         Assert.All(made, static signIn => Assert.Matches("^[a-z]{12}$", signIn.Password));
-        Assert.Equal(made, await DemoTenant.EnsureAsync(database, _folder.Path, TestDate.Clock, CancellationToken.None));
+        Assert.Equal(
+            made,
+            await DemoTenant.EnsureAsync(database, _folder.Path, TestDate.Clock, CancellationToken.None)
+        );
         Assert.Equal(
             UnixFileMode.UserRead | UnixFileMode.UserWrite,
             File.GetUnixFileMode(_folder["demo-sign-ins.txt"])

@@ -18,6 +18,7 @@ public sealed class ForeignUserTests : IDisposable
 
     public ForeignUserTests()
     {
+        Tools.RequireLinux();
         // Where the checkout stands, another user may not even look.
         _program = Directory.CreateDirectory(_folder["program"]).FullName;
         Tell(
@@ -83,7 +84,11 @@ public sealed class ForeignUserTests : IDisposable
                 "dotnet",
                 Path.Combine(_program, "Silo.dll"),
             ],
-            new Dictionary<string, string> { ["HOME"] = "/nonexistent", ["DOTNET_STARTUP_HOOKS"] = Path.Combine(_program, "Testing.dll") },
+            new Dictionary<string, string>
+            {
+                ["HOME"] = "/nonexistent",
+                ["DOTNET_STARTUP_HOOKS"] = Path.Combine(_program, "Testing.dll"),
+            },
             ["run", "--port", "0", "--data", _folder["data"]]
         );
 

@@ -39,6 +39,7 @@ public abstract class ImportSuite : IAsyncLifetime, IDisposable
     [Fact]
     public async Task A_good_roster_is_written_with_a_code_for_everyone()
     {
+        Tools.RequireUnix();
         var codes = _folder["codes.csv"];
         Assert.Equal(
             ExitCode.Done,

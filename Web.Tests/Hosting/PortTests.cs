@@ -14,6 +14,7 @@ public sealed class PortTests : IDisposable
     [Fact]
     public async Task A_hub_of_one_process_listens_at_its_web_port_alone()
     {
+        Tools.RequireLinux();
         await using var hub = HubProcess.Start("run", "--port", "0", "--data", _folder.Path);
         var port = new Uri((await hub.ReadLineAsync())!["listening on ".Length..]).Port;
         Assert.Equal([port], PortsOf(hub.Id));

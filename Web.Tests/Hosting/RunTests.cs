@@ -53,6 +53,7 @@ public sealed class RunTests : IDisposable
     [InlineData(ExitCode.BadOption, "import", "roster.csv", "--region", "12")]
     public async Task A_fault_is_one_line_and_an_exit_code(int code, params string[] arguments)
     {
+        Tools.RequireUnix();
         string[] all =
             arguments.Length == 0 || arguments.Contains("--data") ? arguments : [.. arguments, "--data", _folder.Path];
         var (ended, errors) = await HubProcess.RunAsync(all);

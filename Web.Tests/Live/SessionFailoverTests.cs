@@ -20,10 +20,7 @@ public sealed class SessionFailoverTests
         await hub.InitializeAsync();
         try
         {
-            var (clock, database) = (
-                new FakeClock(TestDate.Now),
-                hub.Services.GetRequiredService<HubDatabase>()
-            );
+            var (clock, database) = (new FakeClock(TestDate.Now), hub.Services.GetRequiredService<HubDatabase>());
             var watch = ActivatorUtilities.CreateInstance<SessionWatch>(
                 hub.Services,
                 new LiveOptions(),

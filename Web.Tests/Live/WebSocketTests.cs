@@ -146,6 +146,7 @@ public sealed class WebSocketTests(HubServer server)
     [Fact]
     public async Task A_socket_counts_for_its_address_until_it_ends()
     {
+        Tools.RequireLinux();
         var own = IPAddress.Parse("127.0.0.77");
         var (admission, options) = (
             server.Services.GetRequiredService<SocketAdmission>(),

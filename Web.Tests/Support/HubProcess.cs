@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Text;
 using Silo.Commands;
 
 namespace Web.Tests.Support;
@@ -47,6 +48,8 @@ internal sealed partial class HubProcess : IAsyncDisposable
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            StandardOutputEncoding = Encoding.UTF8,
+            StandardErrorEncoding = Encoding.UTF8,
         };
         start.Environment.Remove("HUB_DATABASE");
         TestDate.PassOn(start);
@@ -69,7 +72,7 @@ internal sealed partial class HubProcess : IAsyncDisposable
     public async Task<(int Code, string[] Errors)> EndAsync()
     {
         await _process.WaitForExitAsync().WaitAsync(StartMost);
-        return (_process.ExitCode, (await _errors).Split('\n', StringSplitOptions.RemoveEmptyEntries));
+        return (_process.ExitCode, (await _errors).Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries));
     }
 
     /// <summary>All that it says until its end.</summary>
@@ -80,6 +83,7 @@ internal sealed partial class HubProcess : IAsyncDisposable
     /// <summary>Sends a signal and answers the exit code and how long the end took.</summary>
     public async Task<(int Code, TimeSpan Took)> SignalAsync(int signal)
     {
+        Tools.RequireUnix();
         var clock = Stopwatch.StartNew();
         Assert.Equal(0, Kill(_process.Id, signal));
         await _process.WaitForExitAsync().WaitAsync(StartMost);

@@ -51,7 +51,12 @@ internal sealed class StartedHub : IAsyncDisposable
         await StopAsync();
         await PrepareAsync();
         // TLS judges certificates by the machine's time, so the hub has to.
-        var usual = CheckTests.Usual(Storage.Data) with { Database = _postgres, Log = LogLevel.Error, Clock = TimeProvider.System };
+        var usual = CheckTests.Usual(Storage.Data) with
+        {
+            Database = _postgres,
+            Log = LogLevel.Error,
+            Clock = TimeProvider.System,
+        };
         (Settings, _stop) = (change?.Invoke(usual) ?? usual, new());
         var pipe = new Pipe();
         _running = Task.Run(async () =>

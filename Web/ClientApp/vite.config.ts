@@ -5,6 +5,7 @@ import vue from '@vitejs/plugin-vue'
 import { minify } from 'terser'
 import { build, runnerImport, type Plugin } from 'vite'
 import { defineConfig } from 'vitest/config'
+import { withSlashes } from './scripts/files.mjs'
 import { floor } from './scripts/floor/plugin.ts'
 import { SCRIPT_TARGET } from './scripts/floor/targets.ts'
 import { guides } from './scripts/guides.ts'
@@ -20,10 +21,13 @@ const LATER =
 const COLLECTED = /\/(audit|notices|deskLines)\.ts(\?|$)/
 
 function prefixOf(files: string[]): string {
-  const own = files.filter((it) => !COLLECTED.test(it))
+  const own = files.map(withSlashes).filter((it) => !COLLECTED.test(it))
   if (own.some((it) => OFFICERS.test(it))) return 'officer-'
   return own.some((it) => LATER.test(it)) ? 'later-' : ''
 }
+
+/** Rolldown may name a module with the system's separator. */
+const matching = (pattern: RegExp) => (id: string) => pattern.test(withSlashes(id))
 
 /** The start page runs `src/early.ts` as soon as it is there, instead of only loading it for the app. */
 const runEarly: Plugin = {
@@ -162,18 +166,18 @@ export default defineConfig({
         // badly. A group also takes what its files import, unless an earlier group has.
         codeSplitting: {
           groups: [
-            { name: 'early', test: /\/src\/early\.ts|vite\/preload-helper/ },
+            { name: 'early', test: matching(/\/src\/early\.ts|vite\/preload-helper/) },
             { name: 'shell', tags: ['$initial'] },
             {
               name: 'common',
-              test: /\/src\/shared\/(?!pages\/(?!useList\.|useLoaded\.)|places\/|.*\.(zh|en)\.ts)/,
+              test: matching(/\/src\/shared\/(?!pages\/(?!useList\.|useLoaded\.)|places\/|.*\.(zh|en)\.ts)/),
             },
-            { name: 'room', test: /\/src\/member\/gatherings\/room\/Room\.vue/ },
-            { name: 'cards', test: /\/src\/member\/(now\/cards\.ts|dues\/DuesCard\.vue)/ },
+            { name: 'room', test: matching(/\/src\/member\/gatherings\/room\/Room\.vue/) },
+            { name: 'cards', test: matching(/\/src\/member\/(now\/cards\.ts|dues\/DuesCard\.vue)/) },
             // The rest of the way to sound (`scripts/roomPage.ts`). A room opens without waiting for it.
             {
               name: 'call',
-              test: /\/gatherings\/(voice\/(Call\.vue|words\.zh\.ts)|room\/ActionsSheet\.vue)/,
+              test: matching(/\/gatherings\/(voice\/(Call\.vue|words\.zh\.ts)|room\/ActionsSheet\.vue)/),
             },
           ],
         },

@@ -109,7 +109,7 @@ public sealed class ClientFiles
                 .GetManifestResourceNames()
                 .Where(static name => name.StartsWith(Resources + "/", StringComparison.Ordinal))
                 .ToDictionary(
-                    static name => name[Resources.Length..],
+                    static name => name[Resources.Length..].Replace('\\', '/'),
                     name =>
                     {
                         using var reader = new BinaryReader(program.GetManifestResourceStream(name)!);

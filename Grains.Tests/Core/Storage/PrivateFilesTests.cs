@@ -18,6 +18,8 @@ public sealed class PrivateFilesTests : IDisposable
 
     private readonly string _root = Directory.CreateTempSubdirectory("hub-private-").FullName;
 
+    public PrivateFilesTests() => Tools.RequireUnix();
+
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
     [Fact]

@@ -18,6 +18,7 @@ public sealed partial class SqlTextTests
             .SelectMany(project =>
                 Directory.GetFiles(Path.Combine(Repository.Root(), project), "*.cs", SearchOption.AllDirectories)
             )
+            .Select(static path => path.Replace('\\', '/'))
             .Where(path =>
                 !path.Contains("/bin/", StringComparison.Ordinal) && !path.Contains("/obj/", StringComparison.Ordinal)
             )

@@ -36,7 +36,10 @@ public abstract partial class TrainingSuite(GrainsOverStorage hub) : IAsyncLifet
     public async Task InitializeAsync()
     {
         // Each test has a year of its own.
-        Advance(Calendar.At(new DateOnly(Math.Max(Year, TestDate.Now.UtcDateTime.Year) + 1, 3, 10), new TimeOnly(9, 0)) - Now);
+        Advance(
+            Calendar.At(new DateOnly(Math.Max(Year, TestDate.Now.UtcDateTime.Year) + 1, 3, 10), new TimeOnly(9, 0))
+                - Now
+        );
         await _scene.SetAsync();
         _member = await _scene.ActorAsync((await _scene.Scene.MemberAsync(_scene.Branch, "王小明")).Id);
     }

@@ -42,7 +42,7 @@ public sealed record BackupPlan(DailyState State, string Folder, BackupCause? Ob
         return Of(options, storage.Data, storage.Postgres is null, isNew && !isDemo, isHeld);
     }
 
-    /// <summary>Null where the folder's disk has room for one more backup of this database, and for the reserve.</summary>
+    /// <summary>Null where the folder's disk has room for one more backup of this database, and for the reserve, or does not tell.</summary>
     /// <param name="there">The folder or, before it is made, the nearest above it.</param>
     public async Task<BackupCause?> RoomAsync(
         BackupOptions options,
@@ -52,9 +52,9 @@ public sealed record BackupPlan(DailyState State, string Folder, BackupCause? Ob
     )
     {
         var needed = (await Backup.MaxBytesAsync(database, cancellation) / Megabyte) + 1;
-        var free = new DriveInfo(there).AvailableFreeSpace / Megabyte;
+        var free = DiskSpace.Of(there)?.Free / Megabyte;
         return free < needed + options.FreeMegabytes
-            ? BackupCause.NoRoom(Folder, needed, free, options.FreeMegabytes)
+            ? BackupCause.NoRoom(Folder, needed, free.Value, options.FreeMegabytes)
             : null;
     }
 

@@ -89,7 +89,7 @@ public sealed partial record UpgradePlan(
             steps.Count == 0 ? 0 : 1 + (touched / RowsASecond),
             bytes,
             steps.Count == 0 ? 0 : LeastBytes + Math.Min(2 * bytes, touched * RowBytes),
-            isSqlite ? new DriveInfo(database.Folder).AvailableFreeSpace : null,
+            isSqlite ? DiskSpace.Of(database.Folder)?.Free : null,
             backups.Count > 0 ? backups[0] : null
         )
         {

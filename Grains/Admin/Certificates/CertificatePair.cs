@@ -14,7 +14,11 @@ public sealed record CertificatePair(string Chain, string Key)
     {
         var all = new X509Certificate2Collection();
         all.ImportFromPem(Chain);
-        return SslStreamCertificateContext.Create(X509Certificate2.CreateFromPem(Chain, Key), all, offline: true);
+        return SslStreamCertificateContext.Create(
+            X509Certificate2.CreateFromPem(Chain, Key).ForServer(),
+            all,
+            offline: true
+        );
     }
 
     /// <summary>Never the key, wherever this is printed.</summary>

@@ -9,8 +9,8 @@ public sealed class DiskWatch(HubDatabase database) : IFeature, IWatch
 
     public Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation)
     {
-        var disk = new DriveInfo(PrivateFiles.Create(database.Folder));
-        return Task.FromResult(Of(disk.TotalSize - disk.TotalFreeSpace, disk.AvailableFreeSpace));
+        var disk = DiskSpace.Of(PrivateFiles.Create(database.Folder));
+        return Task.FromResult(disk is null ? [] : Of(disk.Used, disk.Free));
     }
 
     /// <summary>Counted as <c>df</c> counts: what the system keeps for itself is neither used nor free.</summary>

@@ -49,10 +49,9 @@ public sealed class AuditExportTests(HubServer hub) : IDisposable
     public async Task Syslog_gets_every_position_over_TLS_although_the_server_closed_first()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        using var certificate = new CertificateRequest("CN=localhost", key, HashAlgorithmName.SHA256).CreateSelfSigned(
-            TimeProvider.System.GetUtcNow().AddDays(-1),
-            TimeProvider.System.GetUtcNow().AddDays(1)
-        );
+        using var certificate = new CertificateRequest("CN=localhost", key, HashAlgorithmName.SHA256)
+            .CreateSelfSigned(TimeProvider.System.GetUtcNow().AddDays(-1), TimeProvider.System.GetUtcNow().AddDays(1))
+            .ForServer();
         await File.WriteAllTextAsync(_folder["ca.pem"], certificate.ExportCertificatePem());
         using var server = new TcpListener(IPAddress.Loopback, 0);
         server.Start();

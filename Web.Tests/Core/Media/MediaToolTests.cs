@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
 using Silo.Check;
 using Storage;
 using Web.Core;
@@ -21,6 +22,19 @@ public sealed class MediaToolTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    [Theory]
+    [InlineData("办公 软件", true)]
+    [InlineData("elsewhere", false)]
+    [InlineData(null, false)]
+    public void LibreOffice_is_taken_from_the_setting_alone_where_that_is_given(string? file, bool isFound)
+    {
+        File.WriteAllText(_folder["办公 软件"], "");
+        var options = new UploadOptions { LibreOffice = file is null ? OfficeConverter.Off : _folder[file] };
+        using var office = new OfficeConverter(Options.Create(options), NullLogger<OfficeConverter>.Instance);
+
+        Assert.Equal((isFound, isFound ? options.LibreOffice : null), (office.IsInstalled, office.Tool.Program));
+    }
+
     [Fact]
     public async Task A_tool_works_in_its_folder_and_reaches_nothing_else()
     {
@@ -33,10 +47,7 @@ public sealed class MediaToolTests : IDisposable
         server.Start();
         var (work, port) = (Directory.CreateDirectory(_folder["work"]), ((IPEndPoint)server.LocalEndpoint).Port);
         await File.WriteAllTextAsync(_folder["secret"], "secret");
-        if (!OperatingSystem.IsLinux())
-        {
-            throw new MissingToolException("Linux");
-        }
+        Tools.RequireLinux();
 
         // A kernel without Landlock keeps a tool off the network only, and the hub has to know that.
         var hasLandlock = SystemCall(LandlockCreateRuleset, 0, 0, AskVersion) >= 1;
@@ -64,7 +75,10 @@ public sealed class MediaToolTests : IDisposable
     public async Task Where_nothing_confines_LibreOffice_it_follows_no_link_of_an_SVG()
     {
         Tools.Require("soffice", "libreoffice");
-        using var office = new OfficeConverter(NullLogger<OfficeConverter>.Instance);
+        using var office = new OfficeConverter(
+            Options.Create(new UploadOptions()),
+            NullLogger<OfficeConverter>.Instance
+        );
         using var trial = new SlideTrial(new Spool(_folder.Path), office, NullLogger.Instance);
         office.Tool.IsNeverConfined = true;
 
@@ -80,7 +94,7 @@ public sealed class MediaToolTests : IDisposable
         Tools.Require("ffmpeg");
         var data = Directory.CreateDirectory(_folder["党建 数据"]);
 
-        var findings = await ConverterCheck.RunAsync(data.FullName, default).ToArrayAsync();
+        var findings = await ConverterCheck.RunAsync(data.FullName, "", default).ToArrayAsync();
 
         Assert.Equal(
             [

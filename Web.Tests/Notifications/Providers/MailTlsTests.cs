@@ -31,10 +31,17 @@ public sealed class MailTlsTests : IDisposable
         string line
     )
     {
+        // Elsewhere .NET does not read SSL_CERT_FILE.
+        Tools.RequireLinux();
         using var authority = Authority();
         var list = new CertificateRevocationListBuilder();
         list.AddEntry(Serial);
-        var revoked = list.Build(authority, BigInteger.One, TimeProvider.System.GetUtcNow().AddDays(1), HashAlgorithmName.SHA256);
+        var revoked = list.Build(
+            authority,
+            BigInteger.One,
+            TimeProvider.System.GetUtcNow().AddDays(1),
+            HashAlgorithmName.SHA256
+        );
         await using var lists = await Listener.StartAsync(_ =>
             ca == "has revoked it" ? Results.Bytes(revoked) : Results.StatusCode(StatusCodes.Status502BadGateway)
         );
@@ -56,6 +63,7 @@ public sealed class MailTlsTests : IDisposable
                 ["SSL_CERT_FILE"] = _folder["ca.pem"],
                 // .NET keeps revocation lists there.
                 ["HOME"] = _folder.Path,
+                ["HUB__Uploads__LibreOffice"] = "off",
                 ["HUB__Mail__Host"] = "127.0.0.1",
                 ["HUB__Mail__Port"] = $"{port}",
                 ["HUB__Mail__From"] = "hub@example.cn",
@@ -73,7 +81,10 @@ public sealed class MailTlsTests : IDisposable
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("CN=Company CA", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority());
-        return request.CreateSelfSigned(TimeProvider.System.GetUtcNow().AddDays(-2), TimeProvider.System.GetUtcNow().AddDays(2));
+        return request.CreateSelfSigned(
+            TimeProvider.System.GetUtcNow().AddDays(-2),
+            TimeProvider.System.GetUtcNow().AddDays(2)
+        );
     }
 
     private static (string Key, string Certificate) Issue(X509Certificate2 authority, string? list)

@@ -141,6 +141,7 @@ public sealed class EnterpriseContactTests(TalkativeHub hub)
     [Fact]
     public async Task Attestation_links_allow_30_tries_a_minute_per_address()
     {
+        Tools.RequireLinux();
         // Another loopback address than the other tests', whose tries would count too.
         using var handler = new SocketsHttpHandler
         {

@@ -70,9 +70,9 @@ public sealed class NodeGauges(
     {
         try
         {
-            var disk = new DriveInfo(database.Folder);
-            var used = disk.TotalSize - disk.TotalFreeSpace;
-            return Math.Ceiling(100.0 * used / (used + disk.AvailableFreeSpace));
+            return DiskSpace.Of(database.Folder) is { } disk
+                ? Math.Ceiling(100.0 * disk.Used / (disk.Used + disk.Free))
+                : double.NaN;
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

@@ -2,15 +2,16 @@
  * Puts a compressed form beside each file of the built client (`.br` for browsers over TLS, `.gz` for others), which the
  * hub serves as it is. Then fails if Today waits for too many bytes, or a member's screens load code of the officers'.
  */
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
+import { namesBelow } from './files.mjs'
 
 /** Over slow 3G, 5 KB are a tenth of a second, and Today has little more than that to spare (`./hub bench phone`). */
 const TODAY_KB = 78
 /** Smaller files do not gain. */
 const COMPRESS_FROM = 200
-const ROOT = fileURLToPath(new URL('../../wwwroot/', import.meta.url))
+const ROOT = `${process.argv[2] ?? fileURLToPath(new URL('../../wwwroot', import.meta.url))}/`
 /** By source, or by the name of a group in `vite.config.ts`. Today is part of the start page. */
 const SCREENS = [
     'src/public/organisation/sign-in/SignIn.vue',
@@ -21,7 +22,7 @@ const SCREENS = [
 ]
 
 const served = {}
-for (const name of readdirSync(ROOT, { recursive: true })) {
+for (const name of namesBelow(ROOT)) {
     if (!/^[^.].*\.(html|js|css|svg|webmanifest)$/.test(name)) continue
     const bytes = readFileSync(ROOT + name)
     served[name] = bytes.length

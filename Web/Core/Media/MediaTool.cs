@@ -30,16 +30,18 @@ internal sealed partial class MediaTool(string[] names, int atOnce, ILogger log)
     internal bool IsNeverConfined { get; set; }
 
     /// <summary>Null where it is not installed. Looked for each time, so that installing it needs no restart.</summary>
-    public string? Program => Path.IsPathRooted(names[0]) ? names[0] : Find(names);
+    public string? Program => Find(names);
 
+    /// <summary>The first that is on the PATH or, failing that, is the full path of a file.</summary>
     public static string? Find(string[] names) =>
         (Environment.GetEnvironmentVariable("PATH") ?? "")
             .Split(Path.PathSeparator)
             .Where(static folder => Path.IsPathRooted(folder))
             .SelectMany(
-                _ => names,
+                _ => names.Where(static name => !Path.IsPathRooted(name)),
                 static (folder, name) => Path.Combine(folder, OperatingSystem.IsWindows() ? $"{name}.exe" : name)
             )
+            .Concat(names.Where(Path.IsPathRooted))
             .FirstOrDefault(File.Exists);
 
     /// <summary>Whether it succeeded.</summary>
@@ -159,7 +161,7 @@ internal sealed partial class MediaTool(string[] names, int atOnce, ILogger log)
 
         // Without it, LibreOffice hangs in a folder whose path is not ASCII.
         variables["LC_ALL"] = "C.UTF-8";
-        variables["HOME"] = variables["TMPDIR"] = start.WorkingDirectory;
+        variables["HOME"] = variables["TMPDIR"] = variables["TMP"] = start.WorkingDirectory;
         foreach (var (name, value) in OwnProgram.Variables.Concat(own).Where(static it => it.Value is not null))
         {
             variables[name] = value;

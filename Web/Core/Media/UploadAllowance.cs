@@ -20,6 +20,10 @@ public sealed class UploadOptions
 
     /// <summary>Seconds that converting a video may take, up to an hour. 0: neither videos nor pictures are converted.</summary>
     public int ConvertSeconds { get; set; } = 600;
+
+    /// <summary>The full path of <c>soffice</c>, or <c>off</c>. Empty: it is looked for.</summary>
+    [Applies(Applies.OnServer)]
+    public string LibreOffice { get; set; } = "";
 }
 
 /// <summary>Says before a byte is read whether a member may upload now.</summary>

@@ -74,7 +74,7 @@ public sealed class DocumentConverter(OfficeConverter office, Spool spools, ILog
     }
 
     private Task<byte[]> ToDocxAsync(byte[] file, string filter, CancellationToken cancellation) =>
-        !OfficeConverter.IsInstalled
+        !office.IsInstalled
             ? throw new ImportRefusedException(UnreadableFile.NeedsOffice)
             : RunAsync(
                 file,

@@ -1,9 +1,10 @@
 /** Fails where the built client, with its libraries, has syntax or styles that the floor does not understand. */
-import { readFileSync, readdirSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { parse } from 'acorn'
 import postcss from 'postcss'
 import { data, lacks } from './support.mjs'
+import { namesBelow } from '../files.mjs'
 
 const ROOT = process.argv[2] ?? fileURLToPath(new URL('../../../wwwroot', import.meta.url))
 const ALLOWED = new Set([
@@ -62,7 +63,7 @@ function unitOf(unit) {
     return unit.startsWith('cq') ? types.length.container_query_length_units : types.length[unit]
 }
 
-for (const name of readdirSync(ROOT, { recursive: true })) {
+for (const name of namesBelow(ROOT)) {
     const check = name.endsWith('.js') ? checkScript : /old-\w+\.css$/.test(name) ? checkStyles : null
     try {
         check?.(name, readFileSync(`${ROOT}/${name}`, 'utf8'))

@@ -35,7 +35,7 @@ export function floor(page: string, folder: string): Plugin {
   }
 }
 
-const read = (path: string) => readFileSync(path, 'utf8')
+const read = (path: string) => readFileSync(path, 'utf8').replaceAll('\r', '')
 
 /** Without comments and indentation. Vite's minifier would write newer syntax. */
 const es5 = (name: string) => read(`scripts/floor/${name}`).replace(/^ *(\/\/.*\n)?/gm, '')

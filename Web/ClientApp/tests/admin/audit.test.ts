@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { mount } from '@vue/test-utils'
 import { beforeAll, describe, expect, it } from 'vitest'
@@ -9,10 +9,11 @@ import { i18n, useLocale, useWords } from '@/shared/i18n'
 import en from '@/member/registry/data/words.en'
 import zh from '@/member/registry/data/words.zh'
 import type { AuditKinds } from '@/shared/featureTexts'
+import { namesBelow } from '../../scripts/files.mjs'
 
 const ROOT = `${resolve(import.meta.dirname, '../../../..')}/`
 const sources = (folder: string): string[] =>
-  readdirSync(ROOT + folder, { recursive: true, encoding: 'utf8' })
+  namesBelow(ROOT + folder)
     .filter((it) => it.endsWith('.cs') && !/(^|\/)(obj|bin|node_modules)\//.test(it))
     .map((it) => `${folder}/${it}`)
 const code = ['Grains', 'Web', 'Storage'].flatMap(sources).map((it) => readFileSync(ROOT + it, 'utf8'))

@@ -1,5 +1,6 @@
-import { readFileSync, readdirSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { namesBelow } from '../../scripts/files.mjs'
 
 const read = (file: string) => readFileSync(`src/${file}`, 'utf8')
 const css = read('shared/styles/tokens.css')
@@ -54,7 +55,7 @@ describe.each(Object.entries(themes))('the %s theme', (_, tokens) => {
 })
 
 describe('the styles', () => {
-  const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
+  const files = namesBelow('src')
     .filter((it) => /\.(vue|css)$/.test(it))
     .map((it) => [it, read(it)] as const)
 

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { admin } from '@/admin'
@@ -6,8 +6,9 @@ import { routes as officer } from '@/officer'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
 import { router } from '@/router'
 import { routes as later } from '@/later'
+import { namesBelow, withSlashes } from '../../scripts/files.mjs'
 
-const SRC = resolve(import.meta.dirname, '../../src')
+const SRC = withSlashes(resolve(import.meta.dirname, '../../src'))
 const KEY = /(?:\$?\bt\(|keypath=|\bsay\()\s*[`'"]([a-z][A-Za-z]*(?:\.[A-Za-z0-9-]+)+)[`'"]/g
 
 /** The file itself and all that it imports at once. */
@@ -19,13 +20,13 @@ function filesOf(file: string, seen = new Set<string>()): Set<string> {
     const found = [base, `${base}.ts`, `${base}/index.ts`].find(
       (it) => /\.(ts|vue)$/.test(it) && existsSync(it),
     )
-    if (found) filesOf(found, seen)
+    if (found) filesOf(withSlashes(found), seen)
   }
   return seen
 }
 
 describe('the words of a page', () => {
-  const pages = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
+  const pages = namesBelow(SRC)
     .filter((it) => it.endsWith('/routes.ts'))
     .flatMap((it) =>
       [...readFileSync(`${SRC}/${it}`, 'utf8').matchAll(/path: '([^']+)'[^]*?import\('\.\/([^']+)'\)/g)].map(
@@ -82,7 +83,7 @@ describe('the words of a page', () => {
   it('exist for every key that a component names, also where it is loaded later', async () => {
     await useLocale('en')
     await useWords([...new Set([...wordsOf.values()].flat())])
-    const missing = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
+    const missing = namesBelow(SRC)
       .filter((it) => /\.(ts|vue)$/.test(it))
       .flatMap((it) =>
         [...readFileSync(`${SRC}/${it}`, 'utf8').matchAll(KEY)].map(([, key]) => `${key} in ${it}`),

@@ -1,12 +1,18 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 using Web.Core;
 
 namespace Web.Gatherings;
 
 /// <summary>Saves PowerPoint and Word files in other formats with LibreOffice, where it is installed.</summary>
-public sealed class OfficeConverter(ILogger<OfficeConverter> log) : IFeature, IDisposable
+public sealed class OfficeConverter(IOptions<UploadOptions> options, ILogger<OfficeConverter> log)
+    : IFeature,
+        IDisposable
 {
+    /// <summary>As <see cref="UploadOptions.LibreOffice"/>: it is not used.</summary>
+    public const string Off = "off";
+
     internal const string WordFilter = "MS Word 97";
 
     private const string DocxFilter = "MS Word 2007 XML";
@@ -28,12 +34,11 @@ public sealed class OfficeConverter(ILogger<OfficeConverter> log) : IFeature, ID
         """;
 
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(90);
-    private static readonly string[] Names = ["soffice", "libreoffice"];
     private readonly ChildHub _child = new(atOnce: 1, log);
 
-    public static bool IsInstalled => MediaTool.Find(Names) is not null;
+    public bool IsInstalled => options.Value.LibreOffice != Off && Tool.Program is not null;
 
-    internal MediaTool Tool { get; } = new(Names, atOnce: 1, log);
+    internal MediaTool Tool { get; } = new(Names(options.Value.LibreOffice), atOnce: 1, log);
 
     public void Dispose()
     {
@@ -66,6 +71,23 @@ public sealed class OfficeConverter(ILogger<OfficeConverter> log) : IFeature, ID
         string ending,
         CancellationToken cancellation
     ) => InTurnAsync(() => RunAsync(folder, filter, ending, cancellation), cancellation);
+
+    /// <summary>The installers for Windows and macOS leave the PATH alone.</summary>
+    private static string[] Names(string setting) =>
+        setting switch
+        {
+            { Length: > 0 } => [setting],
+            _ when OperatingSystem.IsWindows() =>
+            [
+                "soffice",
+                Path.Combine(
+                    Environment.GetFolderPath(Environment.SpecialFolder.ProgramFiles),
+                    @"LibreOffice\program\soffice.exe"
+                ),
+            ],
+            _ when OperatingSystem.IsMacOS() => ["soffice", "/Applications/LibreOffice.app/Contents/MacOS/soffice"],
+            _ => ["soffice", "libreoffice"],
+        };
 
     private async Task<Refusal?> InTurnAsync(Func<Task<Refusal?>> convert, CancellationToken cancellation)
     {

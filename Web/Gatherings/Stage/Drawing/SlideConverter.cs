@@ -47,7 +47,7 @@ public sealed class SlideConverter(
     {
         var (format, refusal) = SlideFormats.Of(file);
         var isOffice = format is not (SlideFormat.Pdf or SlideFormat.Picture);
-        if (refusal is not null || (isOffice && !OfficeConverter.IsInstalled))
+        if (refusal is not null || (isOffice && !office.IsInstalled))
         {
             return refusal ?? StageRefusals.SaveAsPdf;
         }

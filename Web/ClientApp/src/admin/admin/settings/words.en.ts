@@ -223,6 +223,7 @@ const words: typeof zh = {
     'Uploads:ConvertSeconds': 'Seconds that converting a video may take (0: convert no HEVC or HEIC)',
     'Uploads:DayMegabytes':
       'MB that a member may upload a day (0: no limit) ⚠ Without a limit, one person can fill the disk.',
+    'Uploads:LibreOffice': 'Full path of LibreOffice’s program soffice. Empty: Hub looks for it',
     'Uploads:FreeMegabytes':
       'MB that stay free on the disk ⚠ On a full disk not even messages can be stored.',
     'VirtualBranch:Most': 'How many a member may be in',

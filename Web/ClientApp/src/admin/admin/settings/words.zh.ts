@@ -203,6 +203,7 @@ export default {
     'Units:CommitteeFrom': '达到多少党员时建议设党委',
     'Uploads:ConvertSeconds': '转换一段视频最多用多少秒（0 为不转换 HEVC 和 HEIC）',
     'Uploads:DayMegabytes': '每人每天可上传的 MB 数（0 为不限） ⚠ 不限时，一个人就能占满磁盘。',
+    'Uploads:LibreOffice': 'LibreOffice 程序 soffice 的完整路径。留空则自动查找',
     'Uploads:FreeMegabytes': '磁盘至少保留的 MB 数 ⚠ 磁盘写满后，消息也无法保存。',
     'VirtualBranch:Most': '每人最多加入几个',
     'VirtualBranch:OnlyMobile': '只限流动党员发起和加入',

@@ -1,0 +1,2 @@
+export function withSlashes(path: string): string
+export function namesBelow(folder: string): string[]
