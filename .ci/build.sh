@@ -68,16 +68,17 @@ compile() { # project or solution, options of MSBuild…
 }
 
 # Builds a project or the solution where sources changed since its last build, and sets dll to what it made last.
-build() {
-  local last=${1/Hub.sln/Web.Tests} stamp=$artifacts/$1.built begun=$artifacts/$1.begun
+build() { # project or solution, precompiled?
+  local last=${1/Hub.sln/Web.Tests} stamp=$artifacts/$1.${2:-built} begun=$artifacts/$1.begun precompile=false
+  [[ -z ${2:-} ]] || precompile=true
   dll=$root/$last/bin/Release/net10.0/$last.dll
   [[ -f $dll ]] && ! stale "$1" "$stamp" folders && command -v dotnet >/dev/null && return
   has_toolchain || return
   mkdir -p "$artifacts"
   touch "$begun"
-  compile "$1" || return
+  compile "$1" "-p:Precompile=$precompile" || return
   # A file changed during the build is not in it: then the next start builds again.
-  if stale "$1" "$begun"; then rm -f "$stamp"; else touch "$stamp"; fi
+  if stale "$1" "$begun"; then rm -f "$stamp"; else touch "$stamp" "$artifacts/$1.built"; fi
   rm -f "$begun"
 }
 

@@ -416,7 +416,7 @@ internal sealed class PaymentsPlayed(TimeProvider clock)
             key,
             HashAlgorithmName.SHA256,
             RSASignaturePadding.Pkcs1
-        ).CreateSelfSigned(DateTimeOffset.UtcNow.AddYears(-1), DateTimeOffset.UtcNow.AddYears(4));
+        ).CreateSelfSigned(DateTimeOffset.UnixEpoch, TimeProvider.System.GetUtcNow().AddYears(4));
     }
 
     private static string MerchantOf(string books) =>

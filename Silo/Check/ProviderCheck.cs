@@ -8,7 +8,7 @@ using Silo.Settings;
 namespace Silo.Check;
 
 /// <summary>Calls each provider that is set up. Nobody gets a message.</summary>
-internal sealed class ProviderCheck(IServiceProvider services, ServerSettings server, TimeProvider clock)
+internal sealed class ProviderCheck(IServiceProvider services, ServerSettings server)
 {
     private static readonly TimeSpan CallMost = TimeSpan.FromSeconds(10);
 
@@ -151,7 +151,7 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
             using var answer = await http.GetAsync(origin, HttpCompletionOption.ResponseHeadersRead);
             if (answer.Headers.Date is { } theirs)
             {
-                Clocks.Add((subject, clock.GetUtcNow() - theirs));
+                Clocks.Add((subject, TimeProvider.System.GetUtcNow() - theirs));
             }
 
             // MerchantCheck tries the merchants' keys.

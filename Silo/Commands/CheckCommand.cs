@@ -30,7 +30,7 @@ internal static class CheckCommand
             server,
             static (settings, cancellation) =>
                 Finding.ReportAsync(
-                    FindAsync(settings, TimeProvider.System, cancellation)
+                    FindAsync(settings, settings.Clock, cancellation)
                         .Concat(ConverterCheck.RunAsync(settings.Data, LibreOffice(settings), cancellation)),
                     settings.Output
                 )
@@ -74,12 +74,12 @@ internal static class CheckCommand
         }
 
         yield return MachineCheck.IoUring(services.GetRequiredService<IOptions<LiveOptions>>().Value);
-        foreach (var finding in await HttpsCheck.RunAsync(settings, clock, cancellation))
+        foreach (var finding in await HttpsCheck.RunAsync(settings, TimeProvider.System, cancellation))
         {
             yield return finding;
         }
 
-        var asked = clock.GetUtcNow();
+        var asked = TimeProvider.System.GetUtcNow();
         var (facts, findings) = await DatabaseCheck.RunAsync(
             DataOptions.Storage(settings.Data, settings.Database),
             cancellation
@@ -94,11 +94,11 @@ internal static class CheckCommand
             yield return finding;
         }
 
-        var providers = new ProviderCheck(services, settings.Server, clock);
+        var providers = new ProviderCheck(services, settings.Server);
         if (facts is not null && settings.Database is not null)
         {
             // It told its time at some moment of the trial.
-            var now = clock.GetUtcNow();
+            var now = TimeProvider.System.GetUtcNow();
             providers.Clocks.Add(
                 (
                     "the database",

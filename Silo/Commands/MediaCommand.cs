@@ -49,7 +49,7 @@ internal static class MediaCommand
         CancellationToken cancellation
     )
     {
-        var move = new MediaMove(open.Database, open.Objects, TimeProvider.System);
+        var move = new MediaMove(open.Database, open.Objects, ProcessClock.Current);
         var (files, bytes, failed) = (0, 0L, 0);
         try
         {
@@ -115,7 +115,7 @@ internal static class MediaCommand
         var survey = await BucketSurvey.MakeAsync(
             open.Database,
             open.Bucket,
-            TimeProvider.System.GetUtcNow(),
+            ProcessClock.Current.GetUtcNow(),
             cancellation
         );
         await output.WriteLineAsync(
@@ -188,9 +188,9 @@ internal sealed class OpenBucket(HubDatabase database, BucketOptions options) : 
 {
     public HubDatabase Database => database;
 
-    public Bucket Bucket { get; } = new(Options.Create(options), TimeProvider.System);
+    public Bucket Bucket { get; } = new(Options.Create(options), ProcessClock.Current);
 
-    public BucketBlobs Objects => new(database, Bucket, new RestoreHold(database), TimeProvider.System);
+    public BucketBlobs Objects => new(database, Bucket, new RestoreHold(database), ProcessClock.Current);
 
     public string Place => $"the bucket {options.Bucket}/{options.Folder}";
 

@@ -27,10 +27,7 @@ public sealed class CheckTests : IDisposable
     [Fact]
     public async Task Check_signs_in_at_each_provider_messages_nobody_and_leaves_nothing_behind()
     {
-        var phones = new Simulator(TimeProvider.System)
-        {
-            Faults = new ProviderFaults(Stranger: true, Only: Way.WeCom),
-        };
+        var phones = new Simulator(TestDate.Clock) { Faults = new ProviderFaults(Stranger: true, Only: Way.WeCom) };
         await using var providers = await Simulator.StartAsync(phones, 0, default);
         var url = providers.Urls.First();
         var (_, lines) = await CheckAsync(
@@ -82,7 +79,7 @@ public sealed class CheckTests : IDisposable
         string verdict
     )
     {
-        var company = new Simulator(TimeProvider.System);
+        var company = new Simulator(TestDate.Clock);
         await using var providers = await Simulator.StartAsync(company, 0, default);
         var url = providers.Urls.First();
         company.Staff["zhang"] = new Employee("1001");
@@ -209,7 +206,7 @@ public sealed class CheckTests : IDisposable
 
         using var output = new StringWriter();
         return (
-            await Finding.ReportAsync(CheckCommand.FindAsync(settings, TimeProvider.System, default), output),
+            await Finding.ReportAsync(CheckCommand.FindAsync(settings, settings.Clock, default), output),
             output.ToString()
         );
     }

@@ -16,7 +16,7 @@ internal sealed class StoredHub : IAsyncDisposable
 
     public TemporaryFolder Folder { get; } = new();
 
-    /// <summary>From now, because commands that run beside it take the machine's time.</summary>
+    /// <summary>From now, because commands that run beside it take the same time.</summary>
     public FakeClock Clock { get; } = new(TestDate.Clock.Now());
 
     public BackupOptions Backups { get; } = new() { FreeMegabytes = 0 };

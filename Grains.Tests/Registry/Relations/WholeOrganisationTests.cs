@@ -16,6 +16,7 @@ public sealed class PostgresWholeOrganisationTests(PostgresGrains hub)
 /// development, corrections, posts, leaps of the clock, commits that break and clients that give up. What has to hold is
 /// asked after each step. HUB_FAULT_SEED starts elsewhere.
 /// </summary>
+[Trait("Category", "Slow")]
 public abstract class WholeOrganisationSuite(GrainsOverStorage hub, int steps)
 {
     [Theory]

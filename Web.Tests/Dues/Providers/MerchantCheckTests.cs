@@ -10,6 +10,7 @@ namespace Web.Tests.Dues;
 
 /// <summary>What <c>hub check</c> says about merchants.</summary>
 [Trait("Database", "Both")]
+[Trait("Category", "Slow")]
 public sealed class MerchantCheckTests(PayingHub paying) : PayingSuite(paying), IClassFixture<PayingHub>
 {
     [Theory]

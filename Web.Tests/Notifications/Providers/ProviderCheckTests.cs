@@ -5,6 +5,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Notifications;
 
 /// <summary><c>hub check</c> finds what a provider would refuse only at the first summons.</summary>
+[Trait("Category", "Slow")]
 public sealed class ProviderCheckTests : IAsyncLifetime, IDisposable
 {
     private readonly SimulatedProviders _providers = new();
