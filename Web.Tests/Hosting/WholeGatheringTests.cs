@@ -46,6 +46,8 @@ public sealed class WholeGatheringTests : IDisposable
         var room = $"\"{_id}\"";
         using var secretary = await SignInAsync(origin, Tenant.Officer);
         using var member = await SignInAsync(origin, Tenant.Member);
+        using var third = await SignInAsync(origin, Tenant.Spare);
+        using var company = await ConnectAsync(origin, third);
         using var console = await ConnectAsync(origin, secretary);
         using var phone = await ConnectAsync(origin, member);
         using var tablet = await ConnectAsync(origin, member);
@@ -53,6 +55,8 @@ public sealed class WholeGatheringTests : IDisposable
         (await secretary.PostAsync("/api/gatherings", TestGatherings.Body(_id))).Expect(HttpStatusCode.Created);
         Assert.Equal(_id, (await phone.HearAsync("news")).GetProperty("gathering").GetProperty("id").GetString());
         await CallAsync(console, "Join", room, "null", "null");
+        // Speaking earns a point only where three are inside.
+        await CallAsync(company, "Join", room, "null", "null");
         await CallAsync(phone, "Join", room, "null", "null");
         await CallAsync(phone, "Post", room, $$"""{"clientId":"c-1","text":"{{Said}}"}""");
 

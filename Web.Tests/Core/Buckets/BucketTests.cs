@@ -157,7 +157,9 @@ public sealed class BucketTests(SeaweedServer server) : IClassFixture<SeaweedSer
         await copy.SweepAsync();
         await copy.MoveAsync(back: true);
         await Assert.ThrowsAsync<CommandException>(() => copy.MoveAsync(back: false));
-        var survey = await BucketSurvey.MakeAsync(copy.Database, copy.Get<Bucket>(), copy.Clock.Now(), default);
+        // The server dates its objects by the machine's time.
+        var there = copy.Clock.Now() - TestDate.Shift;
+        var survey = await BucketSurvey.MakeAsync(copy.Database, copy.Get<Bucket>(), there, default);
         await Assert.ThrowsAsync<BucketException>(() => survey.DeleteStraysAsync(copy.Get<BucketBlobs>(), default));
 
         Assert.Equal(objects, await real.ObjectsAsync());
