@@ -15,7 +15,7 @@ public sealed record UpgradeStep(string Name, long Rows);
 /// <param name="Seconds">An estimate.</param>
 /// <param name="NeededBytes">An estimate of the room that the steps need beside the database.</param>
 /// <param name="FreeBytes">On the database's disk; null on PostgreSQL, whose disk the hub cannot see.</param>
-public sealed partial record UpgradePlan(
+public sealed record UpgradePlan(
     long Schema,
     long Program,
     UpgradeStep[] Steps,
@@ -57,7 +57,7 @@ public sealed partial record UpgradePlan(
             var rows = 0L;
             foreach (
                 var table in step.Scripts(database.Product)
-                    .SelectMany(static script => Touched().Matches(script))
+                    .SelectMany(static script => Touched.Matches(script))
                     .Select(static it => it.Groups[1].Value)
                     .Where(tables.Contains)
             )
@@ -98,6 +98,6 @@ public sealed partial record UpgradePlan(
     }
 
     // Adding a column rewrites nothing on either product.
-    [GeneratedRegex(@"(?:\bupdate|\bfrom|\bindex \w+ on|\balter table(?= \w+ (?:drop|alter)))\s+(\w+)")]
-    private static partial Regex Touched();
+    private static Regex Touched =>
+        field ??= Regexes.Compile(@"(?:\bupdate|\bfrom|\bindex \w+ on|\balter table(?= \w+ (?:drop|alter)))\s+(\w+)");
 }

@@ -8,7 +8,7 @@ namespace Grains.Admin;
 /// The certificates and keys in some files. Each file is known by its content, because every provider names them in its own
 /// way. What is of no use, such as a signing request or a note, is passed over.
 /// </summary>
-internal sealed partial class CertificateFiles
+internal sealed class CertificateFiles
 {
     private const int MaxPasswords = 8,
         MaxPasswordLength = 128;
@@ -63,7 +63,7 @@ internal sealed partial class CertificateFiles
                 ReadBlock("CERTIFICATE", Convert.ToBase64String(file));
                 break;
             default:
-                foreach (Match block in PemBlock().Matches(TextOf(file)))
+                foreach (Match block in PemBlock.Matches(TextOf(file)))
                 {
                     ReadBlock(block.Groups["label"].Value, block.Groups["body"].Value);
                 }
@@ -179,9 +179,9 @@ internal sealed partial class CertificateFiles
     }
 
     /// <summary>Laxer than RFC 7468: files are joined without a line break, and one that is cut off has to be noticed.</summary>
-    [GeneratedRegex(
-        @"-----BEGIN\s(?<label>CERTIFICATE|(RSA |EC |SM2 |ENCRYPTED )?PRIVATE KEY)-----(?<body>.*?)(?=-----|\z)",
-        RegexOptions.Singleline | RegexOptions.ExplicitCapture
-    )]
-    private static partial Regex PemBlock();
+    private static Regex PemBlock =>
+        field ??= Regexes.Compile(
+            @"-----BEGIN\s(?<label>CERTIFICATE|(RSA |EC |SM2 |ENCRYPTED )?PRIVATE KEY)-----(?<body>.*?)(?=-----|\z)",
+            RegexOptions.Singleline | RegexOptions.ExplicitCapture
+        );
 }

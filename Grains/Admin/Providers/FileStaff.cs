@@ -4,7 +4,7 @@ using Grains.Organisation;
 namespace Grains.Admin;
 
 /// <summary>Reads the staff from a table as a personnel system exports it.</summary>
-internal static partial class FileStaff
+internal static class FileStaff
 {
     /// <summary>
     /// The kind of the note on states that say neither that somebody is there nor that they are gone.
@@ -202,31 +202,31 @@ internal static partial class FileStaff
         : row.Sheet.Sections.TakeLast(1)
             .Append(row.Sheet.Name)
             .Concat(row.Sheet.Titles.Take(1))
-            .Select(static it => Leavers().Match(it))
+            .Select(static it => Leavers.Match(it))
             .FirstOrDefault(static it => it.Success)
             ?.Groups[1]
             .Value
             ?? "";
 
-    [GeneratedRegex(@"(?<![含及和、]|在职.*)(离职|离?退休)(?=人员|员工|职工|名单|$)")]
-    private static partial Regex Leavers();
+    private static Regex Leavers =>
+        field ??= Regexes.Compile(@"(?<![含及和、]|在职.*)(离职|离?退休)(?=人员|员工|职工|名单|$)");
 
     private static bool? IsGone(string state) =>
-        Gone().IsMatch(state) ? true
-        : Present().IsMatch(state) ? false
+        Gone.IsMatch(state) ? true
+        : Present.IsMatch(state) ? false
         : null;
 
-    [GeneratedRegex(
-        "^(已经?)?(离职|辞职|辞退|解聘|开除|离岗|离司|调离|调出|离?退休|离休|停用|禁用|注销|删除|去世|死亡|亡故|(解除|终止)(劳动)?合同|不在职|非在职)(人员|员工)?$"
-            + "|^(disabled|left|inactive|terminated|resigned|retired|deleted)$",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex Gone();
+    private static Regex Gone =>
+        field ??= Regexes.Compile(
+            "^(已经?)?(离职|辞职|辞退|解聘|开除|离岗|离司|调离|调出|离?退休|离休|停用|禁用|注销|删除|去世|死亡|亡故|(解除|终止)(劳动)?合同|不在职|非在职)(人员|员工)?$"
+                + "|^(disabled|left|inactive|terminated|resigned|retired|deleted)$",
+            RegexOptions.IgnoreCase
+        );
 
-    [GeneratedRegex(
-        "^已?(在职|在岗|在册|在编|正常|正式|转正|试用期?|实习期?|启用|有效|激活|未激活|待离职|返聘|退休返聘|借调|外派|休假|产假|病假)(人员|员工|中)?$"
-            + "|^(active|enabled|employed)$",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex Present();
+    private static Regex Present =>
+        field ??= Regexes.Compile(
+            "^已?(在职|在岗|在册|在编|正常|正式|转正|试用期?|实习期?|启用|有效|激活|未激活|待离职|返聘|退休返聘|借调|外派|休假|产假|病假)(人员|员工|中)?$"
+                + "|^(active|enabled|employed)$",
+            RegexOptions.IgnoreCase
+        );
 }

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Grains.Core;
 
 /// <summary>What a cell says about time: a day, or all days of a month, a quarter or a year.</summary>
-public readonly partial record struct TableDate(DateOnly First, DateOnly Last)
+public readonly record struct TableDate(DateOnly First, DateOnly Last)
 {
     /// <summary>Spreadsheets count days from here, for all days after February 1900.</summary>
     private static readonly DateOnly SerialZero = new(1899, 12, 30);
@@ -30,20 +30,20 @@ public readonly partial record struct TableDate(DateOnly First, DateOnly Last)
             return null;
         }
 
-        var text = TableText.Digits(WithoutNoise(TimeOfDay().Replace(tidy, "")));
-        if (YearFirst().Match(LastCentury().Replace(text, "19")) is { Success: true } parts)
+        var text = TableText.Digits(WithoutNoise(TimeOfDay.Replace(tidy, "")));
+        if (YearFirst.Match(LastCentury.Replace(text, "19")) is { Success: true } parts)
         {
             return Of(Number(parts, "y"), Number(parts, "m"), parts.Groups["d"].Success ? Number(parts, "d") : null);
         }
 
-        if (Serial().Match(text) is { Success: true } serial)
+        if (Serial.Match(text) is { Success: true } serial)
         {
             var day = SerialZero.AddDays(Number(serial, "n"));
             return new TableDate(day, day);
         }
 
         if (
-            YearLast().Match(text) is { Success: true } either
+            YearLast.Match(text) is { Success: true } either
             && (Number(either, "a"), Number(either, "b")) is var (a, b)
         )
         {
@@ -67,7 +67,7 @@ public readonly partial record struct TableDate(DateOnly First, DateOnly Last)
                 "写成“年.1”，可能是 1 月，也可能是丢了零的 10 月。请写成 2005-01 或 2005-10 的样子",
                 "ends in .1, which may be January or an October that lost its zero; write it like 2005-01 or 2005-10"
             ),
-            var text when YearLast().IsMatch(text) && Read(text) is null => (
+            var text when YearLast.IsMatch(text) && Read(text) is null => (
                 "分不清哪个是月、哪个是日。请写成 2005-10-01 的样子",
                 "does not show which is the day and which the month; write it like 2005-10-01"
             ),
@@ -89,7 +89,7 @@ public readonly partial record struct TableDate(DateOnly First, DateOnly Last)
 
     private static TableDate? Part(string text)
     {
-        if (PartOfYear().Match(text) is not { Success: true } part)
+        if (PartOfYear.Match(text) is not { Success: true } part)
         {
             return null;
         }
@@ -138,35 +138,34 @@ public readonly partial record struct TableDate(DateOnly First, DateOnly Last)
     private static int Number(Match match, string group) =>
         int.Parse(match.Groups[group].ValueSpan, CultureInfo.InvariantCulture);
 
-    [GeneratedRegex(
-        @"[ T]+(上午|下午)? ?[0-9]{1,2}:[0-9]{2}(:[0-9]{2}(\.[0-9]+)?)? ?([AP]M|Z|[+-][0-9]{2}:?[0-9]{2})?$"
-    )]
-    private static partial Regex TimeOfDay();
+    private static Regex TimeOfDay =>
+        field ??= Regexes.Compile(
+            @"[ T]+(上午|下午)? ?[0-9]{1,2}:[0-9]{2}(:[0-9]{2}(\.[0-9]+)?)? ?([AP]M|Z|[+-][0-9]{2}:?[0-9]{2})?$"
+        );
 
     /// <summary>98.07: no day or month is that large, and no date in a table is before 1932.</summary>
-    [GeneratedRegex("^(?=(3[2-9]|[4-9][0-9])[-/.年][0-9]{1,2}([-/.月]|$))")]
-    private static partial Regex LastCentury();
+    private static Regex LastCentury =>
+        field ??= Regexes.Compile("^(?=(3[2-9]|[4-9][0-9])[-/.年][0-9]{1,2}([-/.月]|$))");
 
-    [GeneratedRegex(
-        """
+    private static Regex YearFirst =>
+        field ??= Regexes.Compile(
+            """
             ^(?<y>[0-9]{4})
             ( (?<m>[0-9]{2})(?<d>[0-9]{2})?
             | \ *[-–—/.。、·年\ ]\ *(?<m>[0-9]{1,2})(\ *[-–—/.。、·月\ ]\ *(?<d>[0-9]{1,2})\ *[日号.]?|\ *(月份?|\.))? )
             [底末]?([之以]?前|起)?$
             """,
-        RegexOptions.IgnorePatternWhitespace
-    )]
-    private static partial Regex YearFirst();
+            RegexOptions.IgnorePatternWhitespace
+        );
 
-    [GeneratedRegex(@"^(?<a>[0-9]{1,2})[-/.](?<b>[0-9]{1,2})[-/.](?<y>[0-9]{4})$")]
-    private static partial Regex YearLast();
+    private static Regex YearLast =>
+        field ??= Regexes.Compile(@"^(?<a>[0-9]{1,2})[-/.](?<b>[0-9]{1,2})[-/.](?<y>[0-9]{4})$");
 
     /// <summary>A date whose cell has lost its format: 1927 to 2064.</summary>
-    [GeneratedRegex(@"^(?<n>[1-5][0-9]{4})(\.[0-9]+)?$")]
-    private static partial Regex Serial();
+    private static Regex Serial => field ??= Regexes.Compile(@"^(?<n>[1-5][0-9]{4})(\.[0-9]+)?$");
 
-    [GeneratedRegex(
-        "^(?<y>(19|20)[0-9]{2}) *(年 *(第?(?<q>[1-4])季度|(?<half>[上下])半年|全年|年|度)?)?[底末内]?([之以]?前)?$"
-    )]
-    private static partial Regex PartOfYear();
+    private static Regex PartOfYear =>
+        field ??= Regexes.Compile(
+            "^(?<y>(19|20)[0-9]{2}) *(年 *(第?(?<q>[1-4])季度|(?<half>[上下])半年|全年|年|度)?)?[底末内]?([之以]?前)?$"
+        );
 }

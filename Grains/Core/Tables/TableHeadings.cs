@@ -154,7 +154,7 @@ internal sealed partial class TableHeadings
     private static bool CanHead(TableRow row, bool isLower) =>
         (!isLower || Filled(row) >= 2)
         && !row.Cells.Any(cell =>
-            (isLower ? AnyNumber() : LongNumber()).IsMatch(TableText.Squeeze(TableText.Shorten(cell, HeadingMost)))
+            (isLower ? AnyNumber : LongNumber).IsMatch(TableText.Squeeze(TableText.Shorten(cell, HeadingMost)))
         );
 
     // Whoever assigns a column by its place and not by a heading has seen that there is none.
@@ -303,18 +303,14 @@ internal sealed partial class TableHeadings
     private static (string Whole, string Bare) Words(string heading)
     {
         var text = TableText.Squeeze(heading);
-        return (Ornament().Replace(text, ""), Ornament().Replace(Bracketed().Replace(text, ""), ""));
+        return (Ornament.Replace(text, ""), Ornament.Replace(Bracketed.Replace(text, ""), ""));
     }
 
-    [GeneratedRegex(@"^[0-9]{1,2}[.、]|[*★※:_/()\[\]【】-]")]
-    private static partial Regex Ornament();
+    private static Regex Ornament => field ??= Regexes.Compile(@"^[0-9]{1,2}[.、]|[*★※:_/()\[\]【】-]");
 
-    [GeneratedRegex(@"(?<=.)[(\[【].*?([)\]】]|$)")]
-    private static partial Regex Bracketed();
+    private static Regex Bracketed => field ??= Regexes.Compile(@"(?<=.)[(\[【].*?([)\]】]|$)");
 
-    [GeneratedRegex(@"^\+?[0-9][-0-9./]{5,}$")]
-    private static partial Regex LongNumber();
+    private static Regex LongNumber => field ??= Regexes.Compile(@"^\+?[0-9][-0-9./]{5,}$");
 
-    [GeneratedRegex("^[0-9][-0-9./,]*$")]
-    private static partial Regex AnyNumber();
+    private static Regex AnyNumber => field ??= Regexes.Compile("^[0-9][-0-9./,]*$");
 }

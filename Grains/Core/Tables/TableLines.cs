@@ -5,7 +5,7 @@ namespace Grains.Core;
 /// <summary>
 /// Tells records from the other lines below the headings: totals, signatures, notes, sections and unfilled lines.
 /// </summary>
-internal static partial class TableLines
+internal static class TableLines
 {
     private const int LabelMost = 200;
 
@@ -56,12 +56,12 @@ internal static partial class TableLines
             && (first == key || headings.FieldOf(first) is null)
         )
         {
-            if (Counted().IsMatch(label) && (CountAtEnd().IsMatch(label) || Count().IsMatch(NextAfter(row, first))))
+            if (Counted.IsMatch(label) && (CountAtEnd.IsMatch(label) || Count.IsMatch(NextAfter(row, first))))
             {
                 return LineKind.Total;
             }
 
-            if (first == key && filled == 1 && Issuer().IsMatch(label))
+            if (first == key && filled == 1 && Issuer.IsMatch(label))
             {
                 return LineKind.Signature;
             }
@@ -75,12 +75,12 @@ internal static partial class TableLines
             || (first == 0 && label.Contains(':', StringComparison.Ordinal))
         )
         {
-            if (Note().IsMatch(label))
+            if (Note.IsMatch(label))
             {
                 return LineKind.Note;
             }
 
-            if (Signature().IsMatch(label))
+            if (Signature.IsMatch(label))
             {
                 return LineKind.Signature;
             }
@@ -96,30 +96,29 @@ internal static partial class TableLines
         if (column == headings.ColumnOf(key))
         {
             // A name alone is a record; a sentence or the name of a branch in its place is not.
-            return key.Fits is null || IsSerial(row, 0, headings) || (key.Fits(label) && !Section().IsMatch(label))
-                    ? null
-                : Day().IsMatch(label) || Signer().IsMatch(label) ? LineKind.Signature
-                : above == LineKind.Note || Sentence().IsMatch(label) ? LineKind.Note
-                : Section().IsMatch(label) ? LineKind.Section
+            return key.Fits is null || IsSerial(row, 0, headings) || (key.Fits(label) && !Section.IsMatch(label)) ? null
+                : Day.IsMatch(label) || Signer.IsMatch(label) ? LineKind.Signature
+                : above == LineKind.Note || Sentence.IsMatch(label) ? LineKind.Note
+                : Section.IsMatch(label) ? LineKind.Section
                 : null;
         }
 
-        return Day().IsMatch(label) || Signer().IsMatch(label) ? LineKind.Signature
-            : above == LineKind.Note || Sentence().IsMatch(label) ? LineKind.Note
+        return Day.IsMatch(label) || Signer.IsMatch(label) ? LineKind.Signature
+            : above == LineKind.Note || Sentence.IsMatch(label) ? LineKind.Note
             : !IsSerial(row, 0, headings)
             && !label.EndsWith(')')
             && headings.FieldOf(column)?.Fits?.Invoke(label) == true
                 ? null
-            : column <= 1 && !IsSerial(row, 0, headings) && !Number().IsMatch(label) ? LineKind.Section
-            : HasValues(row, headings) && Number().IsMatch(label) ? null
+            : column <= 1 && !IsSerial(row, 0, headings) && !Number.IsMatch(label) ? LineKind.Section
+            : HasValues(row, headings) && Number.IsMatch(label) ? null
             : LineKind.Unfilled;
     }
 
     private static bool IsTotal(string cell) =>
-        cell.Length <= LabelMost && cell.AsSpan().ContainsAny("计总共Tt") && Total().IsMatch(TableText.Squeeze(cell));
+        cell.Length <= LabelMost && cell.AsSpan().ContainsAny("计总共Tt") && Total.IsMatch(TableText.Squeeze(cell));
 
     private static bool IsExample(string cell) =>
-        cell.Length <= LabelMost && cell.Contains('例') && Example().IsMatch(TableText.Squeeze(cell));
+        cell.Length <= LabelMost && cell.Contains('例') && Example.IsMatch(TableText.Squeeze(cell));
 
     // Below its headings a template says how to fill each column in.
     private static bool IsHints(TableRow row, TableHeadings headings)
@@ -128,7 +127,7 @@ internal static partial class TableLines
         var hints = cells.Count(IsHint);
         return (hints >= 2 && hints * 2 >= cells.Count) || (key.NamesPeople && IsHint(row[headings.ColumnOf(key)]));
 
-        static bool IsHint(string cell) => Hint().IsMatch(TableText.Squeeze(TableText.Shorten(cell, LabelMost)));
+        static bool IsHint(string cell) => Hint.IsMatch(TableText.Squeeze(TableText.Shorten(cell, LabelMost)));
     }
 
     private static string NextAfter(TableRow row, int column) =>
@@ -149,7 +148,7 @@ internal static partial class TableLines
             );
 
     /// <summary>附件2 above a title.</summary>
-    public static bool IsAnnexMark(string line) => AnnexMark().IsMatch(TableText.Squeeze(line));
+    public static bool IsAnnexMark(string line) => AnnexMark.IsMatch(TableText.Squeeze(line));
 
     public static bool IsSerial(TableRow row, int column, TableHeadings headings) =>
         column == 0
@@ -158,69 +157,63 @@ internal static partial class TableLines
         && cell.All(char.IsDigit)
         && headings.FieldOf(0) is null;
 
-    [GeneratedRegex(
-        @"^(\p{L}{0,20}(合计|小计|总计)(人数|金额)?|累计|总人数|总数|汇总|[Tt]otal|TOTAL)([:(].*|共?[0-9.,]+[人名个项元].*|[0-9.,]*)$"
-            + "|^(以上|本支部|支部)?共(计|有)?(党员)?:?[0-9]+[人名个项].*"
-    )]
-    private static partial Regex Total();
+    private static Regex Total =>
+        field ??= Regexes.Compile(
+            @"^(\p{L}{0,20}(合计|小计|总计)(人数|金额)?|累计|总人数|总数|汇总|[Tt]otal|TOTAL)([:(].*|共?[0-9.,]+[人名个项元].*|[0-9.,]*)$"
+                + "|^(以上|本支部|支部)?共(计|有)?(党员)?:?[0-9]+[人名个项].*"
+        );
 
-    [GeneratedRegex(
-        @"^[(*]?(注|备注|附注|注意|注意事项|说明|填表说明|填写说明|填报说明|[Nn]otes?)([:0-9]|$)|^\(?以下(空白|无正文|无内容)"
-    )]
-    private static partial Regex Note();
+    private static Regex Note =>
+        field ??= Regexes.Compile(
+            @"^[(*]?(注|备注|附注|注意|注意事项|说明|填表说明|填写说明|填报说明|[Nn]otes?)([:0-9]|$)|^\(?以下(空白|无正文|无内容)"
+        );
 
-    [GeneratedRegex(
-        @"^\p{L}{0,12}(\(?(签字|签名|签章|盖章|公章)\)?(:|$)|(填表|制表|填报|审核|审批|复核|经办|负责|联系|统计|导出|打印)((人|员|单位|日期|时间)(:|$)|:))"
-            + @"|^(\p{L}{0,12}(书记|委员|组长)|日期|时间|联系电话|单位)(\(.{1,4}\))?:|^第[0-9]+页"
-    )]
-    private static partial Regex Signature();
+    private static Regex Signature =>
+        field ??= Regexes.Compile(
+            @"^\p{L}{0,12}(\(?(签字|签名|签章|盖章|公章)\)?(:|$)|(填表|制表|填报|审核|审批|复核|经办|负责|联系|统计|导出|打印)((人|员|单位|日期|时间)(:|$)|:))"
+                + @"|^(\p{L}{0,12}(书记|委员|组长)|日期|时间|联系电话|单位)(\(.{1,4}\))?:|^第[0-9]+页"
+        );
 
-    [GeneratedRegex(
-        @"^([0-9〇一二三四五六七八九十_]*年[0-9一二三四五六七八九十_]*月[0-9一二三四五六七八九十_]*日?|[0-9]{4}[-/.][0-9]{1,2}[-/.][0-9]{1,2})$"
-    )]
-    private static partial Regex Day();
+    private static Regex Day =>
+        field ??= Regexes.Compile(
+            @"^([0-9〇一二三四五六七八九十_]*年[0-9一二三四五六七八九十_]*月[0-9一二三四五六七八九十_]*日?|[0-9]{4}[-/.][0-9]{1,2}[-/.][0-9]{1,2})$"
+        );
 
-    [GeneratedRegex(
-        @"(支部|党委|总支|小组|党员|积极分子|发展对象|申请人|人员)(名单|名册|花名册)?(\(.*\)|:)?$|^以下|^已?(转出|故|去世)$"
-    )]
-    private static partial Regex Section();
+    private static Regex Section =>
+        field ??= Regexes.Compile(
+            @"(支部|党委|总支|小组|党员|积极分子|发展对象|申请人|人员)(名单|名册|花名册)?(\(.*\)|:)?$|^以下|^已?(转出|故|去世)$"
+        );
 
-    [GeneratedRegex(
-        @"^\(?(填写|填表|[此本]行[为是]?)?[示样范举]?例(如|行|数据|[0-9])?($|\)|,.*删)|^[示样范]?例如?:\p{L}{0,4}$|\([示样范]例\)$"
-    )]
-    private static partial Regex Example();
+    private static Regex Example =>
+        field ??= Regexes.Compile(
+            @"^\(?(填写|填表|[此本]行[为是]?)?[示样范举]?例(如|行|数据|[0-9])?($|\)|,.*删)|^[示样范]?例如?:\p{L}{0,4}$|\([示样范]例\)$"
+        );
 
-    [GeneratedRegex(
-        "^(其中|平均)|^([男女]性?|在职|在岗|离?退休|正式|预备|本科|大专|研究生|.*(党员|人数|总数|学历|民族|占比|比例|以上|以下|[0-9]岁))(:|[0-9]|$)"
-    )]
-    private static partial Regex Counted();
+    private static Regex Counted =>
+        field ??= Regexes.Compile(
+            "^(其中|平均)|^([男女]性?|在职|在岗|离?退休|正式|预备|本科|大专|研究生|.*(党员|人数|总数|学历|民族|占比|比例|以上|以下|[0-9]岁))(:|[0-9]|$)"
+        );
 
-    [GeneratedRegex(@"^[0-9]{1,5}(\.[0-9]+)?[人名岁%]?$")]
-    private static partial Regex Count();
+    private static Regex Count => field ??= Regexes.Compile(@"^[0-9]{1,5}(\.[0-9]+)?[人名岁%]?$");
 
-    [GeneratedRegex("^(其中|平均|[男女]).*[0-9][人名岁%]?。?$")]
-    private static partial Regex CountAtEnd();
+    private static Regex CountAtEnd => field ??= Regexes.Compile("^(其中|平均|[男女]).*[0-9][人名岁%]?。?$");
 
-    [GeneratedRegex(
-        "(组织[部处科]|工作部|党群部|党建部|办公室|党办|公司)制?$|^(填表|制表|填报|审核|审批|复核|经办|负责|联系)人.."
-    )]
-    private static partial Regex Issuer();
+    private static Regex Issuer =>
+        field ??= Regexes.Compile(
+            "(组织[部处科]|工作部|党群部|党建部|办公室|党办|公司)制?$|^(填表|制表|填报|审核|审批|复核|经办|负责|联系)人.."
+        );
 
-    [GeneratedRegex(
-        @"[必选]填|可不填|^[(*]?(请?(填写|输入|选择)|请[填按勿]|格式|例?如:|下拉|不超过|最多)|^[0-9]+位|[与同]身份证|yyyy",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex Hint();
+    private static Regex Hint =>
+        field ??= Regexes.Compile(
+            @"[必选]填|可不填|^[(*]?(请?(填写|输入|选择)|请[填按勿]|格式|例?如:|下拉|不超过|最多)|^[0-9]+位|[与同]身份证|yyyy",
+            RegexOptions.IgnoreCase
+        );
 
-    [GeneratedRegex("^(附件|附?表)[-0-9一二三四五六七八九十.]*:?$")]
-    private static partial Regex AnnexMark();
+    private static Regex AnnexMark => field ??= Regexes.Compile("^(附件|附?表)[-0-9一二三四五六七八九十.]*:?$");
 
-    [GeneratedRegex("(书记|委员|负责人)$")]
-    private static partial Regex Signer();
+    private static Regex Signer => field ??= Regexes.Compile("(书记|委员|负责人)$");
 
-    [GeneratedRegex(@"[。;!]|^[0-9]{1,2}[.、]\D{8}|^.{30}")]
-    private static partial Regex Sentence();
+    private static Regex Sentence => field ??= Regexes.Compile(@"[。;!]|^[0-9]{1,2}[.、]\D{8}|^.{30}");
 
-    [GeneratedRegex("^[-+0-9.,]+$")]
-    private static partial Regex Number();
+    private static Regex Number => field ??= Regexes.Compile("^[-+0-9.,]+$");
 }

@@ -8,7 +8,7 @@ namespace Grains.Core;
 /// <summary>
 /// Bytes and characters as office software leaves them: encodings, full-width forms, invisible signs.
 /// </summary>
-public static partial class TableText
+public static class TableText
 {
     /// <summary>Characters of the longest way to write that a cell is empty.</summary>
     internal const int NothingMost = 4;
@@ -122,19 +122,17 @@ public static partial class TableText
         tidy.Length > 3 && char.IsAsciiDigit(tidy[0]) && tidy.Contains("E+", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>With digits for Chinese numerals below a hundred: 一九九八年十二月 becomes 1998年12月.</summary>
-    public static string Digits(string text) =>
-        Numeral()
-            .Replace(text, static match =>
-            {
-                var digits = string.Concat(
-                    match.Value.Select(static it =>
-                        it == '十' ? it : (char)('0' + Math.Max(0, "〇一二三四五六七八九".IndexOf(it)))
-                    )
-                );
-                return digits.Split('十') is [var tens, var ones]
-                    ? $"{(tens == "" ? "1" : tens)}{(ones == "" ? "0" : ones)}"
-                    : digits;
-            });
+    public static string Digits(string text) => Numeral.Replace(text, static match =>
+        {
+            var digits = string.Concat(
+                match.Value.Select(static it =>
+                    it == '十' ? it : (char)('0' + Math.Max(0, "〇一二三四五六七八九".IndexOf(it)))
+                )
+            );
+            return digits.Split('十') is [var tens, var ones]
+                ? $"{(tens == "" ? "1" : tens)}{(ones == "" ? "0" : ones)}"
+                : digits;
+        });
 
     /// <summary>A tidied cell that says yes.</summary>
     public static bool IsYes(string tidy) =>
@@ -147,8 +145,7 @@ public static partial class TableText
     public static string Shorten(string text, int most) =>
         text.Length <= most ? text : $"{text[..(char.IsHighSurrogate(text[most - 1]) ? most - 1 : most)]}…";
 
-    [GeneratedRegex("[〇○零一二三四五六七八九十]+")]
-    private static partial Regex Numeral();
+    private static Regex Numeral => field ??= Regexes.Compile("[〇○零一二三四五六七八九十]+");
 
     internal static Encoding Chinese =>
         CodePagesEncodingProvider.Instance.GetEncoding(

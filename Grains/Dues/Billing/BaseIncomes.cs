@@ -4,7 +4,7 @@ using Grains.Organisation;
 namespace Grains.Dues;
 
 /// <summary>Finds the kind of income of each line of one sheet. 月薪 is the default only where nothing says another.</summary>
-internal sealed partial class BaseIncomes(TableReading reading, TableDues dues)
+internal sealed class BaseIncomes(TableReading reading, TableDues dues)
 {
     private static readonly (IncomeKind Kind, string[] Words)[] Kinds =
     [
@@ -34,7 +34,7 @@ internal sealed partial class BaseIncomes(TableReading reading, TableDues dues)
         }
 
         // Neither 正式党员 nor 事业编 says whether somebody has retired.
-        if (cell.Length > 0 && RosterWords.ToCategory(cell) is null && !Employment().IsMatch(cell))
+        if (cell.Length > 0 && RosterWords.ToCategory(cell) is null && !Employment.IsMatch(cell))
         {
             reading.Problems.Add(
                 new TableProblem(
@@ -49,7 +49,7 @@ internal sealed partial class BaseIncomes(TableReading reading, TableDues dues)
 
         var told = OfLine(row)
             ?? (
-                Pension().IsMatch(TableText.Squeeze(row.Sheet.HeadingOf(BaseColumn.Base)))
+                Pension.IsMatch(TableText.Squeeze(row.Sheet.HeadingOf(BaseColumn.Base)))
                     ? IncomeKind.Retired
                     : OfCaptions(row.Sheet)
             )
@@ -66,7 +66,7 @@ internal sealed partial class BaseIncomes(TableReading reading, TableDues dues)
 
     private static IncomeKind? OfLine(TableRecord row) =>
         TableText.IsYes(row.Plain(BaseColumn.Retired))
-        || row.Row.Cells.Any(static it => SaysRetired().IsMatch(TableText.Squeeze(it)))
+        || row.Row.Cells.Any(static it => SaysRetired.IsMatch(TableText.Squeeze(it)))
             ? IncomeKind.Retired
         : TableText.IsNo(row.Plain(BaseColumn.Retired)) ? IncomeKind.Monthly
         : null;
@@ -77,29 +77,27 @@ internal sealed partial class BaseIncomes(TableReading reading, TableDues dues)
             .Sections.TakeLast(1)
             .Append(sheet.Name)
             .Append(sheet.Title)
-            .Select(static it =>
-                KindOfPeople().Matches(TableText.Squeeze(it)) is [var only] ? KindIn(only.Value) : null
-            )
+            .Select(static it => KindOfPeople.Matches(TableText.Squeeze(it)) is [var only] ? KindIn(only.Value) : null)
             .FirstOrDefault(static it => it is not null);
 
     private static IncomeKind? OfLastBase(BasePerson? person) =>
         person?.Income is { } stored and not IncomeKind.Monthly && !Pricing.IsFlat(stored) ? stored : null;
 
-    [GeneratedRegex(@"(^|\()已?(离?退休|离休)(人员|党员|职工|干部|教师)?($|\))")]
-    private static partial Regex SaysRetired();
+    private static Regex SaysRetired =>
+        field ??= Regexes.Compile(@"(^|\()已?(离?退休|离休)(人员|党员|职工|干部|教师)?($|\))");
 
     /// <summary>Not 工资或养老金.</summary>
-    [GeneratedRegex("^(?!.*(在职|(?<!休)工资|薪|扣除)).*(养老金|离?退休[金费]|离休费|退休工资)")]
-    private static partial Regex Pension();
+    private static Regex Pension =>
+        field ??= Regexes.Compile("^(?!.*(在职|(?<!休)工资|薪|扣除)).*(养老金|离?退休[金费]|离休费|退休工资)");
 
     /// <summary>在职、退休党员 names two.</summary>
-    [GeneratedRegex(
-        "(?<!含)((离?退休|离休|在职|年薪制?|学生|农民)(?=党员|人员|职工|干部|$|[、及和与])|(离?退休|离休)(?=(教职?工|第?.)?党?(支部|总支)|党费))"
-    )]
-    private static partial Regex KindOfPeople();
+    private static Regex KindOfPeople =>
+        field ??= Regexes.Compile(
+            "(?<!含)((离?退休|离休|在职|年薪制?|学生|农民)(?=党员|人员|职工|干部|$|[、及和与])|(离?退休|离休)(?=(教职?工|第?.)?党?(支部|总支)|党费))"
+        );
 
-    [GeneratedRegex(
-        "编|合同|聘|派遣|劳务|公务员|参公|事业|企业|行政|全民|集体|干部|管理|技术|教师|工勤|工人|[职员式时同]工"
-    )]
-    private static partial Regex Employment();
+    private static Regex Employment =>
+        field ??= Regexes.Compile(
+            "编|合同|聘|派遣|劳务|公务员|参公|事业|企业|行政|全民|集体|干部|管理|技术|教师|工勤|工人|[职员式时同]工"
+        );
 }

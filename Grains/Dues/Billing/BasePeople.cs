@@ -17,7 +17,7 @@ public sealed record BasePerson(
 );
 
 /// <summary>Finds whom a line of a table of bases means: by 登记号码, 工号 or name, none of which may contradict another.</summary>
-internal sealed partial class BasePeople(IReadOnlyList<BasePerson> people, TableReading reading)
+internal sealed class BasePeople(IReadOnlyList<BasePerson> people, TableReading reading)
 {
     private readonly Dictionary<string, BasePerson> _byNumber = people.ToDictionary(static it => it.Number);
     private readonly ILookup<string, BasePerson> _byName = people.ToLookup(static it => NameKey(it.Name));
@@ -36,7 +36,7 @@ internal sealed partial class BasePeople(IReadOnlyList<BasePerson> people, Table
             var holder = _byNumber.GetValueOrDefault(number);
             return
                 Check(
-                    holder is not null || !CutByExcel().IsMatch(number),
+                    holder is not null || !CutByExcel.IsMatch(number),
                     "rounded",
                     RosterColumn.Number,
                     "登记号码被 Excel 截成了 15 位，请把该列设为文本。",
@@ -155,6 +155,5 @@ internal sealed partial class BasePeople(IReadOnlyList<BasePerson> people, Table
         return holds;
     }
 
-    [GeneratedRegex(@"^(\d{15}(0000)?|\d(\.\d+)?[eE]\+?\d+)$")]
-    private static partial Regex CutByExcel();
+    private static Regex CutByExcel => field ??= Regexes.Compile(@"^(\d{15}(0000)?|\d(\.\d+)?[eE]\+?\d+)$");
 }

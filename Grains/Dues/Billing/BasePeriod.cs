@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Grains.Dues;
 
 /// <summary>The months that a table of dues is about: 2026年9月, 2026年7-9月, 第三季度, 2026年度, or a sheet named 8月.</summary>
-internal readonly partial record struct BasePeriod(DateOnly First, int Months)
+internal readonly record struct BasePeriod(DateOnly First, int Months)
 {
     private const int YearMonths = 12;
 
@@ -30,14 +30,14 @@ internal readonly partial record struct BasePeriod(DateOnly First, int Months)
     private static List<string> Lines(TableSheet sheet, bool isOneOfMany) =>
         [.. (isOneOfMany ? sheet.Titles.Prepend(sheet.Name) : sheet.Titles.Append(sheet.Name)).Select(Plain)];
 
-    private static string Plain(string line) => MadeOn().Replace(TableText.Digits(TableText.Squeeze(line)), "/");
+    private static string Plain(string line) => MadeOn.Replace(TableText.Digits(TableText.Squeeze(line)), "/");
 
     private static int? YearIn(IEnumerable<string> lines) =>
-        lines.Select(static it => Number(Year().Match(it), "y")).FirstOrDefault(static it => it is not null);
+        lines.Select(static it => Number(Year.Match(it), "y")).FirstOrDefault(static it => it is not null);
 
     private static BasePeriod? Part(string line, int? yearElsewhere, DateOnly today)
     {
-        var part = PartOfYear().Match(line);
+        var part = PartOfYear.Match(line);
         var (first, last) =
             Number(part, "q") is { } quarter ? ((quarter * 3) - 2, quarter * 3)
             : part.Groups["half"].Success ? (part.Groups["half"].Value == "上" ? (1, 6) : (7, YearMonths))
@@ -57,24 +57,26 @@ internal readonly partial record struct BasePeriod(DateOnly First, int Months)
         match.Groups[group].Success ? int.Parse(match.Groups[group].ValueSpan, CultureInfo.InvariantCulture) : null;
 
     /// <summary>When the table was made: after such a word, or a day that begins no period.</summary>
-    [GeneratedRegex(
-        "(填报|填表|制表|打印|导出|统计|报送|上报|审核)(日期|时间):?[-0-9./年月日]*"
-            + "|(?<![-至到~—])20[0-9]{2}[-./年][0-9]{1,2}[-./月][0-9]{1,2}(?![0-9]|日?[-至到~—起]|月)日?"
-    )]
-    private static partial Regex MadeOn();
+    private static Regex MadeOn =>
+        field ??= Regexes.Compile(
+            "(填报|填表|制表|打印|导出|统计|报送|上报|审核)(日期|时间):?[-0-9./年月日]*"
+                + "|(?<![-至到~—])20[0-9]{2}[-./年][0-9]{1,2}[-./月][0-9]{1,2}(?![0-9]|日?[-至到~—起]|月)日?"
+        );
 
-    [GeneratedRegex("(?<![0-9〔(])(?<y>20[0-9]{2})(?=年|[-./][0-9]|(0[1-9]|1[0-2])?$|党费)|(?<y>20[0-9]{2})年")]
-    private static partial Regex Year();
+    private static Regex Year =>
+        field ??= Regexes.Compile(
+            "(?<![0-9〔(])(?<y>20[0-9]{2})(?=年|[-./][0-9]|(0[1-9]|1[0-2])?$|党费)|(?<y>20[0-9]{2})年"
+        );
 
-    [GeneratedRegex(
-        """
+    private static Regex PartOfYear =>
+        field ??= Regexes.Compile(
+            """
             第?(?<![0-9])(?<q>[1-4])季度 | Q(?<q>[1-4]) | (?<half>[上下])半年
             | (?<![0-9])20[0-9]{2}[-./](?<m>[0-9]{1,2})(?![0-9])([-./][0-9]{1,2})?([-至到~—]+20[0-9]{2}[-./](?<to>[0-9]{1,2}))?
             | ^20[0-9]{2}(?<m>[01][0-9])$
             | (?<![0-9])(?<m>[0-9]{1,2})
               ( (月份?([0-9]{1,2}日)?)? ([-至到~—–、,]+(20[0-9]{2}年)?(?<to>[0-9]{1,2})月?)+ (?<=月) | 月 )
             """,
-        RegexOptions.IgnorePatternWhitespace
-    )]
-    private static partial Regex PartOfYear();
+            RegexOptions.IgnorePatternWhitespace
+        );
 }

@@ -8,7 +8,7 @@ namespace Grains.Dues;
 /// <summary>
 /// Reads the bases in a table, and adds what is wrong to its problems. A problem never repeats what a cell holds.
 /// </summary>
-public sealed partial class BaseSheet(
+public sealed class BaseSheet(
     TableReading reading,
     IReadOnlyList<BasePerson> people,
     DuesPolicy policy,
@@ -195,7 +195,7 @@ public sealed partial class BaseSheet(
         long?[] parts = [.. cell.Split('/', '、').Select(it => Money.Parse(Yuan(it.Trim(), _unit.Times)))];
         // An unquoted 12,345.50 has moved its second half into the next column.
         var isSplit =
-            row.Sheet.IsDelimited && Thousands().IsMatch($"{cell},{row.Row[row.Sheet.ColumnOf(Base) + 1].Trim()}");
+            row.Sheet.IsDelimited && Thousands.IsMatch($"{cell},{row.Row[row.Sheet.ColumnOf(Base) + 1].Trim()}");
         if (
             !Check(
                 !isSplit,
@@ -313,6 +313,5 @@ public sealed partial class BaseSheet(
         return holds;
     }
 
-    [GeneratedRegex(@"^[¥￥]?[0-9]{1,3},[0-9]{3}(\.[0-9]+)?元?$")]
-    private static partial Regex Thousands();
+    private static Regex Thousands => field ??= Regexes.Compile(@"^[¥￥]?[0-9]{1,3},[0-9]{3}(\.[0-9]+)?元?$");
 }

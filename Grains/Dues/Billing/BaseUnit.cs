@@ -5,7 +5,7 @@ namespace Grains.Dues;
 /// <summary>What the heading of the bases, or a line 单位：… above it, says about their amounts.</summary>
 /// <param name="Times">10,000 for 万元.</param>
 /// <param name="Currency">Null where it names no foreign one.</param>
-internal sealed partial record BaseUnit(int Times, string? Currency, bool IsYearly)
+internal sealed record BaseUnit(int Times, string? Currency, bool IsYearly)
 {
     private static readonly (string Word, string Code)[] Currencies =
     [
@@ -24,7 +24,7 @@ internal sealed partial record BaseUnit(int Times, string? Currency, bool IsYear
         var said = string.Join(
             ' ',
             titles
-                .SelectMany(static it => Unit().Matches(TableText.Squeeze(it)))
+                .SelectMany(static it => Unit.Matches(TableText.Squeeze(it)))
                 .Select(static it => it.Value)
                 .Prepend(TableText.Squeeze(heading))
         );
@@ -33,7 +33,7 @@ internal sealed partial record BaseUnit(int Times, string? Currency, bool IsYear
                 : said.Contains("千元", StringComparison.Ordinal) ? 1_000
                 : 1,
             CodeIn(said),
-            Yearly().IsMatch(said)
+            Yearly.IsMatch(said)
         );
     }
 
@@ -46,10 +46,10 @@ internal sealed partial record BaseUnit(int Times, string? Currency, bool IsYear
             )
             .Code;
 
-    [GeneratedRegex("(?<=(单位|币种):)(人民币)?[万千]?(元|美元|美金|港元|港币|欧元|日元|英镑)(/[年月])?")]
-    private static partial Regex Unit();
+    private static Regex Unit =>
+        field ??= Regexes.Compile("(?<=(单位|币种):)(人民币)?[万千]?(元|美元|美金|港元|港币|欧元|日元|英镑)(/[年月])?");
 
     /// <summary>2026年基数 is that year's monthly base.</summary>
-    [GeneratedRegex("/年|每年|全年|(?<![0-9本上当今新去])年(薪|缴|交|收入|计算|基数|党费)")]
-    private static partial Regex Yearly();
+    private static Regex Yearly =>
+        field ??= Regexes.Compile("/年|每年|全年|(?<![0-9本上当今新去])年(薪|缴|交|收入|计算|基数|党费)");
 }

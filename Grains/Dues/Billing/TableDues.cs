@@ -8,7 +8,7 @@ namespace Grains.Dues;
 /// retired, and for whom the two differ.
 /// </summary>
 /// <param name="months">Of the sheet's period, for which its dues may be a sum.</param>
-internal sealed partial class TableDues(TableSheet sheet, DuesPolicy policy, int months, BaseUnit unit)
+internal sealed class TableDues(TableSheet sheet, DuesPolicy policy, int months, BaseUnit unit)
 {
     /// <summary>Offices round to the 角 or the yuan.</summary>
     private const long RoundingFen = 100;
@@ -33,7 +33,7 @@ internal sealed partial class TableDues(TableSheet sheet, DuesPolicy policy, int
             .Where(it => Explains(it.Column))
             .Select(static it => it.Heading)
             .FirstOrDefault();
-        var isOwn = heading.Contains("党费", StringComparison.Ordinal) || OwnBase().IsMatch(TableText.Squeeze(heading));
+        var isOwn = heading.Contains("党费", StringComparison.Ordinal) || OwnBase.IsMatch(TableText.Squeeze(heading));
         var (zh, en) = likelier is null
             ? ("", "")
             : ($"；表格里的党费是按“{likelier}”算的", $"; the table's dues follow from {likelier}");
@@ -121,10 +121,10 @@ internal sealed partial class TableDues(TableSheet sheet, DuesPolicy policy, int
     /// A payroll has many bases: of tax, insurances and funds. A heading is that of the dues where its other words only say
     /// when, how much or of which income.
     /// </summary>
-    [GeneratedRegex(
-        @"^(?>基数|base|计算|交纳|缴纳|交费|缴费|核定|计费|应[交缴]|调整后|合计|小计|总额|金额|[上下]半|季度|税后|实发|基本|平均|工资|收入|薪酬"
-            + @"|养老金|离?退休[金费]?|在职|人员|党员|个人|人民币|[美港欧日澳万千]门?[元币金]|英镑|单位|[每本月年度新现的元后或和及]|[^\p{L}]|[A-Z]{3})+$",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex OwnBase();
+    private static Regex OwnBase =>
+        field ??= Regexes.Compile(
+            @"^(?>基数|base|计算|交纳|缴纳|交费|缴费|核定|计费|应[交缴]|调整后|合计|小计|总额|金额|[上下]半|季度|税后|实发|基本|平均|工资|收入|薪酬"
+                + @"|养老金|离?退休[金费]?|在职|人员|党员|个人|人民币|[美港欧日澳万千]门?[元币金]|英镑|单位|[每本月年度新现的元后或和及]|[^\p{L}]|[A-Z]{3})+$",
+            RegexOptions.IgnoreCase
+        );
 }

@@ -16,7 +16,7 @@ internal sealed record TransferLine(
 );
 
 /// <summary>Reads the incoming lines of a statement. The preview counts the others.</summary>
-internal sealed partial class TransferLines(TableReading reading, string books)
+internal sealed class TransferLines(TableReading reading, string books)
 {
     private readonly Dictionary<string, int> _alike = [];
 
@@ -37,8 +37,8 @@ internal sealed partial class TransferLines(TableReading reading, string books)
         if (
             cell.Length == 0
             || fen == 0
-            || Negative().IsMatch(cell)
-            || (row.Sheet.Has(Direction) && !Incoming().IsMatch(row.Plain(Direction)))
+            || Negative.IsMatch(cell)
+            || (row.Sheet.Has(Direction) && !Incoming.IsMatch(row.Plain(Direction)))
         )
         {
             reading.Note("outgoing", "{n} 笔不是收入，不登记", "Lines that are no income and are left out: {n}");
@@ -46,8 +46,8 @@ internal sealed partial class TransferLines(TableReading reading, string books)
         }
 
         if (
-            Unfinished().IsMatch(row.Plain(State))
-            || Refund().IsMatch($"{row.Plain(TransferColumn.Type)} {row.Plain(Summary)}")
+            Unfinished.IsMatch(row.Plain(State))
+            || Refund.IsMatch($"{row.Plain(TransferColumn.Type)} {row.Plain(Summary)}")
             || Money.Parse(row.Plain(Refunded)) > 0
         )
         {
@@ -86,7 +86,7 @@ internal sealed partial class TransferLines(TableReading reading, string books)
 
     private TransferLine LineOf(TableRecord row, DateOnly day, long fen)
     {
-        var party = AccountNumber().Replace(row.Text(Party), "");
+        var party = AccountNumber.Replace(row.Text(Party), "");
         // A spreadsheet program rounds a long number to 4.2E+27, which tells no two lines apart.
         var number = row.Plain(Number);
         var mark = number.Length > 0 && !number.Contains("E+", StringComparison.OrdinalIgnoreCase) ? number : party;
@@ -103,19 +103,15 @@ internal sealed partial class TransferLines(TableReading reading, string books)
         );
     }
 
-    [GeneratedRegex("^(收入?|已收入|贷方?|[转存]入|来账|C|CR)$", RegexOptions.IgnoreCase)]
-    private static partial Regex Incoming();
+    private static Regex Incoming =>
+        field ??= Regexes.Compile("^(收入?|已收入|贷方?|[转存]入|来账|C|CR)$", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex(@"^[¥￥]?[-−(]")]
-    private static partial Regex Negative();
+    private static Regex Negative => field ??= Regexes.Compile(@"^[¥￥]?[-−(]");
 
-    [GeneratedRegex("退|关闭|失败|撤销|待|过期|处理中")]
-    private static partial Regex Unfinished();
+    private static Regex Unfinished => field ??= Regexes.Compile("退|关闭|失败|撤销|待|过期|处理中");
 
-    [GeneratedRegex("退[款货回还汇]|冲正")]
-    private static partial Regex Refund();
+    private static Regex Refund => field ??= Regexes.Compile("退[款货回还汇]|冲正");
 
     /// <summary>建设银行 writes 6217…/张三.</summary>
-    [GeneratedRegex("^[0-9*]{6,}/")]
-    private static partial Regex AccountNumber();
+    private static Regex AccountNumber => field ??= Regexes.Compile("^[0-9*]{6,}/");
 }

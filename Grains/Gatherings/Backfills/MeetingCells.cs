@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Grains.Gatherings;
 
 /// <summary>Reads the cells of a table of past meetings as offices write them.</summary>
-public static partial class MeetingCells
+public static class MeetingCells
 {
     /// <summary>The usual word comes first.</summary>
     private static readonly (GatheringType Type, string[] Words)[] Kinds =
@@ -35,13 +35,13 @@ public static partial class MeetingCells
     /// <summary>The start, and the end if there is one: 14:00, 下午2点半, 9:00-10:30.</summary>
     internal static TimeOnly[] Times(string tidy) =>
         [
-            .. Clock()
+            .. Clock
                 .Matches(tidy)
                 .Select(it =>
                     (
                         Hour: Number(it.Groups["h"].Value),
                         Minute: it.Groups["half"].Success ? 30 : Number($"0{it.Groups["m"].Value}"),
-                        IsLate: Afternoon().IsMatch(tidy.AsSpan(0, it.Index))
+                        IsLate: Afternoon.IsMatch(tidy.AsSpan(0, it.Index))
                             || tidy.EndsWith("PM", StringComparison.Ordinal)
                     )
                 )
@@ -55,7 +55,7 @@ public static partial class MeetingCells
     /// <summary>90, 90分钟, 1.5小时; null for anything else.</summary>
     internal static int? Minutes(string tidy, string heading)
     {
-        if (Length().Match(tidy) is not { Success: true } length)
+        if (Length.Match(tidy) is not { Success: true } length)
         {
             return null;
         }
@@ -70,15 +70,15 @@ public static partial class MeetingCells
     internal static string[] Titles(string raw) =>
         [
             .. raw.Split(['\n', ';', '；'])
-                .Select(static it => Numbering().Replace(PlainText.Clean(it), ""))
+                .Select(static it => Numbering.Replace(PlainText.Clean(it), ""))
                 .Where(static it => it.Length > 0 && !TableText.IsNothing(TableText.Tidy(it))),
         ];
 
-    internal static bool IsEverybody(string tidy) => Everybody().IsMatch(tidy);
+    internal static bool IsEverybody(string tidy) => Everybody.IsMatch(tidy);
 
     /// <summary>The parts of a list of people, without remarks in brackets. A part may still hold spaces.</summary>
     internal static IEnumerable<string> Names(string raw) =>
-        Remark()
+        Remark
             .Replace(raw, "")
             .Split(['、', ',', '，', ';', '；', '/', '\n', '。'])
             .Select(TableText.Tidy)
@@ -86,23 +86,23 @@ public static partial class MeetingCells
 
     private static int Number(string digits) => int.Parse(digits, CultureInfo.InvariantCulture);
 
-    [GeneratedRegex("(?<![0-9:])(?<h>[0-9]{1,2})(:(?<m>[0-9]{2})(:[0-9]{2})?|[点时]((?<half>半)|(?<m>[0-9]{1,2}))?)")]
-    private static partial Regex Clock();
+    private static Regex Clock =>
+        field ??= Regexes.Compile(
+            "(?<![0-9:])(?<h>[0-9]{1,2})(:(?<m>[0-9]{2})(:[0-9]{2})?|[点时]((?<half>半)|(?<m>[0-9]{1,2}))?)"
+        );
 
-    [GeneratedRegex("下午|晚")]
-    private static partial Regex Afternoon();
+    private static Regex Afternoon => field ??= Regexes.Compile("下午|晚");
 
-    [GeneratedRegex(@"^(?<n>[0-9]{1,4}(\.[0-9]{1,2})?) ?((?<hours>个?小时|h)|(?<minutes>分钟?|min))?$")]
-    private static partial Regex Length();
+    private static Regex Length =>
+        field ??= Regexes.Compile(@"^(?<n>[0-9]{1,4}(\.[0-9]{1,2})?) ?((?<hours>个?小时|h)|(?<minutes>分钟?|min))?$");
 
-    [GeneratedRegex(@"^[（(]?([0-9]{1,2}|[一二三四五六七八九十]{1,2})[.、．)）](?![0-9]) ?")]
-    private static partial Regex Numbering();
+    private static Regex Numbering =>
+        field ??= Regexes.Compile(@"^[（(]?([0-9]{1,2}|[一二三四五六七八九十]{1,2})[.、．)）](?![0-9]) ?");
 
-    [GeneratedRegex(
-        "^(支部|本支部|本组)?(全体|全员|全部)(党员|委员|支委|人员|同志|成员)?(参加|到会|出席)?$|^(all|All)$"
-    )]
-    private static partial Regex Everybody();
+    private static Regex Everybody =>
+        field ??= Regexes.Compile(
+            "^(支部|本支部|本组)?(全体|全员|全部)(党员|委员|支委|人员|同志|成员)?(参加|到会|出席)?$|^(all|All)$"
+        );
 
-    [GeneratedRegex("[（(][^（()）]*[)）]")]
-    private static partial Regex Remark();
+    private static Regex Remark => field ??= Regexes.Compile("[（(][^（()）]*[)）]");
 }

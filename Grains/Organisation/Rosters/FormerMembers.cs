@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Grains.Organisation;
 
 /// <summary>Tells by their line who no longer belongs to the organisation whose roster still lists them.</summary>
-internal static partial class FormerMembers
+internal static class FormerMembers
 {
     private const int CellMost = 60;
 
@@ -56,48 +56,45 @@ internal static partial class FormerMembers
     public static bool Says(string heading, string cell) =>
         IsState(cell)
         || (
-            LeavingHeading().IsMatch(heading)
+            LeavingHeading.IsMatch(heading)
             && (
                 TableText.IsYes(cell)
                 || TableDate.Read(cell) is not null
-                || (When().IsMatch(heading) && cell.Any(char.IsDigit))
-                || (WhereOrWhy().IsMatch(heading) && !TableText.IsNo(cell) && !cell.StartsWith('未'))
+                || (When.IsMatch(heading) && cell.Any(char.IsDigit))
+                || (WhereOrWhy.IsMatch(heading) && !TableText.IsNo(cell) && !cell.StartsWith('未'))
             )
         );
 
     private static bool Mentions(string text) => text.AsSpan().ContainsAny(Words);
 
     private static bool IsState(string cell) =>
-        cell.Length <= CellMost && Mentions(cell) && State().IsMatch(TableText.Squeeze(cell));
+        cell.Length <= CellMost && Mentions(cell) && State.IsMatch(TableText.Squeeze(cell));
 
     // The day of leaving is still ahead, or they came after it.
     private static bool IsHere(TableRecord row, SideColumns side, DateOnly today)
     {
-        var left = Latest(LeavingHeading());
-        return left > today || Latest(ArrivalHeading()) >= left;
+        var left = Latest(LeavingHeading);
+        return left > today || Latest(ArrivalHeading) >= left;
 
         DateOnly? Latest(Regex heading) =>
             side.All.Where(it => heading.IsMatch(it.Heading)).Max(it => TableDate.Read(row.Plain(it.Column))?.First);
     }
 
-    [GeneratedRegex(
-        $"^(?!原[^因]|.*(转入|拟|计划|申请|[父母]))(.*({Leaving}|转往|减少|离开(本?支部|党?组织|日期|时间)|党籍终止|终止党籍))"
-    )]
-    private static partial Regex LeavingHeading();
+    private static Regex LeavingHeading =>
+        field ??= Regexes.Compile(
+            $"^(?!原[^因]|.*(转入|拟|计划|申请|[父母]))(.*({Leaving}|转往|减少|离开(本?支部|党?组织|日期|时间)|党籍终止|终止党籍))"
+        );
 
-    [GeneratedRegex("时间|日期|年月")]
-    private static partial Regex When();
+    private static Regex When => field ??= Regexes.Compile("时间|日期|年月");
 
-    [GeneratedRegex("转入|调入|转回|恢复")]
-    private static partial Regex ArrivalHeading();
+    private static Regex ArrivalHeading => field ??= Regexes.Compile("转入|调入|转回|恢复");
 
     /// <summary>Not 转出单位, which on a list of arrivals is where somebody came from.</summary>
-    [GeneratedRegex("原因|去向|转往|转出[至到]")]
-    private static partial Regex WhereOrWhy();
+    private static Regex WhereOrWhy => field ??= Regexes.Compile("原因|去向|转往|转出[至到]");
 
     /// <summary>2025年已转出 and 转出至某支部, but neither 配偶去世 nor 转出后又转回.</summary>
-    [GeneratedRegex(
-        $@"^(?!.*(转入|转回|恢复|办理中|未))(党员|组织关系|党籍|因病|[已于被经]|[-0-9./年月日,])*({Leaving}|历史党员)(党员|人员)?($|[至到往,(。0-9])"
-    )]
-    private static partial Regex State();
+    private static Regex State =>
+        field ??= Regexes.Compile(
+            $@"^(?!.*(转入|转回|恢复|办理中|未))(党员|组织关系|党籍|因病|[已于被经]|[-0-9./年月日,])*({Leaving}|历史党员)(党员|人员)?($|[至到往,(。0-9])"
+        );
 }

@@ -25,7 +25,7 @@ internal enum CategorySource
 }
 
 /// <summary>Finds the category of each person of one sheet. 正式党员 is the default only where nothing contradicts it.</summary>
-internal sealed partial class RosterCategories(SideColumns side, DateOnly today, Category? chosen)
+internal sealed class RosterCategories(SideColumns side, DateOnly today, Category? chosen)
 {
     /// <summary>Probation lasts a year and can be extended by one; a roster may lag behind by another.</summary>
     private const int ProbationYearsMost = 3;
@@ -43,11 +43,11 @@ internal sealed partial class RosterCategories(SideColumns side, DateOnly today,
     /// <summary>It follows people on their way to membership.</summary>
     private readonly bool _isLedger =
         side.Steps.Any(static it => it.Reached is Category.Activist or Category.Candidate)
-        || Ledger().IsMatch(TableText.Squeeze($"{side.Sheet.Name}/{side.Sheet.Title}"));
+        || Ledger.IsMatch(TableText.Squeeze($"{side.Sheet.Name}/{side.Sheet.Title}"));
 
     /// <summary>Its title or its column of categories names people who are no members.</summary>
     private readonly bool _listsOthers =
-        NoMember().IsMatch(TableText.Squeeze(side.Sheet.Title))
+        NoMember.IsMatch(TableText.Squeeze(side.Sheet.Title))
         || side.Sheet.FirstRows.Any(it =>
             RosterWords.ToCategory(TableText.Tidy(it[side.Sheet.ColumnOf(RosterColumn.Category)])) is { } category
             && !RosterWords.HasJoined(category)
@@ -98,7 +98,7 @@ internal sealed partial class RosterCategories(SideColumns side, DateOnly today,
         if (
             TableText.IsYes(row.Plain(RosterColumn.Probation))
             || row.Row.Cells.Any(static it =>
-                it.Length <= Table.CellMost && Probationary().IsMatch(TableText.Squeeze(it))
+                it.Length <= Table.CellMost && Probationary.IsMatch(TableText.Squeeze(it))
             )
         )
         {
@@ -113,7 +113,7 @@ internal sealed partial class RosterCategories(SideColumns side, DateOnly today,
         var onTheWay = LastStep(row) is { } step && !RosterWords.HasJoined(step) ? step : (Category?)null;
         if (
             row.Plain(RosterColumn.InParty) is var inParty && (TableText.IsNo(inParty) || inParty == "非党员")
-            || (!isMember && side.All.Any(it => IsOfToday(it.Heading) && Public().IsMatch(row.Plain(it.Column))))
+            || (!isMember && side.All.Any(it => IsOfToday(it.Heading) && Public.IsMatch(row.Plain(it.Column))))
         )
         {
             return onTheWay ?? Category.Guest;
@@ -153,7 +153,7 @@ internal sealed partial class RosterCategories(SideColumns side, DateOnly today,
             && (
                 _listsOthers
                 || LastStep(row) is not null
-                || side.All.Any(it => NoMember().IsMatch(TableText.Shorten(row.Plain(it.Column), CellMost)))
+                || side.All.Any(it => NoMember.IsMatch(TableText.Shorten(row.Plain(it.Column), CellMost)))
             )
         );
 
@@ -208,17 +208,15 @@ internal sealed partial class RosterCategories(SideColumns side, DateOnly today,
         : null;
 
     /// <summary>Not 预备役, and not 2019年预备党员转正.</summary>
-    [GeneratedRegex(
-        @"(^|[(,;、]|现为|系)(中共)?预备(党员|期[内中]?)?($|[),;、。(]|至|到)(?!.*[已期]转正)|^(尚?未|待)转正$"
-    )]
-    private static partial Regex Probationary();
+    private static Regex Probationary =>
+        field ??= Regexes.Compile(
+            @"(^|[(,;、]|现为|系)(中共)?预备(党员|期[内中]?)?($|[),;、。(]|至|到)(?!.*[已期]转正)|^(尚?未|待)转正$"
+        );
 
-    [GeneratedRegex("^(群众|(共青)?团员|非(中共)?党员)$")]
-    private static partial Regex Public();
+    private static Regex Public => field ??= Regexes.Compile("^(群众|(共青)?团员|非(中共)?党员)$");
 
-    [GeneratedRegex("积极分子|发展对象|培养对象|申请人|入党申请|申请入党|申请书|非党员")]
-    private static partial Regex NoMember();
+    private static Regex NoMember =>
+        field ??= Regexes.Compile("积极分子|发展对象|培养对象|申请人|入党申请|申请入党|申请书|非党员");
 
-    [GeneratedRegex("发展(党员|工作|情况|台账)|党员发展|入党(流程|进度|台账)")]
-    private static partial Regex Ledger();
+    private static Regex Ledger => field ??= Regexes.Compile("发展(党员|工作|情况|台账)|党员发展|入党(流程|进度|台账)");
 }

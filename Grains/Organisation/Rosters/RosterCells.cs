@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Grains.Organisation;
 
 /// <summary>Reads the cells of a person's line, and adds what is wrong with any of them to the problems.</summary>
-internal sealed partial class RosterCells(TableReading reading, DateOnly today)
+internal sealed class RosterCells(TableReading reading, DateOnly today)
 {
     private const int NameMost = 50;
     private const int DepartmentMost = 100;
@@ -149,13 +149,13 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
             return null;
         }
 
-        if (TwoNames().IsMatch(row.Plain(RosterColumn.Name)))
+        if (TwoNames.IsMatch(row.Plain(RosterColumn.Name)))
         {
             Add(RosterProblem.TwoNames(row.Line));
             return null;
         }
 
-        var name = RosterWords.ToName(cell[^1] is ')' or '）' ? OnProbation().Replace(cell, "") : cell);
+        var name = RosterWords.ToName(cell[^1] is ')' or '）' ? OnProbation.Replace(cell, "") : cell);
         Add(name is null ? RosterProblem.Name(row.Line) : null);
         if (name is [.., ')' or '）'])
         {
@@ -191,7 +191,7 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
         }
 
         // The column may have the format of an amount.
-        if ((RosterWords.ToPhone(cell) ?? RosterWords.ToPhone(Decimals().Replace(cell, ""))) is { } whole)
+        if ((RosterWords.ToPhone(cell) ?? RosterWords.ToPhone(Decimals.Replace(cell, ""))) is { } whole)
         {
             return whole;
         }
@@ -258,15 +258,13 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
     }
 
     /// <summary>Not 欧阳 知秋, and not a name that is aligned character by character.</summary>
-    [GeneratedRegex(
-        @"^(?!(欧阳|司马|上官|诸葛|司徒|东方|皇甫|尉迟|公孙|慕容|长孙|宇文|令狐|夏侯|端木|闻人|南宫|轩辕|独孤|申屠) \S+$)"
-            + @"\p{IsCJKUnifiedIdeographs}{2,3}( +\p{IsCJKUnifiedIdeographs}{2,3})+$"
-    )]
-    private static partial Regex TwoNames();
+    private static Regex TwoNames =>
+        field ??= Regexes.Compile(
+            @"^(?!(欧阳|司马|上官|诸葛|司徒|东方|皇甫|尉迟|公孙|慕容|长孙|宇文|令狐|夏侯|端木|闻人|南宫|轩辕|独孤|申屠) \S+$)"
+                + @"\p{IsCJKUnifiedIdeographs}{2,3}( +\p{IsCJKUnifiedIdeographs}{2,3})+$"
+        );
 
-    [GeneratedRegex(@"(?<=.)\s*[(（]预备(党员)?[)）]$")]
-    private static partial Regex OnProbation();
+    private static Regex OnProbation => field ??= Regexes.Compile(@"(?<=.)\s*[(（]预备(党员)?[)）]$");
 
-    [GeneratedRegex(@",(?=[0-9]{3})|\.0+$")]
-    private static partial Regex Decimals();
+    private static Regex Decimals => field ??= Regexes.Compile(@",(?=[0-9]{3})|\.0+$");
 }

@@ -3,19 +3,19 @@ using System.Text.RegularExpressions;
 namespace Grains.Organisation;
 
 /// <summary>Finds or adds the 党小组 that a line names, in its column or in the section above it, and tells who leads it.</summary>
-internal sealed partial class RosterGroups(RosterTree tree, TableReading reading)
+internal sealed class RosterGroups(RosterTree tree, TableReading reading)
 {
     private readonly Dictionary<(string Branch, string Stem), RosterNode> _found = [];
 
     /// <summary>Most cells of a column name a group, as 第一党小组 and 第2小组 do and QC小组 does not.</summary>
-    public static bool AreGroups(IReadOnlyList<string> cells) => cells.Count(GroupName().IsMatch) * 2 > cells.Count;
+    public static bool AreGroups(IReadOnlyList<string> cells) => cells.Count(GroupName.IsMatch) * 2 > cells.Count;
 
     /// <summary>第二党小组组长 does not lead 第一党小组.</summary>
     public static bool MayLead(RosterPostWord post, RosterNode[] lineage) =>
         lineage is [.., var branch, { Kind: NodeKind.Group } group]
         && (
             post.Name is not null
-            || Stem(LeaderEnding().Replace(post.Written, ""), branch) is var stem
+            || Stem(LeaderEnding.Replace(post.Written, ""), branch) is var stem
                 && (stem == "" || stem == Stem(group.Name, branch))
         );
 
@@ -24,7 +24,7 @@ internal sealed partial class RosterGroups(RosterTree tree, TableReading reading
     /// post.
     /// </summary>
     public static bool Leads(TableRecord row, SideColumns side, string? name) =>
-        LeaderMark().IsMatch(row.Plain(RosterColumn.Group))
+        LeaderMark.IsMatch(row.Plain(RosterColumn.Group))
         || side.All.Any(it =>
             row.Plain(it.Column) is var cell
             && cell.EndsWith('长')
@@ -44,9 +44,9 @@ internal sealed partial class RosterGroups(RosterTree tree, TableReading reading
     public RosterNode[]? Of(TableRecord row, RosterNode[] lineage)
     {
         var written = row.Sheet.Has(RosterColumn.Group)
-            ? LeaderMark().Replace(row.Text(RosterColumn.Group), "")
-            : Section().Match(row.Sheet.Sections is [.., var section] ? section : "").Groups["name"].Value;
-        if (written.Length == 0 || NoGroup().IsMatch(written))
+            ? LeaderMark.Replace(row.Text(RosterColumn.Group), "")
+            : Section.Match(row.Sheet.Sections is [.., var section] ? section : "").Groups["name"].Value;
+        if (written.Length == 0 || NoGroup.IsMatch(written))
         {
             return null;
         }
@@ -79,7 +79,7 @@ internal sealed partial class RosterGroups(RosterTree tree, TableReading reading
 
     /// <summary>What 1, 一组, 第1小组 and 青禾党支部第一党小组 have in common.</summary>
     private static string Stem(string name, RosterNode branch) =>
-        Frame().Replace(TableText.Digits(TableText.Squeeze(Own(name, branch))), "");
+        Frame.Replace(TableText.Digits(TableText.Squeeze(Own(name, branch))), "");
 
     private static string Own(string name, RosterNode branch) =>
         name.StartsWith(branch.Name, StringComparison.Ordinal)
@@ -88,7 +88,7 @@ internal sealed partial class RosterGroups(RosterTree tree, TableReading reading
 
     private static string NameOf(string written) =>
         written.EndsWith("小组", StringComparison.Ordinal) ? written
-        : Numbered().Match(written) is { Success: true } numbered ? $"第{numbered.Groups["number"].Value}党小组"
+        : Numbered.Match(written) is { Success: true } numbered ? $"第{numbered.Groups["number"].Value}党小组"
         : $"{written.TrimEnd('组')}党小组";
 
     private RosterNode? Find(RosterNode[] above, string written, int line)
@@ -111,26 +111,22 @@ internal sealed partial class RosterGroups(RosterTree tree, TableReading reading
         return group is null ? null : _found[(branch.Id, stem)] = group;
     }
 
-    [GeneratedRegex(@"党小组(\(.*\))?$|^第?[0-9一二三四五六七八九十]+小组$")]
-    private static partial Regex GroupName();
+    private static Regex GroupName =>
+        field ??= Regexes.Compile(@"党小组(\(.*\))?$|^第?[0-9一二三四五六七八九十]+小组$");
 
-    [GeneratedRegex(
-        @"^([(（]?[0-9一二三四五六七八九十]+[)）、.．])?\s*(?<name>\S{1,30}?党小组|第[0-9一二三四五六七八九十]+小组)(?!组?长)"
-    )]
-    private static partial Regex Section();
+    private static Regex Section =>
+        field ??= Regexes.Compile(
+            @"^([(（]?[0-9一二三四五六七八九十]+[)）、.．])?\s*(?<name>\S{1,30}?党小组|第[0-9一二三四五六七八九十]+小组)(?!组?长)"
+        );
 
-    [GeneratedRegex("^(暂?[未不无没]有?(分|编|编入|参加|划分|设)?党?(小?组)?|待定|待分组?|否)$")]
-    private static partial Regex NoGroup();
+    private static Regex NoGroup =>
+        field ??= Regexes.Compile("^(暂?[未不无没]有?(分|编|编入|参加|划分|设)?党?(小?组)?|待定|待分组?|否)$");
 
-    [GeneratedRegex(@"\s*[(（](党?小)?组长[)）]$|(?<=组)\s*组?长$")]
-    private static partial Regex LeaderMark();
+    private static Regex LeaderMark => field ??= Regexes.Compile(@"\s*[(（](党?小)?组长[)）]$|(?<=组)\s*组?长$");
 
-    [GeneratedRegex("(?<=组)组?长$|^组长$")]
-    private static partial Regex LeaderEnding();
+    private static Regex LeaderEnding => field ??= Regexes.Compile("(?<=组)组?长$|^组长$");
 
-    [GeneratedRegex("^第?0*(?=[0-9])|党?小?组$")]
-    private static partial Regex Frame();
+    private static Regex Frame => field ??= Regexes.Compile("^第?0*(?=[0-9])|党?小?组$");
 
-    [GeneratedRegex("^第?0*(?<number>[0-9一二三四五六七八九十]+)组?$")]
-    private static partial Regex Numbered();
+    private static Regex Numbered => field ??= Regexes.Compile("^第?0*(?<number>[0-9一二三四五六七八九十]+)组?$");
 }

@@ -8,7 +8,7 @@ namespace Grains.Organisation;
 public readonly record struct RosterLevel(string Name, NodeKind? Kind);
 
 /// <summary>Paths such as <c>示例集团党委/总部党委/第一党总支/研发党支部</c>, and the kind of node that a name tells.</summary>
-public static partial class RosterPath
+public static class RosterPath
 {
     public const int DepthMost = 12;
 
@@ -58,7 +58,7 @@ public static partial class RosterPath
     /// </summary>
     public static string Likeness(string name)
     {
-        var plain = Party().Replace(TableText.Digits(TableText.Squeeze(AsLevel(name))), "");
+        var plain = Party.Replace(TableText.Digits(TableText.Squeeze(AsLevel(name))), "");
         var ending = Array.Find(Endings, it => plain.EndsWith(it.Ending, StringComparison.Ordinal));
         return ending.Ending is null || (ending.Kind == NodeKind.Committee && ending.Ending is not ("委员会" or "党委"))
             ? plain
@@ -109,6 +109,5 @@ public static partial class RosterPath
         return null;
     }
 
-    [GeneratedRegex("^(中国共产党|中共)|第(?=[0-9])")]
-    private static partial Regex Party();
+    private static Regex Party => field ??= Regexes.Compile("^(中国共产党|中共)|第(?=[0-9])");
 }

@@ -13,7 +13,7 @@ public readonly record struct RosterPostWord(string Written, Role Role, NodeKind
 public sealed record RosterPosts(List<RosterPostWord> Posts, List<string> Others, List<string> Unknown);
 
 /// <summary>Posts such as <c>书记兼纪检委员</c>, <c>党总支副书记</c>, <c>总部党委书记、宣传委员</c>.</summary>
-public static partial class RosterPost
+public static class RosterPost
 {
     private static readonly (string Ending, Role Role)[] Roles =
     [
@@ -44,21 +44,21 @@ public static partial class RosterPost
     public static RosterPosts Read(string cell, bool isParty, bool isEarlierExport = false)
     {
         var (read, isInOtherBody) = (new RosterPosts([], [], []), false);
-        foreach (var written in Parts(cell).Where(static it => !TableText.IsNothing(it) && !NoPost().IsMatch(it)))
+        foreach (var written in Parts(cell).Where(static it => !TableText.IsNothing(it) && !NoPost.IsMatch(it)))
         {
             // 组织、宣传委员 are two posts.
             var part = written is "组织" or "宣传" or "纪检" && cell.Contains('委') ? $"{written}委员" : written;
             var (ending, role) = Array.Find(Roles, known => part.EndsWith(known.Ending, StringComparison.Ordinal));
             // 团支部书记、组织委员 are both the League's, unless the column is the Party's.
             isInOtherBody =
-                Body().IsMatch(part) || (isInOtherBody && part == ending && (!isParty || role == Role.CommitteeMember));
+                Body.IsMatch(part) || (isInOtherBody && part == ending && (!isParty || role == Role.CommitteeMember));
             // 机关党委财务 names whose post it is.
             var isJob =
                 !isParty
                 && (ending == "运营" || (ending == "财务" && !isEarlierExport))
                 && RosterPath.Split(part[..^ending.Length])[^1].Kind is null;
             var isPost = part == ending && role is Role.Clerk or Role.DisciplineSecretary;
-            if (!isPost && (isInOtherBody || Elsewhere().IsMatch(part) || isJob))
+            if (!isPost && (isInOtherBody || Elsewhere.IsMatch(part) || isJob))
             {
                 read.Others.Add(written);
             }
@@ -80,8 +80,7 @@ public static partial class RosterPost
     /// post, and for one that names an organisation only.
     /// </summary>
     public static RosterPostWord? WithoutPortfolio(RosterPostWord post) =>
-        post is { Role: Role.CommitteeMember, Name: { } whose }
-        && AnyPortfolio().Match(whose) is { Success: true } parts
+        post is { Role: Role.CommitteeMember, Name: { } whose } && AnyPortfolio.Match(whose) is { Success: true } parts
             ? Of(post.Written, parts.Groups["whose"].Value, post.Role)
             : null;
 
@@ -112,7 +111,7 @@ public static partial class RosterPost
     private static IEnumerable<string> Parts(string cell)
     {
         var text = cell.Replace("组宣委员", "组织委员、宣传委员", StringComparison.Ordinal);
-        foreach (var listed in Between().Split(Short().Replace(text, "支部委员")))
+        foreach (var listed in Between.Split(Short.Replace(text, "支部委员")))
         {
             var begun = "";
             foreach (var word in listed.Split(' ', StringSplitOptions.RemoveEmptyEntries))
@@ -121,7 +120,7 @@ public static partial class RosterPost
                 if (
                     word.Length > 1
                     && RosterPath.Split(begun)[^1].Kind is null
-                    && Body().Match(begun) is not { Success: true, Groups: [_, { Length: 0 }] }
+                    && Body.Match(begun) is not { Success: true, Groups: [_, { Length: 0 }] }
                 )
                 {
                     yield return begun;
@@ -148,7 +147,7 @@ public static partial class RosterPost
             "党总支" or "总支" or "党总支部" or "总支部" => new(written, role, NodeKind.GeneralBranch, null),
             "党支部" or "支部" or "支部委员会" or "支委会" => new(written, role, NodeKind.Branch, null),
             "党小组" => new(written, role, NodeKind.Group, null),
-            _ when role == Role.CommitteeMember && Portfolio().Match(whose) is { Success: true } portfolio => Of(
+            _ when role == Role.CommitteeMember && Portfolio.Match(whose) is { Success: true } portfolio => Of(
                 written,
                 whose[..portfolio.Index],
                 role
@@ -158,35 +157,34 @@ public static partial class RosterPost
         };
 
     /// <summary>A bracket parts posts unless it stands inside an organisation's name.</summary>
-    [GeneratedRegex(
-        @"[、;,+/|&]|兼任?|\((?![^)]*\)\S*(支部|党委|总支))|\)(?!\S*(支部|党委|总支))",
-        RegexOptions.ExplicitCapture
-    )]
-    private static partial Regex Between();
+    private static Regex Between =>
+        field ??= Regexes.Compile(
+            @"[、;,+/|&]|兼任?|\((?![^)]*\)\S*(支部|党委|总支))|\)(?!\S*(支部|党委|总支))",
+            RegexOptions.ExplicitCapture
+        );
 
-    [GeneratedRegex("(?<![总团])支委(会?(委员|成员))?(?![会员])")]
-    private static partial Regex Short();
+    private static Regex Short => field ??= Regexes.Compile("(?<![总团])支委(会?(委员|成员))?(?![会员])");
 
-    [GeneratedRegex("^((普通|一般|正式|预备|中共)?党员|无职务|无职|否|主持工作|代理?|专职|职)$")]
-    private static partial Regex NoPost();
+    private static Regex NoPost =>
+        field ??= Regexes.Compile("^((普通|一般|正式|预备|中共)?党员|无职务|无职|否|主持工作|代理?|专职|职)$");
 
     /// <summary>Another body, and the post in it. A branch may have its name, as 工会党支部 does.</summary>
-    [GeneratedRegex(
-        "(?:工会|共青团|妇联|妇委会?|职代会|政协|纪委|监委|村委会?|居委会?|(?<![集兵社剧])团(?:委|总支|支部?))(副?书记|副?主[席任]|.{0,2}委员|)$"
-    )]
-    private static partial Regex Body();
+    private static Regex Body =>
+        field ??= Regexes.Compile(
+            "(?:工会|共青团|妇联|妇委会?|职代会|政协|纪委|监委|村委会?|居委会?|(?<![集兵社剧])团(?:委|总支|支部?))(副?书记|副?主[席任]|.{0,2}委员|)$"
+        );
 
     /// <summary>Former posts, and Party work that is no post.</summary>
-    [GeneratedRegex(
-        "^(原|前|曾任)(任|党|支部|总支|副?书记|组织|宣传|纪检|委员)|^党建指导员$|(干事|党务工作者|联络员|副组长)$"
-    )]
-    private static partial Regex Elsewhere();
+    private static Regex Elsewhere =>
+        field ??= Regexes.Compile(
+            "^(原|前|曾任)(任|党|支部|总支|副?书记|组织|宣传|纪检|委员)|^党建指导员$|(干事|党务工作者|联络员|副组长)$"
+        );
 
-    [GeneratedRegex(
-        "(青年|青工|统战|群工|群团|群众|保密|保卫|生活|文体|文娱|学习|妇女|女工|安全|生产|武装|政法|民族|科技|老干|劳动)(工作)?$"
-    )]
-    private static partial Regex Portfolio();
+    private static Regex Portfolio =>
+        field ??= Regexes.Compile(
+            "(青年|青工|统战|群工|群团|群众|保密|保卫|生活|文体|文娱|学习|妇女|女工|安全|生产|武装|政法|民族|科技|老干|劳动)(工作)?$"
+        );
 
-    [GeneratedRegex("^(?<whose>.*(支部|总支|党委|工委|委员会))?((?!支部|总支|委).){1,6}$")]
-    private static partial Regex AnyPortfolio();
+    private static Regex AnyPortfolio =>
+        field ??= Regexes.Compile("^(?<whose>.*(支部|总支|党委|工委|委员会))?((?!支部|总支|委).){1,6}$");
 }

@@ -6,7 +6,7 @@ namespace Grains.Organisation;
 /// <summary>
 /// The words of a roster's cells, tidied before: category, relation, dates and phones in the forms offices use.
 /// </summary>
-public static partial class RosterWords
+public static class RosterWords
 {
     /// <summary>No one joined before the Party was founded.</summary>
     public static readonly DateOnly Earliest = new(1921, 7, 1);
@@ -52,10 +52,10 @@ public static partial class RosterWords
 
     /// <summary>Also of 中共正式党员, 退休党员 and 党员(预备); null where the word names none.</summary>
     public static Category? ToCategory(string word) =>
-        Find(Categories, word) ?? Find(Categories, NoCategory().Replace(word, ""));
+        Find(Categories, word) ?? Find(Categories, NoCategory.Replace(word, ""));
 
     /// <summary>True for a cell that only says whether somebody still works, such as 在职.</summary>
-    public static bool SaysNoCategory(string word) => NoCategory().Replace(word, "") is "" or "人员";
+    public static bool SaysNoCategory(string word) => NoCategory.Replace(word, "") is "" or "人员";
 
     /// <summary>The kind of an organisation; null where the word is none.</summary>
     public static NodeKind? ToKind(string word) => Find(Kinds, word);
@@ -173,7 +173,7 @@ public static partial class RosterWords
     /// <summary>The numbers in a cell that lists several, or puts a word before one; mobiles first.</summary>
     public static List<string> ToPhones(string cell) =>
         [
-            .. Dialled()
+            .. Dialled
                 .Matches(cell)
                 .Select(static it => ToPhone(it.Value))
                 .OfType<string>()
@@ -207,7 +207,7 @@ public static partial class RosterWords
             )
             : word;
         // Older systems keep rare characters in the private use area. Planes 2 and 3 gain new ones every year.
-        return Bracketed()
+        return Bracketed
             .Replace(name, "")
             .EnumerateRunes()
             .All(static rune =>
@@ -232,16 +232,15 @@ public static partial class RosterWords
             _ => "非在册（不明）",
         };
 
-    [GeneratedRegex(@"(?<=.)[(（][\p{L}，、]{1,10}[)）]$")]
-    private static partial Regex Bracketed();
+    private static Regex Bracketed => field ??= Regexes.Compile(@"(?<=.)[(（][\p{L}，、]{1,10}[)）]$");
 
-    [GeneratedRegex(
-        @"(?<![0-9])((\+|00)?86[ -]?)?(1[0-9]{2}[ -]?[0-9]{4}[ -]?[0-9]{4}|\(?0[0-9]{2,3}\)?[ -]?[0-9]{7,8})(?![0-9])"
-    )]
-    private static partial Regex Dialled();
+    private static Regex Dialled =>
+        field ??= Regexes.Compile(
+            @"(?<![0-9])((\+|00)?86[ -]?)?(1[0-9]{2}[ -]?[0-9]{4}[ -]?[0-9]{4}|\(?0[0-9]{2,3}\)?[ -]?[0-9]{7,8})(?![0-9])"
+        );
 
-    [GeneratedRegex("中国共产党|中共|在职|在岗|离退休|退休|离休|流动|在册|正常|阶段$|[() ]")]
-    private static partial Regex NoCategory();
+    private static Regex NoCategory =>
+        field ??= Regexes.Compile("中国共产党|中共|在职|在岗|离退休|退休|离休|流动|在册|正常|阶段$|[() ]");
 
     private static T? Find<T>(Dictionary<T, string[]> known, string word)
         where T : struct

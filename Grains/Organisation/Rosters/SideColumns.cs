@@ -6,7 +6,7 @@ namespace Grains.Organisation;
 /// The columns of a sheet of people that hold none of a roster's values, but whose cells may contradict a default: dates of
 /// steps, ticks below a post, a category under any heading. A heading only says what its column is about; the cell decides.
 /// </summary>
-internal sealed partial class SideColumns
+internal sealed class SideColumns
 {
     public SideColumns(TableSheet sheet)
     {
@@ -32,7 +32,7 @@ internal sealed partial class SideColumns
             )
             select (column, post),
         ];
-        Registered = [.. All.Where(static it => AsksRegistered().IsMatch(it.Heading)).Select(static it => it.Column)];
+        Registered = [.. All.Where(static it => AsksRegistered.IsMatch(it.Heading)).Select(static it => it.Column)];
     }
 
     public TableSheet Sheet { get; }
@@ -53,15 +53,15 @@ internal sealed partial class SideColumns
     /// <summary>Null where the heading names no step that has been taken.</summary>
     public static Category? StepOf(string heading) =>
         IsAboutOtherTimes(heading) ? null
-        : Confirmation().IsMatch(heading) ? Category.Full
+        : Confirmation.IsMatch(heading) ? Category.Full
         : heading.Contains("预备", StringComparison.Ordinal) && !heading.Contains('役') ? Category.Probationary
         : heading.Contains("发展对象", StringComparison.Ordinal) ? Category.Candidate
         : heading.Contains("积极分子", StringComparison.Ordinal) ? Category.Activist
-        : Application().IsMatch(heading) ? Category.Applicant
+        : Application.IsMatch(heading) ? Category.Applicant
         : null;
 
     /// <summary>入党前政治面貌 and 拟发展时间 say nothing about today.</summary>
-    public static bool IsAboutOtherTimes(string heading) => OtherTimes().IsMatch(heading);
+    public static bool IsAboutOtherTimes(string heading) => OtherTimes.IsMatch(heading);
 
     public static bool IsDateOrTick(string cell) =>
         TableText.IsYes(cell) || TableText.IsNo(cell) || TableDate.Read(cell) is not null;
@@ -78,21 +78,20 @@ internal sealed partial class SideColumns
     // 学术委员 and 销售组长 are no posts.
     private static IEnumerable<RosterPostWord> PostsIn(string heading) =>
         RosterPost
-            .Read(Question().Replace(TableText.Squeeze(heading), ""), isParty: false)
+            .Read(Question.Replace(TableText.Squeeze(heading), ""), isParty: false)
             .Posts.Where(static it => it.Name is null);
 
-    [GeneratedRegex("^原|入党前|入党时(?!间)|拟|计划|预计|目标|下一?步|延[长期]|按期|取消|期满|应转正")]
-    private static partial Regex OtherTimes();
+    private static Regex OtherTimes =>
+        field ??= Regexes.Compile("^原|入党前|入党时(?!间)|拟|计划|预计|目标|下一?步|延[长期]|按期|取消|期满|应转正");
 
-    [GeneratedRegex("转正(?!申请)|正式党员|^是否(为|是)?正式$|^(类别)?正式$")]
-    private static partial Regex Confirmation();
+    private static Regex Confirmation =>
+        field ??= Regexes.Compile("转正(?!申请)|正式党员|^是否(为|是)?正式$|^(类别)?正式$");
 
-    [GeneratedRegex("入党申请|申请入党|^(?!.*转正).*申请[书人]|^(递交|提交)?申请的?(日期|时间)")]
-    private static partial Regex Application();
+    private static Regex Application =>
+        field ??= Regexes.Compile("入党申请|申请入党|^(?!.*转正).*申请[书人]|^(递交|提交)?申请的?(日期|时间)");
 
-    [GeneratedRegex(@"^(党内职务)?(是否(为|是|担任|兼任|任)?)?|\(.*\)$")]
-    private static partial Regex Question();
+    private static Regex Question => field ??= Regexes.Compile(@"^(党内职务)?(是否(为|是|担任|兼任|任)?)?|\(.*\)$");
 
-    [GeneratedRegex("^(组织关系)?是否(在册(党员)?|在本(支部|单位|组织))$")]
-    private static partial Regex AsksRegistered();
+    private static Regex AsksRegistered =>
+        field ??= Regexes.Compile("^(组织关系)?是否(在册(党员)?|在本(支部|单位|组织))$");
 }

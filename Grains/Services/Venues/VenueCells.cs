@@ -4,11 +4,11 @@ using System.Text.RegularExpressions;
 namespace Grains.Services;
 
 /// <summary>Coordinates and opening hours as lists of venues write them. The cells are tidied before.</summary>
-internal static partial class VenueCells
+internal static class VenueCells
 {
     /// <summary>东经116°18′36″ as 116.31. Anything else stays as it is.</summary>
     public static string Degrees(string cell) =>
-        Angle().Match(cell) is { Success: true } angle
+        Angle.Match(cell) is { Success: true } angle
             ? (Part(angle, "d") + (Part(angle, "m") / 60) + (Part(angle, "s") / 3_600)).ToString(
                 CultureInfo.InvariantCulture
             )
@@ -29,7 +29,7 @@ internal static partial class VenueCells
     /// </summary>
     public static (int Opens, int Closes)? Hours(string cell)
     {
-        int[] times = [.. Time().Matches(cell).Select(Minutes)];
+        int[] times = [.. Time.Matches(cell).Select(Minutes)];
         return times is [var first, .., var last] && first < last && last <= 24 * 60 ? (first, last) : null;
 
         static int Minutes(Match time) =>
@@ -41,11 +41,13 @@ internal static partial class VenueCells
     private static decimal Part(Match match, string name) =>
         match.Groups[name] is { Success: true } part ? decimal.Parse(part.ValueSpan, CultureInfo.InvariantCulture) : 0;
 
-    [GeneratedRegex(
-        """^(东经|北纬|[EN])? ?(?<d>[0-9]{1,3}(\.[0-9]+)?)([°度] ?((?<m>[0-5]?[0-9](\.[0-9]+)?)[′'’分] ?((?<s>[0-5]?[0-9](\.[0-9]+)?)[″"”′'秒]*)?)?)? ?[EN]?$"""
-    )]
-    private static partial Regex Angle();
+    private static Regex Angle =>
+        field ??= Regexes.Compile(
+            """^(东经|北纬|[EN])? ?(?<d>[0-9]{1,3}(\.[0-9]+)?)([°度] ?((?<m>[0-5]?[0-9](\.[0-9]+)?)[′'’分] ?((?<s>[0-5]?[0-9](\.[0-9]+)?)[″"”′'秒]*)?)?)? ?[EN]?$"""
+        );
 
-    [GeneratedRegex("((?<=(?<pm>下午|晚上?)[^上,;]{0,12}))?(?<h>[0-2]?[0-9])[:点时]((?<m>[0-5][0-9])|(?<half>半))?")]
-    private static partial Regex Time();
+    private static Regex Time =>
+        field ??= Regexes.Compile(
+            "((?<=(?<pm>下午|晚上?)[^上,;]{0,12}))?(?<h>[0-2]?[0-9])[:点时]((?<m>[0-5][0-9])|(?<half>半))?"
+        );
 }

@@ -5,7 +5,7 @@ using Storage;
 namespace Grains.Study;
 
 /// <summary>Reads the lines of a question bank, and adds what is wrong with any of them to the problems.</summary>
-internal sealed partial class QuestionLines(TableReading reading)
+internal sealed class QuestionLines(TableReading reading)
 {
     private const string Marks = "ABCDEFGHIJ1234567890一二三四五六七八九十";
     private const int MarksOfAKind = 10;
@@ -28,9 +28,9 @@ internal sealed partial class QuestionLines(TableReading reading)
         string[] offered = [.. options.Where(static it => it.Length > 0)];
         var problem =
             text.Length == 0 ? TableProblem.Blank(row.Line, QuestionColumn.Text)
-            : (right is null && SeveralLetters().IsMatch(answer)) || (Multiple().IsMatch(type) && right is null)
+            : (right is null && SeveralLetters.IsMatch(answer)) || (Multiple.IsMatch(type) && right is null)
                 ? QuestionProblem.SeveralAnswers(row.Line)
-            : offered.Length == 0 || Written().IsMatch(type) ? QuestionProblem.NoOptions(row.Line)
+            : offered.Length == 0 || Written.IsMatch(type) ? QuestionProblem.NoOptions(row.Line)
             : answer.Length == 0 ? TableProblem.Blank(row.Line, QuestionColumn.Answer)
             : offered.Length is < 2 or > QuizRules.OptionsMost || offered.Distinct().Count() < offered.Length
                 ? QuestionProblem.Options(row.Line)
@@ -81,7 +81,7 @@ internal sealed partial class QuestionLines(TableReading reading)
     {
         var columns = sheet.ColumnsOf(QuestionColumn.Option);
         var places = Array.ConvertAll(columns, it =>
-            HeadingMark().Match(TableText.Squeeze(sheet.HeadingAt(it))) is { Success: true, Value: [var mark] }
+            HeadingMark.Match(TableText.Squeeze(sheet.HeadingAt(it))) is { Success: true, Value: [var mark] }
                 ? Marks.IndexOf(char.ToUpperInvariant(mark), StringComparison.Ordinal) % MarksOfAKind
                 : -1
         );
@@ -103,7 +103,7 @@ internal sealed partial class QuestionLines(TableReading reading)
     private static string[] Lettered(string text)
     {
         var (parts, from) = (new List<string>(), 0);
-        foreach (Match mark in LetterMark().Matches(text))
+        foreach (Match mark in LetterMark.Matches(text))
         {
             if (TableText.Tidy(mark.Groups["letter"].Value)[0] - 'A' == parts.Count)
             {
@@ -124,7 +124,7 @@ internal sealed partial class QuestionLines(TableReading reading)
 
     private static string WithoutLetter(string option, int nth) =>
         PlainText.Clean(
-            LetterMark().Match(option) is { Success: true, Index: 0 } mark
+            LetterMark.Match(option) is { Success: true, Index: 0 } mark
             && TableText.Tidy(mark.Groups["letter"].Value)[0] - 'A' == nth
                 ? option[mark.Length..]
                 : option
@@ -139,7 +139,7 @@ internal sealed partial class QuestionLines(TableReading reading)
             : null;
         // Where the bank has no options of its own, nobody knows which of true and false it calls A.
         int? byLetter =
-            options != TrueOrFalse && OneLetter().Match(answer) is { Success: true } letter
+            options != TrueOrFalse && OneLetter.Match(answer) is { Success: true } letter
                 ? char.ToUpperInvariant(letter.Groups["letter"].Value[0]) - 'A'
                 : null;
         int? byVerdict =
@@ -177,25 +177,23 @@ internal sealed partial class QuestionLines(TableReading reading)
         return IsTooLong($"正确答案：{right}") ? right : $"正确答案：{right}";
     }
 
-    [GeneratedRegex(@"(?<![A-Za-z])[(（]?(?<letter>[A-JＡ-Ｊ])\s*[.．、:：)）]\s*")]
-    private static partial Regex LetterMark();
+    private static Regex LetterMark =>
+        field ??= Regexes.Compile(@"(?<![A-Za-z])[(（]?(?<letter>[A-JＡ-Ｊ])\s*[.．、:：)）]\s*");
 
-    [GeneratedRegex("[A-J1-9一二三四五六七八](?=(选项|项|答案|[.、])?$)", RegexOptions.IgnoreCase)]
-    private static partial Regex HeadingMark();
+    private static Regex HeadingMark =>
+        field ??= Regexes.Compile("[A-J1-9一二三四五六七八](?=(选项|项|答案|[.、])?$)", RegexOptions.IgnoreCase);
 
     /// <summary>B, (B), 选项B, or B with its words, but not B、D.</summary>
-    [GeneratedRegex(
-        @"^(答案:?|选项?)?\(?(?<letter>[A-J])\)?([.、:,。]?|[.、:](?![A-J]([.、,]|$)).+)$",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex OneLetter();
+    private static Regex OneLetter =>
+        field ??= Regexes.Compile(
+            @"^(答案:?|选项?)?\(?(?<letter>[A-J])\)?([.、:,。]?|[.、:](?![A-J]([.、,]|$)).+)$",
+            RegexOptions.IgnoreCase
+        );
 
-    [GeneratedRegex("^[A-J]([,、;|/]?[A-J])+$", RegexOptions.IgnoreCase)]
-    private static partial Regex SeveralLetters();
+    private static Regex SeveralLetters =>
+        field ??= Regexes.Compile("^[A-J]([,、;|/]?[A-J])+$", RegexOptions.IgnoreCase);
 
-    [GeneratedRegex("多选|多项|不定项")]
-    private static partial Regex Multiple();
+    private static Regex Multiple => field ??= Regexes.Compile("多选|多项|不定项");
 
-    [GeneratedRegex("填空|简答|问答|论述|排序|连线")]
-    private static partial Regex Written();
+    private static Regex Written => field ??= Regexes.Compile("填空|简答|问答|论述|排序|连线");
 }

@@ -9,7 +9,7 @@ public sealed record ProsePicture(string Id, int Width, int Height);
 /// The one form of an item's text: lines, of which a few begin with a mark (docs/adr/0017). Here it is only measured and
 /// checked; pages draw it from the same lines.
 /// </summary>
-public static partial class Prose
+public static class Prose
 {
     /// <summary>Characters that are read in a minute, on a phone and with a thought in between.</summary>
     private const int Pace = 300;
@@ -21,8 +21,7 @@ public static partial class Prose
     /// this.
     /// </summary>
     public static string Plain(string text) =>
-        Link()
-            .Replace(Rule().Replace(Mark().Replace(Picture().Replace(text, ""), ""), ""), "$1")
+        Link.Replace(Rule.Replace(Mark.Replace(Picture.Replace(text, ""), ""), ""), "$1")
             .Replace("**", "", StringComparison.Ordinal)
             .Replace('|', ' ');
 
@@ -32,7 +31,7 @@ public static partial class Prose
         var first = Plain(
                 text.Split('\n')
                     .FirstOrDefault(static line =>
-                        line.Length > 0 && line[0] is not ('#' or '|') && !Picture().IsMatch(line)
+                        line.Length > 0 && line[0] is not ('#' or '|') && !Picture.IsMatch(line)
                     )
                     ?? ""
             )
@@ -50,7 +49,7 @@ public static partial class Prose
     public static int Minutes(string text) => Math.Max(1, (PlainText.CodePoints(Plain(text)) + Pace - 1) / Pace);
 
     public static IEnumerable<ProsePicture> Pictures(string text) =>
-        Picture()
+        Picture
             .Matches(text)
             .Select(static it => new ProsePicture(
                 it.Groups[1].Value,
@@ -63,7 +62,7 @@ public static partial class Prose
         $"![{string.Concat(PlainText.Clean(alt).Replace(']', '］').EnumerateRunes().Take(MaxAlt))}]({picture.Id} {picture.Width}x{picture.Height})";
 
     /// <summary>Whether every link leads to an https address.</summary>
-    public static bool LinksAreSafe(string text) => Link().Matches(text).All(static it => IsSafe(it.Groups[2].Value));
+    public static bool LinksAreSafe(string text) => Link.Matches(text).All(static it => IsSafe(it.Groups[2].Value));
 
     public static bool IsSafe(string link) =>
         link.Length <= 1_000
@@ -71,18 +70,15 @@ public static partial class Prose
         && address.Scheme == Uri.UriSchemeHttps
         && address.UserInfo.Length == 0;
 
-    [GeneratedRegex(
-        @"^[^\S\n]*!\[[^\]\n]*\]\((p-[\w-]{22}) ([0-9]{1,4})x([0-9]{1,4})\)[^\S\n]*$",
-        RegexOptions.Multiline
-    )]
-    private static partial Regex Picture();
+    private static Regex Picture =>
+        field ??= Regexes.Compile(
+            @"^[^\S\n]*!\[[^\]\n]*\]\((p-[\w-]{22}) ([0-9]{1,4})x([0-9]{1,4})\)[^\S\n]*$",
+            RegexOptions.Multiline
+        );
 
-    [GeneratedRegex(@"^(#{1,2}|-|>) |\[\^[0-9]+\]:?", RegexOptions.Multiline)]
-    private static partial Regex Mark();
+    private static Regex Mark => field ??= Regexes.Compile(@"^(#{1,2}|-|>) |\[\^[0-9]+\]:?", RegexOptions.Multiline);
 
-    [GeneratedRegex(@"^[|\-: ]+$", RegexOptions.Multiline)]
-    private static partial Regex Rule();
+    private static Regex Rule => field ??= Regexes.Compile(@"^[|\-: ]+$", RegexOptions.Multiline);
 
-    [GeneratedRegex(@"\[([^\]\n]+)\]\(([^)\s]*)\)")]
-    private static partial Regex Link();
+    private static Regex Link => field ??= Regexes.Compile(@"\[([^\]\n]+)\]\(([^)\s]*)\)");
 }

@@ -7,7 +7,7 @@ namespace Grains.Supervision;
 /// Recognises a question for a figure of the catalogue: it names what the figure counts, asks how many, and says nothing more.
 /// Any other word (经费, 报名, 下季度, 为什么) makes it another question. Patterns match folded text, which has no spaces or signs.
 /// </summary>
-internal static partial class KnownFigures
+internal static class KnownFigures
 {
     private const string Meetings =
         "主题党日|党课|支委会|支部委员会|党员大会|支部大会|党小组会|三会一课|组织生活会?"
@@ -92,7 +92,7 @@ internal static partial class KnownFigures
             return ($"指标“{named.Zh}”", $"“{named.En}”");
         }
 
-        if (kind != QuestionKind.Number && !Amount().IsMatch(gist))
+        if (kind != QuestionKind.Number && !Amount.IsMatch(gist))
         {
             return null;
         }
@@ -116,11 +116,11 @@ internal static partial class KnownFigures
 
     private static bool SaysNothing(string rest) => Filler.IsMatch(rest);
 
-    [GeneratedRegex(
-        "多少|几|数|率|比例|占比|how(many|often|much)|number|count|rate|share|percent"
-            + "|(是否|有没有|有无).*(开|举行|[交缴收]|完成)|(开展?|[交缴]齐)[了过].*[吗没]|held|didyouhold"
-    )]
-    private static partial Regex Amount();
+    private static Regex Amount =>
+        field ??= Regexes.Compile(
+            "多少|几|数|率|比例|占比|how(many|often|much)|number|count|rate|share|percent"
+                + "|(是否|有没有|有无).*(开|举行|[交缴收]|完成)|(开展?|[交缴]齐)[了过].*[吗没]|held|didyouhold"
+        );
 
     // Who is asked, about which past or present time, and the words of asking.
     private static readonly Regex Filler = new(

@@ -8,7 +8,7 @@ namespace Grains.Supervision;
 /// <summary>
 /// What a form may ask (为基层减负若干规定, 2024). A question is judged by its words, so this stops habit, not cunning.
 /// </summary>
-public static partial class QuestionRules
+public static class QuestionRules
 {
     public const int Most = 5;
     public const int TextMost = 500;
@@ -23,7 +23,7 @@ public static partial class QuestionRules
             return ReportRefusals.FormText;
         }
 
-        if (Proof().IsMatch(Things().Replace(text, " ")) && (!Matter().IsMatch(text) || Demand().IsMatch(text)))
+        if (Proof.IsMatch(Things.Replace(text, " ")) && (!Matter.IsMatch(text) || Demand.IsMatch(text)))
         {
             return ReportRefusals.FormProof;
         }
@@ -51,28 +51,28 @@ public static partial class QuestionRules
         };
 
     // Things that are only named after pictures or notes.
-    [GeneratedRegex(
-        @"(照片|相片|图片)(墙|框|展板|打印机)|视频(会议|监控|设备)|笔记本电脑|\b(photo|picture) (wall|frame)",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex Things();
+    private static Regex Things =>
+        field ??= Regexes.Compile(
+            @"(照片|相片|图片)(墙|框|展板|打印机)|视频(会议|监控|设备)|笔记本电脑|\b(photo|picture) (wall|frame)",
+            RegexOptions.IgnoreCase
+        );
 
     // Equipment, needs and opinions can be about pictures or notes without asking for any.
-    [GeneratedRegex(
-        @"视频会议|电脑|设备|经费|费用|预算|建议|意见|困难|负担|够用|需要|equipment|budget|\bcost|suggest",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex Matter();
+    private static Regex Matter =>
+        field ??= Regexes.Compile(
+            @"视频会议|电脑|设备|经费|费用|预算|建议|意见|困难|负担|够用|需要|equipment|budget|\bcost|suggest",
+            RegexOptions.IgnoreCase
+        );
 
-    [GeneratedRegex(
-        @"附|上传|提供|提交|报送|上报|发送|佐证|截图|\b(attach|upload|send|submit|provide|proof)",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex Demand();
+    private static Regex Demand =>
+        field ??= Regexes.Compile(
+            @"附|上传|提供|提交|报送|上报|发送|佐证|截图|\b(attach|upload|send|submit|provide|proof)",
+            RegexOptions.IgnoreCase
+        );
 
-    [GeneratedRegex(
-        @"照片|相片|合影|影像|图片|截图|拍照|视频|笔记|记录本|手抄|佐证|留痕|\b(photo|picture|screenshot|notebook)|\bnotes\b|\bproof\b",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex Proof();
+    private static Regex Proof =>
+        field ??= Regexes.Compile(
+            @"照片|相片|合影|影像|图片|截图|拍照|视频|笔记|记录本|手抄|佐证|留痕|\b(photo|picture|screenshot|notebook)|\bnotes\b|\bproof\b",
+            RegexOptions.IgnoreCase
+        );
 }

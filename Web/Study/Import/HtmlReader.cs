@@ -9,7 +9,7 @@ using Web.Core;
 namespace Web.Study;
 
 /// <summary>Reads HTML, and Markdown by way of HTML. The parser has no network and runs no script.</summary>
-internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken cancellation)
+internal sealed class HtmlReader(ProseWriter prose, CancellationToken cancellation)
 {
     private const string Embedded = "embedded:";
     private const int MaxMarkdown = 5 * StudyRules.TextCodePoints;
@@ -105,15 +105,13 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
         };
 
     // Embedded pictures are most of a file, and the parsers need not see them.
-    private string SetPicturesAside(string text) =>
-        DataUri()
-            .Replace(text, match =>
-            {
-                _embedded.Add(match.Groups[1]);
-                return _embedded.Count <= StudyRules.TextCodePoints
-                    ? $"{Embedded}{_embedded.Count - 1}"
-                    : throw new ImportRefusedException(StudyRefusals.ImportLength);
-            });
+    private string SetPicturesAside(string text) => DataUri.Replace(text, match =>
+        {
+            _embedded.Add(match.Groups[1]);
+            return _embedded.Count <= StudyRules.TextCodePoints
+                ? $"{Embedded}{_embedded.Count - 1}"
+                : throw new ImportRefusedException(StudyRefusals.ImportLength);
+        });
 
     private void Read(string html)
     {
@@ -435,6 +433,8 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
     }
 
     // Only between quotes may the data run over several lines.
-    [GeneratedRegex("""data:image/[\w+.-]{1,20};base64,((?>[A-Za-z0-9+/=\s]+)(?=["'][\s/>])|[A-Za-z0-9+/=]+)""")]
-    private static partial Regex DataUri();
+    private static Regex DataUri =>
+        field ??= Regexes.Compile(
+            """data:image/[\w+.-]{1,20};base64,((?>[A-Za-z0-9+/=\s]+)(?=["'][\s/>])|[A-Za-z0-9+/=]+)"""
+        );
 }

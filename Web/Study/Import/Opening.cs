@@ -33,7 +33,7 @@ internal sealed record OpeningLine(int Index, string Words, LineLook Look)
 /// The title of a document, and the letterhead above it. An official document (红头文件) begins with its issuer in red, then has its
 /// number, and only then a title, which often takes several lines.
 /// </summary>
-internal sealed partial record Opening(string Title, OpeningLine[] TitleLines, OpeningLine[] Letterhead)
+internal sealed record Opening(string Title, OpeningLine[] TitleLines, OpeningLine[] Letterhead)
 {
     public const int MaxLines = 20;
     private const int MaxTitleLines = 4;
@@ -56,15 +56,15 @@ internal sealed partial record Opening(string Title, OpeningLine[] TitleLines, O
         for (; count < lines.Count; count++)
         {
             var line = lines[count];
-            if (Number().IsMatch(line.Compact))
+            if (Number.IsMatch(line.Compact))
             {
                 isNumbered = true;
             }
-            else if (Rule().IsMatch(line.Compact) || (!isNumbered && IsLetterhead(lines, count)))
+            else if (Rule.IsMatch(line.Compact) || (!isNumbered && IsLetterhead(lines, count)))
             {
                 issuers.Add(line);
             }
-            else if (!Label().IsMatch(line.Compact) && !(isNumbered && Dated().IsMatch(line.Compact)))
+            else if (!Label.IsMatch(line.Compact) && !(isNumbered && Dated.IsMatch(line.Compact)))
             {
                 break;
             }
@@ -82,15 +82,15 @@ internal sealed partial record Opening(string Title, OpeningLine[] TitleLines, O
         var next = lines
             .Skip(at + 1)
             .FirstOrDefault(static it =>
-                !Issuer().IsMatch(it.Compact) || it.Compact.EndsWith("文件", StringComparison.Ordinal)
+                !Issuer.IsMatch(it.Compact) || it.Compact.EndsWith("文件", StringComparison.Ordinal)
             );
-        var isAboveNumber = next is not null && Number().IsMatch(next.Compact);
-        if (Issuer().IsMatch(line.Compact))
+        var isAboveNumber = next is not null && Number.IsMatch(next.Compact);
+        if (Issuer.IsMatch(line.Compact))
         {
             return line.Look.IsRed
                 || isAboveNumber
                 || line.Compact.EndsWith("文件", StringComparison.Ordinal)
-                || (next is not null && Issuer().IsMatch(next.Compact))
+                || (next is not null && Issuer.IsMatch(next.Compact))
                 || (
                     next is { Look.StandsOut: true }
                     && line.Look.Size != next.Look.Size
@@ -100,7 +100,7 @@ internal sealed partial record Opening(string Title, OpeningLine[] TitleLines, O
 
         return isAboveNumber
             && !line.Compact.Contains("关于", StringComparison.Ordinal)
-            && (line.Look.IsRed || Masthead().IsMatch(line.Compact));
+            && (line.Look.IsRed || Masthead.IsMatch(line.Compact));
     }
 
     private static Opening? TitleAt(IReadOnlyList<OpeningLine> lines, int start, OpeningLine[] letterhead)
@@ -140,13 +140,13 @@ internal sealed partial record Opening(string Title, OpeningLine[] TitleLines, O
     private static bool Follows(OpeningLine first, OpeningLine line, int distance) =>
         line.Index == first.Index + distance
         && (line.Look.StandsOut, line.Look.Size) == (first.Look.StandsOut, first.Look.Size)
-        && !Number().IsMatch(line.Compact)
-        && !Dated().IsMatch(line.Compact)
-        && !NoTitle().IsMatch(line.Compact);
+        && !Number.IsMatch(line.Compact)
+        && !Dated.IsMatch(line.Compact)
+        && !NoTitle.IsMatch(line.Compact);
 
     /// <summary>Up to the last line that ends as the title of an official document does; 0 where none does.</summary>
     private static int LengthByWords(OpeningLine[] run) =>
-        Array.FindLastIndex(run, static it => Ending().IsMatch(it.Compact)) + 1;
+        Array.FindLastIndex(run, static it => Ending.IsMatch(it.Compact)) + 1;
 
     /// <summary>
     /// Lines belong together in one paragraph, in the title style, or in a size that the text below does not have.
@@ -177,40 +177,37 @@ internal sealed partial record Opening(string Title, OpeningLine[] TitleLines, O
             );
     }
 
-    [GeneratedRegex(
-        @"^(?!学习|贯彻|传达|转发|解读|落实|.*关于)(文件|[\p{L}()、]{1,40}"
-            + "(委|会|支部|总支|党组|部|厅|局|处|室|院|署|政府|公司|集团|中心|学校|大学|银行|小组|中央|厂)(文件)?)$"
-    )]
-    private static partial Regex Issuer();
+    private static Regex Issuer =>
+        field ??= Regexes.Compile(
+            @"^(?!学习|贯彻|传达|转发|解读|落实|.*关于)(文件|[\p{L}()、]{1,40}"
+                + "(委|会|支部|总支|党组|部|厅|局|处|室|院|署|政府|公司|集团|中心|学校|大学|银行|小组|中央|厂)(文件)?)$"
+        );
 
-    [GeneratedRegex("(文件|简报|简讯|动态|专报|快报|通讯|信息)$")]
-    private static partial Regex Masthead();
+    private static Regex Masthead => field ??= Regexes.Compile("(文件|简报|简讯|动态|专报|快报|通讯|信息)$");
 
     /// <summary>远党发〔2026〕12号, perhaps with the signer beside it, or the issue of a bulletin.</summary>
-    [GeneratedRegex(
-        @"^(\p{L}{0,16}[〔\[【(﹝［]\d{4}[〕\]】)﹞］]第?\d{1,5}号|\(?(\d{4}年)?第[\d一二三四五六七八九十]{1,5}[期号]\)?(\(总第\d+期\))?)(签发人?:.*)?$"
-    )]
-    private static partial Regex Number();
+    private static Regex Number =>
+        field ??= Regexes.Compile(
+            @"^(\p{L}{0,16}[〔\[【(﹝［]\d{4}[〕\]】)﹞］]第?\d{1,5}号|\(?(\d{4}年)?第[\d一二三四五六七八九十]{1,5}[期号]\)?(\(总第\d+期\))?)(签发人?:.*)?$"
+        );
 
     /// <summary>The copy's serial, secrecy, urgency, the signer, and the mark of an annex.</summary>
-    [GeneratedRegex(
-        @"^((No\.?)?\d{4,8}|(绝密|机密|秘密)(★.{0,8})?|内部(文件|资料|材料).{0,8}|特急|加急|平急|急件|特提|签发人?:.{1,20}|附件\d{0,2}:?)$"
-    )]
-    private static partial Regex Label();
+    private static Regex Label =>
+        field ??= Regexes.Compile(
+            @"^((No\.?)?\d{4,8}|(绝密|机密|秘密)(★.{0,8})?|内部(文件|资料|材料).{0,8}|特急|加急|平急|急件|特提|签发人?:.{1,20}|附件\d{0,2}:?)$"
+        );
 
     /// <summary>The red line, where it is typed.</summary>
-    [GeneratedRegex("^[-_=—―─━★☆]{3,}$|^★$")]
-    private static partial Regex Rule();
+    private static Regex Rule => field ??= Regexes.Compile("^[-_=—―─━★☆]{3,}$|^★$");
 
-    [GeneratedRegex(
-        @"^(?!.*关于).{0,30}[\d〇○零一二三四五六七八九]{4}年.{1,2}月(.{1,3}日)?.{0,20}\)$|^(?!.*关于).{0,30}\d{4}年\d{1,2}月\d{1,2}日(印发)?$"
-    )]
-    private static partial Regex Dated();
+    private static Regex Dated =>
+        field ??= Regexes.Compile(
+            @"^(?!.*关于).{0,30}[\d〇○零一二三四五六七八九]{4}年.{1,2}月(.{1,3}日)?.{0,20}\)$|^(?!.*关于).{0,30}\d{4}年\d{1,2}月\d{1,2}日(印发)?$"
+        );
 
     /// <summary>A subtitle, a byline, the first heading, whom it addresses, or a sentence.</summary>
-    [GeneratedRegex(@"^(—|--|作者|来源|[一二三四五六七八九十]+、|第.{1,3}[章节条]|目录$)|[:。;]$")]
-    private static partial Regex NoTitle();
+    private static Regex NoTitle =>
+        field ??= Regexes.Compile(@"^(—|--|作者|来源|[一二三四五六七八九十]+、|第.{1,3}[章节条]|目录$)|[:。;]$");
 
-    [GeneratedRegex($@"({Kinds})$|\((试行|暂行|草案|修订|.{{2,4}}稿)\)$")]
-    private static partial Regex Ending();
+    private static Regex Ending => field ??= Regexes.Compile($@"({Kinds})$|\((试行|暂行|草案|修订|.{{2,4}}稿)\)$");
 }

@@ -7,7 +7,7 @@ namespace Web.Study;
 /// <summary>
 /// Decodes a text or a page. What its bytes show goes before what it declares, because pages are saved anew with old labels.
 /// </summary>
-internal static partial class PageText
+internal static class PageText
 {
     private const int HeadBytes = 4_096;
 
@@ -20,8 +20,7 @@ internal static partial class PageText
             return TableText.Decode(bytes).Text;
         }
 
-        var own = Meta()
-            .Match(Encoding.Latin1.GetString(bytes.AsSpan(0, Math.Min(bytes.Length, HeadBytes))))
+        var own = Meta.Match(Encoding.Latin1.GetString(bytes.AsSpan(0, Math.Min(bytes.Length, HeadBytes))))
             .Groups[1]
             .Value;
         return (Named(declared) ?? Named(own))?.GetString(bytes) ?? TableText.Decode(bytes).Text;
@@ -37,6 +36,6 @@ internal static partial class PageText
             var name => CodePagesEncodingProvider.Instance.GetEncoding(name),
         };
 
-    [GeneratedRegex("""<meta[^>]{0,200}charset\s*=\s*["']?([\w-]{1,30})""", RegexOptions.IgnoreCase)]
-    private static partial Regex Meta();
+    private static Regex Meta =>
+        field ??= Regexes.Compile("""<meta[^>]{0,200}charset\s*=\s*["']?([\w-]{1,30})""", RegexOptions.IgnoreCase);
 }

@@ -8,7 +8,7 @@ namespace Web.Study;
 /// Puts the printed lines of a PDF together again. A paragraph goes on where a line reaches the right margin and the next one
 /// begins at the left.
 /// </summary>
-internal static partial class PdfReader
+internal static class PdfReader
 {
     /// <summary>In characters: a line breaks early before a word or a sign that must not begin the next.</summary>
     private const float ShortBy = 2;
@@ -38,7 +38,7 @@ internal static partial class PdfReader
             var isCentred =
                 Math.Abs(line.Left + line.Right - width) < line.Size * 1.5f
                 && (line.Size > bodySize || !(isAtLeft || isFull));
-            if (open is not null && open.Size == line.Size && isAtLeft && !isCentred && !ListMark().IsMatch(line.Text))
+            if (open is not null && open.Size == line.Size && isAtLeft && !isCentred && !ListMark.IsMatch(line.Text))
             {
                 prose.Write(char.IsAscii(open.Text[^1]) && char.IsAsciiLetter(line.Text[0]) ? " " : "");
             }
@@ -70,7 +70,7 @@ internal static partial class PdfReader
 
         foreach (var (nth, line) in page.Lines.Index())
         {
-            if ((nth == 0 || nth == page.Lines.Count - 1) && PageNumber().IsMatch(TableText.Squeeze(line.Text)))
+            if ((nth == 0 || nth == page.Lines.Count - 1) && PageNumber.IsMatch(TableText.Squeeze(line.Text)))
             {
                 prose.Drop(Dropped.HeadersAndFooters);
             }
@@ -84,11 +84,11 @@ internal static partial class PdfReader
         }
     }
 
-    [GeneratedRegex("^[-—–]*第?[0-9]{1,3}页?([/,]?共?[0-9]{1,3}页?)?[-—–]*$")]
-    private static partial Regex PageNumber();
+    private static Regex PageNumber =>
+        field ??= Regexes.Compile("^[-—–]*第?[0-9]{1,3}页?([/,]?共?[0-9]{1,3}页?)?[-—–]*$");
 
-    [GeneratedRegex(
-        @"^([一二三四五六七八九十]+、|[(（][一二三四五六七八九十0-9]+[)）]|[0-9]{1,2}[.、．](?![0-9])|第.{1,4}[章节条]\s)"
-    )]
-    private static partial Regex ListMark();
+    private static Regex ListMark =>
+        field ??= Regexes.Compile(
+            @"^([一二三四五六七八九十]+、|[(（][一二三四五六七八九十0-9]+[)）]|[0-9]{1,2}[.、．](?![0-9])|第.{1,4}[章节条]\s)"
+        );
 }

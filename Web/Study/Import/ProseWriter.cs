@@ -9,7 +9,7 @@ namespace Web.Study;
 internal readonly record struct RunStyle(bool Strong = false, string? Link = null, bool Superscript = false);
 
 /// <summary>Collects what a reader finds in a document as the lines of an item's text (docs/adr/0017).</summary>
-internal sealed partial class ProseWriter
+internal sealed class ProseWriter
 {
     internal static readonly PictureSize InItem = new(1_080, 4_000, StudyPictures.MaxBytes);
 
@@ -78,7 +78,7 @@ internal sealed partial class ProseWriter
 
     public void Write(string words, RunStyle style = default)
     {
-        words = Blanks().Replace(words, " ");
+        words = Blanks.Replace(words, " ");
         if (style.Superscript)
         {
             // 10³ must not become 103. A reference such as [1] reads the same on the line.
@@ -112,7 +112,7 @@ internal sealed partial class ProseWriter
         if (TakeRuns(plain: Prefix.StartsWith('#')) is { Length: > 0 } words)
         {
             // With a no-break space, words that begin like a mark stay words.
-            _lines.Add(Prefix + LeadingMark().Replace(words, "$1\u00A0"));
+            _lines.Add(Prefix + LeadingMark.Replace(words, "$1\u00A0"));
             Count(Prefix.Length);
             Prefix = "";
         }
@@ -276,12 +276,10 @@ internal sealed partial class ProseWriter
             })
         );
         _runs.Clear();
-        return Blanks().Replace(line, " ").Trim();
+        return Blanks.Replace(line, " ").Trim();
     }
 
-    [GeneratedRegex(@"[ \t\r\n\u00A0]+")]
-    private static partial Regex Blanks();
+    private static Regex Blanks => field ??= Regexes.Compile(@"[ \t\r\n\u00A0]+");
 
-    [GeneratedRegex("^(#{1,2}|>) ")]
-    private static partial Regex LeadingMark();
+    private static Regex LeadingMark => field ??= Regexes.Compile("^(#{1,2}|>) ");
 }

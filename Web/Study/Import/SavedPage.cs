@@ -8,7 +8,7 @@ namespace Web.Study;
 /// <summary>
 /// Reads MHTML (RFC 2557): a page and its pictures in one file, as browsers and Word save it and web systems export it as .doc.
 /// </summary>
-internal static partial class SavedPage
+internal static class SavedPage
 {
     private const int HeadBytes = 16 * 1024;
     private const int MaxParts = 5_000;
@@ -18,7 +18,7 @@ internal static partial class SavedPage
     public static bool Is(byte[] file)
     {
         var start = StartOf(file);
-        return Headers().IsMatch(Encoding.Latin1.GetString(file, start, Math.Min(file.Length - start, HeadBytes)));
+        return Headers.IsMatch(Encoding.Latin1.GetString(file, start, Math.Min(file.Length - start, HeadBytes)));
     }
 
     /// <exception cref="ImportRefusedException">There is no page in it, or it has too many parts.</exception>
@@ -81,9 +81,9 @@ internal static partial class SavedPage
         return file.Length - text.TrimStart(" \t\r\n"u8).Length;
     }
 
-    [GeneratedRegex(
-        @"\A(?:(?:[\w-]+:|[ \t])[^\n]*\n)*?Content-Type:\s*(?:multipart/|text/html)",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex Headers();
+    private static Regex Headers =>
+        field ??= Regexes.Compile(
+            @"\A(?:(?:[\w-]+:|[ \t])[^\n]*\n)*?Content-Type:\s*(?:multipart/|text/html)",
+            RegexOptions.IgnoreCase
+        );
 }

@@ -7,7 +7,7 @@ namespace Web.Study;
 /// Counts numbered paragraphs as Word does. Lists that share a definition share its counters, so a list continues after a
 /// table or a paragraph. "Restart at 1" is a new list on the same definition, with a start that applies once.
 /// </summary>
-internal sealed partial class WordNumbering(XElement? numbering, IReadOnlyDictionary<string, XElement> styles)
+internal sealed class WordNumbering(XElement? numbering, IReadOnlyDictionary<string, XElement> styles)
 {
     private const int Levels = 9;
     private const int MaxPattern = 100;
@@ -56,20 +56,14 @@ internal sealed partial class WordNumbering(XElement? numbering, IReadOnlyDictio
         }
 
         var pattern = Level(level).Val("lvlText") is { Length: <= MaxPattern } text ? text : "";
-        return (
-            level,
-            Level(level).Val("numFmt") == "bullet"
-                ? null
-                : Placeholder()
-                    .Replace(pattern, match =>
-                    {
-                        var named = match.Value[1] - '1';
-                        return ListNumbers.Format(
-                            counters[named] ?? Start(named),
-                            Level(level).IsOn("isLgl") ? "decimal" : Level(named).Val("numFmt")
-                        );
-                    })
-        );
+        return (level, Level(level).Val("numFmt") == "bullet" ? null : Placeholder.Replace(pattern, match =>
+                {
+                    var named = match.Value[1] - '1';
+                    return ListNumbers.Format(
+                        counters[named] ?? Start(named),
+                        Level(level).IsOn("isLgl") ? "decimal" : Level(named).Val("numFmt")
+                    );
+                }));
 
         XElement? Override(int at) => AtLevel(list, "lvlOverride", at);
         XElement? Level(int at) => Override(at).Child("lvl") ?? AtLevel(definition, "lvl", at);
@@ -89,6 +83,5 @@ internal sealed partial class WordNumbering(XElement? numbering, IReadOnlyDictio
             : _definitions.GetValueOrDefault(_lists.GetValueOrDefault(linked).Val("abstractNumId") ?? "");
     }
 
-    [GeneratedRegex("%[1-9]")]
-    private static partial Regex Placeholder();
+    private static Regex Placeholder => field ??= Regexes.Compile("%[1-9]");
 }

@@ -8,7 +8,7 @@ namespace Grains.Core;
 /// How a cell shows a number: 2005.1 as 2005.10, 123 as 000123. Dates come out as <c>2016-03-01</c> whatever their format,
 /// or as <c>2016-03</c> where it shows no day.
 /// </summary>
-internal sealed partial class CellFormat
+internal sealed class CellFormat
 {
     /// <summary>Excel's own limit.</summary>
     private const int CodeMost = 255;
@@ -25,7 +25,7 @@ internal sealed partial class CellFormat
 
     private CellFormat(string code)
     {
-        var signs = Literal().Replace(code, "").ToUpperInvariant();
+        var signs = Literal.Replace(code, "").ToUpperInvariant();
         if (
             code.Length > CodeMost
             || signs.Contains("GENERAL", StringComparison.Ordinal)
@@ -98,6 +98,6 @@ internal sealed partial class CellFormat
     /// <summary>Whether it may show fewer digits than the number has.</summary>
     public bool MayRound(double number) => _number is not null && number != Math.Floor(number);
 
-    [GeneratedRegex("""  "[^"]*" | \[[^\]]*\] | [\\_*]. """, RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Literal();
+    private static Regex Literal =>
+        field ??= Regexes.Compile("""  "[^"]*" | \[[^\]]*\] | [\\_*]. """, RegexOptions.IgnorePatternWhitespace);
 }

@@ -7,7 +7,7 @@ using System.Xml;
 namespace Grains.Core;
 
 /// <summary>One sheet of an XLSX file, unpacked again each time it is read.</summary>
-internal sealed partial class WorkbookSheet(
+internal sealed class WorkbookSheet(
     ZipArchiveEntry part,
     List<string> shared,
     IReadOnlyList<CellFormat> styles,
@@ -38,10 +38,9 @@ internal sealed partial class WorkbookSheet(
     public static string Unescaped(string text) =>
         !text.Contains("_x", StringComparison.Ordinal)
             ? text
-            : Escape()
-                .Replace(text, static it =>
-                    $"{(char)int.Parse(it.Groups[1].ValueSpan, NumberStyles.HexNumber, CultureInfo.InvariantCulture)}"
-                );
+            : Escape.Replace(text, static it =>
+                $"{(char)int.Parse(it.Groups[1].ValueSpan, NumberStyles.HexNumber, CultureInfo.InvariantCulture)}"
+            );
 
     // Merged cells are listed after the last row, and the number of rows nowhere. Searching the bytes for both takes a
     // tenth of the time that parsing them would.
@@ -77,7 +76,7 @@ internal sealed partial class WorkbookSheet(
             if (whole.IndexOf("mergeCell"u8) >= 0)
             {
                 merged.AddRange(
-                    Merge()
+                    Merge
                         .Matches(Encoding.Latin1.GetString(whole))
                         .Select(static it => new MergedCell(
                             Column(it.Groups[1].Value),
@@ -221,9 +220,8 @@ internal sealed partial class WorkbookSheet(
         return Math.Max(0, column - 1);
     }
 
-    [GeneratedRegex("""[<:]mergeCell\s+ref=["']([A-Z]{1,3})([0-9]{1,7}):[A-Z]{1,3}([0-9]{1,7})["']""")]
-    private static partial Regex Merge();
+    private static Regex Merge =>
+        field ??= Regexes.Compile("""[<:]mergeCell\s+ref=["']([A-Z]{1,3})([0-9]{1,7}):[A-Z]{1,3}([0-9]{1,7})["']""");
 
-    [GeneratedRegex("_x([0-9A-Fa-f]{4})_")]
-    private static partial Regex Escape();
+    private static Regex Escape => field ??= Regexes.Compile("_x([0-9A-Fa-f]{4})_");
 }
