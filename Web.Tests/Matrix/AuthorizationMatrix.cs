@@ -29,6 +29,14 @@ public sealed class AuthorizationMatrix
 
     public static AuthorizationMatrix Load() => new(File.ReadLines(Path.Combine(Folder(), "authorization-matrix.txt")));
 
+    /// <summary>Whether a cell says that the call did its work.</summary>
+    public static bool GetsThrough(string? cell) => cell is "ok" or "101" or "302" or ['2', _, _];
+
+    /// <summary>Whether a cell says that a signed-in caller was turned away: by its status, or by a rule's name.</summary>
+    public static bool TurnsAway(string cell) => cell is "403" or "404" || cell.Contains('.', StringComparison.Ordinal);
+
+    public IReadOnlyList<string> Cells(string row) => _rows[row];
+
     public string Expected(string row, string standing) => _rows[row][Array.IndexOf(Columns, standing)];
 
     /// <summary>Null where the post makes no difference.</summary>

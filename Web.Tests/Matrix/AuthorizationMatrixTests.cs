@@ -21,14 +21,14 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
     /// <summary>For all rows that only read.</summary>
     private static Scene? _reading;
 
-    public static TheoryData<string> Rows() => new(Table.Rows);
+    public static TheoryData<string> Rows() => new(Script.Unscripted);
 
     [Fact]
     public void The_columns_are_the_standings() =>
         Assert.Equal(
             Standings
                 .All.Select(static s => s.Name)
-                .Concat(["finance", "operations", "publicist", "system", "security", "audit"]),
+                .Concat(["finance", "operations", "publicist", "system", "security", "audit", "holder"]),
             Table.Columns
         );
 
@@ -55,6 +55,14 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
             Table.Rows.Where(static row => !row.Contains(' ', StringComparison.Ordinal)).Order()
         );
 
+    /// <summary>A row that refuses everybody would also hold without any check of rights.</summary>
+    [Fact]
+    public void In_every_row_somebody_gets_through() =>
+        Assert.Equal(
+            ["ANY /api/{**unknown}"],
+            Table.Rows.Where(static row => !Table.Cells(row).Any(AuthorizationMatrix.GetsThrough))
+        );
+
     [Theory]
     [Trait("Category", "Slow")]
     [MemberData(nameof(Rows))]
@@ -69,7 +77,12 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
             && !row.Contains("/study/items/", StringComparison.Ordinal)
             && !row.Contains("/corrections/", StringComparison.Ordinal);
         var scene = reads ? _reading ??= await Scene.SetAsync(hub, founded: true) : null;
-        foreach (var (standing, person) in Standings.All)
+        // In a room the refusals come first, which saves a scene. Elsewhere the next scene also clears up after a success.
+        var inRoom = row.Split('/') is [_] or [_, _, "gatherings", _, ..];
+        var standings = Standings.All.OrderBy(it =>
+            inRoom && AuthorizationMatrix.GetsThrough(Table.Expected(row, it.Name))
+        );
+        foreach (var (standing, person) in standings)
         {
             // Who reads or is refused changes nothing, so the next standing finds the scene untouched as well.
             scene ??= await Scene.SetAsync(
@@ -82,7 +95,7 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
             var outcome = await TryAsync(row, scene, person);
             expected.Add($"{standing}: {Table.Expected(row, standing)}");
             actual.Add($"{standing}: {outcome}");
-            if (!reads && !IsRefusal(outcome))
+            if (!reads && AuthorizationMatrix.GetsThrough(outcome))
             {
                 scene = null;
             }
@@ -105,7 +118,7 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
         );
         using var caller = hub.Anonymous();
         foreach (
-            var row in Table.Rows.Where(row =>
+            var row in Script.Unscripted.Where(row =>
                 row.Contains(' ', StringComparison.Ordinal)
                 && row != "ANY /hub"
                 && Table.Expected(row, "anonymous") == "401"
@@ -156,10 +169,6 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
         }
     }
 
-    /// <summary>Whether a cell says that the caller was turned away: by its status, or by the name of a rule.</summary>
-    private static bool IsRefusal(string outcome) =>
-        outcome is "401" or "403" or "404" || outcome.Contains('.', StringComparison.Ordinal);
-
     private async Task<string> TryAsync(string row, Scene scene, Person? person)
     {
         if (person is null)
@@ -187,7 +196,9 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
     {
         if (row.Contains(' ', StringComparison.Ordinal) && row != "ANY /hub")
         {
-            var reply = await caller.SendAsync(Rehearsals.Request(row, scene, person, caller.Token));
+            var request = Rehearsals.Request(row, scene, person, caller.Token);
+            Rehearsals.AssertSupplied(row, request.RequestUri!.OriginalString);
+            var reply = await caller.SendAsync(request);
             if (reply.Cookie is not null)
             {
                 // The row has replaced the session, perhaps with somebody else's.
@@ -226,7 +237,7 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
     }
 
     // A1: a registration number is its owner's, whatever is asked and whoever asks.
-    private static void AssertNoForeignNumber(string row, Person? person, string text)
+    internal static void AssertNoForeignNumber(string row, Person? person, string text)
     {
         foreach (var other in Tenant.People.Where(p => p != person && !(person is null && row == "POST /api/sign-in")))
         {

@@ -1,7 +1,6 @@
 using Grains.Core;
 using Grains.Dues;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Live;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;
@@ -14,12 +13,12 @@ public sealed class PostMatrixTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Theory]
     [Trait("Category", "Slow")]
-    [InlineData(Role.Finance, Tenant.Root)]
-    [InlineData(Role.Operations, Tenant.Root, Tenant.Branch)]
-    [InlineData(Role.Publicist, Tenant.Root, Tenant.Branch)]
-    public async Task A_post_opens_its_own_work_and_nothing_else(Role post, params string[] nodes)
+    [InlineData(Role.Finance)]
+    [InlineData(Role.Operations)]
+    [InlineData(Role.Publicist)]
+    public async Task A_post_opens_its_own_work_and_nothing_else(Role post)
     {
-        await HoldAsync(post, nodes);
+        await HoldAsync(post);
         var (table, matrix, column) = (
             AuthorizationMatrix.Load(),
             new AuthorizationMatrixTests(hub),
@@ -28,13 +27,17 @@ public sealed class PostMatrixTests(HubServer hub) : IClassFixture<HubServer>
         var (scene, wrong) = (await Scene.SetAsync(hub, founded: true), new List<string>());
         using var caller = await hub.CallAsync(Tenant.Member);
         foreach (
-            var row in table.Rows.Where(it =>
-                table.ForPost(it, column) is not null || IsRefusal(table.Expected(it, "member"))
+            var row in Script.Unscripted.Where(it =>
+                table.ForPost(it, column) is not null || AuthorizationMatrix.TurnsAway(table.Expected(it, "member"))
             )
         )
         {
             var outcome = await matrix.TryAsync(row, scene, Tenant.Member, caller);
-            if (table.ForPost(row, column) is { } expected ? outcome != expected : !IsRefusal(outcome))
+            if (
+                table.ForPost(row, column) is { } expected
+                    ? outcome != expected
+                    : !AuthorizationMatrix.TurnsAway(outcome)
+            )
             {
                 wrong.Add($"{row}: {outcome}");
             }
@@ -43,17 +46,9 @@ public sealed class PostMatrixTests(HubServer hub) : IClassFixture<HubServer>
         Assert.True(wrong.Count == 0, string.Join('\n', wrong));
     }
 
-    private async Task HoldAsync(Role post, string[] nodes)
+    private async Task HoldAsync(Role post)
     {
-        var now = hub.Clock.Now();
-        var changes = new Changes().May($"delete from office where member = {Tenant.Member.Id}");
-        Array.ForEach(nodes, node =>
-            changes.Must(
-                $"insert into office (member, node, role, since) values ({Tenant.Member.Id}, {node}, {post}, {now})"
-            )
-        );
-        Assert.Null(await hub.Services.GetRequiredService<CommandRunner>().Run(changes));
-        hub.Services.GetRequiredService<ActorReader>().Forget(Tenant.Member.Id);
+        await Standings.GivePostAsync(hub, post);
         if (post == Role.Finance)
         {
             Assert.Null(
@@ -62,12 +57,9 @@ public sealed class PostMatrixTests(HubServer hub) : IClassFixture<HubServer>
                     .Open(
                         await hub.ActorAsync(Tenant.Member),
                         Tenant.Root,
-                        new(Moves.Request(), new HubCalendar().DateOf(now))
+                        new(Moves.Request(), new HubCalendar().DateOf(hub.Clock.Now()))
                     )
             );
         }
     }
-
-    private static bool IsRefusal(string outcome) =>
-        outcome is "403" or "404" || outcome.Contains('.', StringComparison.Ordinal);
 }

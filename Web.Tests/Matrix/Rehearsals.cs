@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Grains.Core;
 using Grains.Organisation;
 using Web.Tests.Cases;
@@ -14,6 +15,16 @@ namespace Web.Tests.Matrix;
 /// <summary>How each row is tried: the request of a route, the arguments of a hub method.</summary>
 public static class Rehearsals
 {
+    /// <summary>Well-formed, and names nothing.</summary>
+    private const string NoId = "g-00000000000000000-none";
+
+    /// <summary>Fails on an address with an id that no scene has supplied.</summary>
+    public static void AssertSupplied(string row, string address) =>
+        Assert.False(
+            Regex.IsMatch(address.Split('?')[0], "[{%]|[-/]none(/|$)"),
+            $"{row} is sent to {address}. Give it a scene in Matrix/Areas."
+        );
+
     /// <summary>Rows that need a gathering that is closed.</summary>
     public static bool NeedsClosed(string row) =>
         row.EndsWith("/minutes", StringComparison.Ordinal) || row.EndsWith("/minutes.docx", StringComparison.Ordinal);
@@ -46,7 +57,7 @@ public static class Rehearsals
             {
                 "/api/me/sessions/{id}" => path.Replace(
                     "{id}",
-                    token is null ? "none" : SessionToken.IdOf(token),
+                    token is null ? SessionToken.IdOf(SessionToken.Create()) : SessionToken.IdOf(token),
                     StringComparison.Ordinal
                 ),
                 "/api/nodes/{id}/meeting-preview" => $"/api/nodes/{Tenant.Branch}/meeting-preview?type=flash",
@@ -145,6 +156,12 @@ public static class Rehearsals
                 ),
                 _ when path.Contains("{seq:long}", StringComparison.Ordinal) =>
                     $"/api/gatherings/{scene.Gathering}/messages/{scene.Message}/versions",
+                "/{provider}_verify_{code}.txt" => $"/{Scene.VerificationFile}",
+                _ when path.Split('/') is not [_, _, "gatherings" or "guest", ..] => path.Replace(
+                    "{id}",
+                    NoId,
+                    StringComparison.Ordinal
+                ),
                 _ => path.Replace("{id}", scene.Gathering, StringComparison.Ordinal)
                     .Replace("{poll}", Scene.OpenedPoll, StringComparison.Ordinal),
             };
@@ -174,6 +191,7 @@ public static class Rehearsals
                 "POST /api/sign-in" =>
                     $$"""{"number":"{{(person ?? Tenant.Member).Number}}","password":"{{Person.Password}}"}""",
                 _ when ServiceScene.Body(row) is { } request => request,
+                "POST /api/chats/{id}/messages" => $$"""{"clientId":"{{Moves.Request()}}","text":"收到"}""",
                 "POST /api/me/reading/goal" => """{"minutes":30}""",
                 "POST /api/password/reset/code" => """{"phone":"13800138000"}""",
                 "POST /api/password/reset" =>
@@ -214,7 +232,7 @@ public static class Rehearsals
                 "POST /api/transfers/{id}/outreach" =>
                     $$"""{"requestId":"{{Moves.Request()}}","way":"visit","note":"上门"}""",
                 "POST /api/cards" =>
-                    $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("c-")}}","host":"{{Tenant.Elsewhere}}","until":"{{DateTime.UtcNow.AddDays(20):yyyy-MM-dd}}"}""",
+                    $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("c-")}}","host":"{{Tenant.Elsewhere}}","until":"{{TestDate.Now.AddDays(20):yyyy-MM-dd}}"}""",
                 "POST /api/me/dues/requests" => $$"""{"requestId":"{{Moves.Request()}}","kind":"quarterly"}""",
                 "POST /api/nodes/{id}/funds/entries" => $$"""{"requestId":"{{Moves.Request()}}","kind":"spend"}""",
                 "POST /api/members/{id}/dues/cash"
@@ -289,6 +307,7 @@ public static class Rehearsals
                 or "POST /api/nodes/{id}/study/give-back"
                 or "POST /api/study/studios/{id}/correct"
                 or "POST /api/study/studios/{id}/remove"
+                or "POST /api/leavers/{id}/keep"
                 or "POST /api/leavers/{id}/unkeep"
                 or "POST /api/unseen/{id}/withdraw-leave"
                 or "POST /api/members/{id}/outreach/withdraw"

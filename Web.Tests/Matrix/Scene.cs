@@ -65,6 +65,8 @@ public sealed record Scene(
     /// <summary>In whose name every study item of the scene is.</summary>
     public const string Studio = "s-0000000000000000000001";
 
+    public const string VerificationFile = "WW_verify_matrix.txt";
+
     public const string OpenedPoll = "p-opened";
     public const string PreparedPoll = "p-prepared";
 
@@ -179,6 +181,12 @@ public sealed record Scene(
         if (Speaks("elections") || Speaks("/evaluations"))
         {
             await ElectionScene.SetAsync(hub);
+        }
+
+        if (Speaks("_verify_"))
+        {
+            var folder = Directory.CreateDirectory(Path.Combine(hub.Storage.Data, "verification"));
+            await File.WriteAllTextAsync(Path.Combine(folder.FullName, VerificationFile), "matrix");
         }
 
         await (Speaks("/api/roster/") ? RosterScene.SetAsync(hub) : Task.CompletedTask);

@@ -61,7 +61,7 @@ public sealed class MalformedValueTests(ITestOutputHelper output)
     private static async Task<Attempt> FurthestAsync(Stage stage, Operation operation)
     {
         var attempts = new List<Attempt>();
-        foreach (var column in Callers.Allowed(operation.Row))
+        foreach (var column in Allowed(operation.Row))
         {
             for (var guess = 0; guess < Guesses; guess++)
             {
@@ -87,6 +87,22 @@ public sealed class MalformedValueTests(ITestOutputHelper output)
             .Where(it => it.Verdict.Reach != Reach.Shape || !turnedAway.Contains(it.Column))
             .MaxBy(static it => it.Verdict.Reach)!;
     }
+
+    /// <summary>The columns that the matrix lets in, first those whose rehearsal succeeds.</summary>
+    private static IEnumerable<string> Allowed(string row) =>
+        Hints.CallerOf(row) is { } named
+            ? [named]
+            : (
+                from column in Operation.Table.Columns
+                let cell = Operation.Table.ForPost(row, column)
+                where
+                    column is not ("must-change" or Callers.KeyHolder) && cell is not (null or "401" or "403" or "404")
+                orderby cell is "ok" or ['2', ..] descending, column
+                    is "anonymous"
+                        or "officer"
+                        or "officer-above" descending
+                select column
+            ).DefaultIfEmpty("anonymous");
 
     private static IEnumerable<Spoil> Sample(Operation operation)
     {

@@ -13,9 +13,6 @@ namespace Web.Tests.Matrix.Malformed;
 /// </param>
 internal sealed record Spoil(string[] Place, string Text, bool IsEdge)
 {
-    /// <summary>Stands for <see cref="Text"/> until the request is written.</summary>
-    public const string Mark = "SPOILED";
-
     private const string Item = "0";
 
     private static readonly string Long = new('9', 3_000);
@@ -49,7 +46,7 @@ internal sealed record Spoil(string[] Place, string Text, bool IsEdge)
     public static IEnumerable<Spoil> All(Operation operation) =>
         operation.Values.Fields.SelectMany(name => Within([name], operation.Values.Field(name)!));
 
-    /// <summary>Puts <see cref="Mark"/> in its place, and makes up what the request lacks on the way there.</summary>
+    /// <summary>Puts <see cref="Sending.Mark"/> in its place, and makes up what the request lacks on the way there.</summary>
     public void MarkIn(JsonNode values, Schema schema, Plausible plausible)
     {
         foreach (var (depth, name) in Place.Index())
@@ -57,7 +54,9 @@ internal sealed record Spoil(string[] Place, string Text, bool IsEdge)
             schema = name == Item ? schema.Item : schema.Field(name)!;
             var present = values is JsonArray items ? items.FirstOrDefault() : values[name];
             var next =
-                depth == Place.Length - 1 ? (JsonNode)Mark : present?.DeepClone() ?? plausible.Value(name, schema);
+                depth == Place.Length - 1
+                    ? (JsonNode)Sending.Mark
+                    : present?.DeepClone() ?? plausible.Value(name, schema);
             if (values is JsonArray list)
             {
                 list.Remove(present);

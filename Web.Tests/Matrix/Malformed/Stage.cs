@@ -1,7 +1,5 @@
-using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 using Web.Tests.Support;
 using Xunit.Sdk;
 
@@ -10,12 +8,10 @@ namespace Web.Tests.Matrix.Malformed;
 /// <summary>Sends requests to a hub, sets the scene again after each that changed it, and notes every fault.</summary>
 internal sealed class Stage : IAsyncDisposable
 {
-    private static readonly DateTimeOffset Start = new(2026, 7, 8, 9, 0, 0, TimeSpan.FromHours(8));
-
     private FaultLog _log = new();
     private HubServer? _hub;
     private Setting? _setting;
-    private string? _column;
+    private Callers? _callers;
 
     public List<string> Faults { get; } = [];
 
@@ -23,13 +19,21 @@ internal sealed class Stage : IAsyncDisposable
 
     public async Task<Verdict> SendAsync(Operation operation, string column, int guess, Spoil? spoil = null)
     {
-        if (_setting?.Operation != operation || _column != column)
+        if (_setting?.Operation != operation)
         {
             DropSetting();
-            (_setting, _column) = (await SetAsync(operation, column), column);
+            _setting = await SetAsync(operation);
+            _setting.Give(Hints.ValuesOf(operation.Row));
         }
 
-        var verdict = await new Sending(_setting!, guess, spoil).SendAsync();
+        var verdict = await TryAsync(_setting, column, guess, spoil);
+        if (verdict.Status == 401 && !_setting.HasHolder)
+        {
+            // An earlier request has ended the session.
+            _callers!.Forget(column);
+            verdict = await TryAsync(_setting, column, guess, spoil);
+        }
+
         Sent++;
         if (string.Join("; ", _log.Take()) is var logged && (logged.Length > 0 || verdict.Status >= 500))
         {
@@ -52,6 +56,7 @@ internal sealed class Stage : IAsyncDisposable
         Faults.AddRange(_log.Take());
         await (_hub?.DisposeAsync() ?? Task.CompletedTask);
         _hub = null;
+        _callers?.Dispose();
         // What the stop has cut off is no fault of a request.
         _log = new FaultLog();
     }
@@ -62,14 +67,23 @@ internal sealed class Stage : IAsyncDisposable
         _log.Dispose();
     }
 
-    private async Task<Setting> SetAsync(Operation operation, string column)
+    private async Task<Verdict> TryAsync(Setting setting, string column, int guess, Spoil? spoil)
+    {
+        var caller = setting.HasHolder ? setting.Holder : await _callers!.OfAsync(column);
+        var rehearsed = Rehearsed.ValuesOf(setting.Operation, setting.Scene, Callers.PersonOf(column), caller.Token);
+        var values = new Plausible(setting.Now, guess, setting.Given).Fill(setting.Operation.Values, rehearsed);
+        spoil?.MarkIn(values, setting.Operation.Values, new Plausible(setting.Now, guess: 0, setting.Given));
+        return await new Sending(setting, setting.Operation, values, spoil?.Text).SendAsync(caller);
+    }
+
+    private async Task<Setting> SetAsync(Operation operation)
     {
         var needsEmpty = operation.NeedsEmptyHub;
         if (_hub is not null && _hub.Restore is not null == needsEmpty)
         {
             try
             {
-                return await Setting.MakeAsync(_hub, operation, column);
+                return await Setting.MakeAsync(_hub, operation);
             }
             catch (XunitException)
             {
@@ -78,17 +92,9 @@ internal sealed class Stage : IAsyncDisposable
         }
 
         await ClearAsync();
-        var hub = new HubServer
-        {
-            Restore = needsEmpty ? EmptyAsync : null,
-            Adjust = it => it.AddSingleton<ILoggerProvider>(_log),
-        };
-        hub.Clock.Advance(Start - hub.Clock.GetUtcNow());
-        await hub.InitializeAsync();
-        _hub = hub;
-        _hub.Services.GetRequiredService<IOptions<RoomOptions>>().Value.MemberRate = 0;
-        await (needsEmpty ? Task.CompletedTask : Callers.AppointAsync(_hub));
-        return await Setting.MakeAsync(_hub, operation, column);
+        _hub = await SceneHub.StartAsync(needsEmpty, it => it.AddSingleton<ILoggerProvider>(_log));
+        _callers = new Callers(_hub);
+        return await Setting.MakeAsync(_hub, operation);
     }
 
     // What one noun has wrongly stored may break the lists of another.
@@ -111,12 +117,6 @@ internal sealed class Stage : IAsyncDisposable
                 }
             }
         }
-    }
-
-    private static async Task<string?> EmptyAsync(string folder)
-    {
-        await (TestDatabase.OnPostgres ? Task.CompletedTask : Migrated.SqliteAsync(folder));
-        return await TestDatabase.CreateAsync();
     }
 
     private void DropSetting()

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace Web.Tests.Matrix.Malformed;
+namespace Web.Tests.Matrix;
 
 /// <summary>A JSON schema, with its references into the API's document followed.</summary>
 internal sealed class Schema(JsonNode written)

@@ -5,7 +5,7 @@ using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Web.Live;
 
-namespace Web.Tests.Matrix.Malformed;
+namespace Web.Tests.Matrix;
 
 /// <summary>
 /// An operation of the API's document or a method of the live hub, under the name of its row in the matrix.
@@ -25,6 +25,8 @@ internal sealed record Operation(string Row, Schema Values, string? ContentType 
         NumberHandling = JsonNumberHandling.Strict,
     };
 
+    private static readonly Dictionary<string, Operation> ByRow = All().ToDictionary(static it => it.Row);
+
     public bool IsLive => !Row.Contains(' ', StringComparison.Ordinal);
 
     public string Method => Row.Split(' ')[0];
@@ -35,9 +37,14 @@ internal sealed record Operation(string Row, Schema Values, string? ContentType 
 
     public string Path { get; } = WithoutConstraints(Row.Split(' ')[^1]);
 
+    /// <summary>The parts of its path after <c>/api</c>.</summary>
+    public string[] Words => [.. Path.Split('/').Skip(2)];
+
     /// <summary>What it is about, such as "dues" for <c>/api/nodes/{id}/dues/bases</c>.</summary>
     public string Noun =>
         IsLive ? "live" : Path.Split('/').Except(["", "api", "me", "nodes", "members", "{id}"]).FirstOrDefault("me");
+
+    public static Operation Of(string row) => ByRow[row];
 
     public static IEnumerable<Operation> All()
     {

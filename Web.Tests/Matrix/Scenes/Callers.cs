@@ -4,39 +4,41 @@ using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Tests.Support;
 
-namespace Web.Tests.Matrix.Malformed;
+namespace Web.Tests.Matrix;
 
 /// <summary>
 /// Who stands for each column of the matrix. Each post has a holder of its own, so that all fit into one hub.
 /// </summary>
-internal static class Callers
+internal sealed class Callers(HubServer hub) : IDisposable
 {
+    /// <summary>The column of whoever has the scene's link, code or cookie.</summary>
+    public const string KeyHolder = "holder";
+
     public static readonly Person Finance = Holder("finance", 71);
 
     private static readonly Person Operations = Holder("operations", 73);
     private static readonly Person Publicist = Holder("publicist", 74);
     private static readonly Person[] Holders = [Finance, Operations, Publicist];
 
-    /// <summary>The columns that the matrix lets in, first those whose rehearsal succeeds.</summary>
-    public static IEnumerable<string> Allowed(string row) =>
-        Hints.CallerOf(row) is { } named
-            ? [named]
-            : (
-                from column in Operation.Table.Columns
-                let cell = Operation.Table.ForPost(row, column)
-                where column != "must-change" && cell is not (null or "401" or "403" or "404")
-                orderby cell is "ok" or ['2', ..] descending, column
-                    is "anonymous"
-                        or "officer"
-                        or "officer-above" descending
-                select column
-            ).DefaultIfEmpty("anonymous");
+    private readonly Dictionary<string, HubCaller> _known = [];
 
     public static Person? PersonOf(string column) =>
         Array.Find(Standings.All, it => it.Name == column).Person
         ?? Holders.Append(Tenant.Spare).FirstOrDefault(it => it.Key == column);
 
-    public static async Task<HubCaller> CallAsync(HubServer hub, string column) =>
+    /// <summary>Each keeps one connection and session, until <see cref="Forget"/>.</summary>
+    public async Task<HubCaller> OfAsync(string column) =>
+        _known.GetValueOrDefault(column) ?? (_known[column] = await CallAsync(column));
+
+    public void Forget(string column)
+    {
+        _known.Remove(column, out var caller);
+        caller?.Dispose();
+    }
+
+    public void Dispose() => _known.Keys.ToList().ForEach(Forget);
+
+    private async Task<HubCaller> CallAsync(string column) =>
         PersonOf(column) is { } person ? await hub.CallAsync(person)
         : Enum.TryParse<Duty>(column, ignoreCase: true, out var duty) ? await hub.OperatorAsync(duty)
         : hub.Anonymous();

@@ -6,17 +6,16 @@ using Storage;
 using Web.Tests.Organisation;
 using Web.Tests.Support;
 
-namespace Web.Tests.Matrix.Malformed;
+namespace Web.Tests.Matrix;
 
-/// <summary>Puts money behind the operations on dues and funds.</summary>
-internal sealed class Money(Setting on)
+internal sealed class DuesObjects(Setting on)
 {
     private static int _serial = 7_000;
 
-    private DateOnly Month => HubCalendar.Usual.DateOf(on.Now).FirstOfMonth();
+    private DateOnly Month => on.Today.FirstOfMonth();
 
     public Task MakeAsync() =>
-        on.Operation.Path.Split('/').Skip(2).ToArray() switch
+        on.Operation.Words switch
         {
             ["dues", "link", ..] => PayLinkAsync(),
             ["dues", "requests", _] => DuesRequestAsync(),
@@ -40,7 +39,7 @@ internal sealed class Money(Setting on)
         await new RosterWriter(on.Database, new FakeClock()).ImportAsync(new RosterPlan([], [Tenant.RowOf(payer)], []));
         if (on.Operation.Path.Split('/') is not ([_, _, "members", ..] or [_, _, "dues", "requests", ..]))
         {
-            await on.Caller.SignInAsync(payer.Number, Person.Password);
+            await on.Holder.SignInAsync(payer.Number, Person.Password);
         }
 
         await on.PostAsync(
@@ -61,7 +60,7 @@ internal sealed class Money(Setting on)
     private async Task PayLinkAsync()
     {
         await PayerAsync();
-        on.Given["token"] = (await on.PostAsync(null, "/api/me/dues/link", new { upTo = Month })).Text("token");
+        on.GiveKey("token", (await on.PostAsync(null, "/api/me/dues/link", new { upTo = Month })).Text("token"));
     }
 
     /// <summary>An order and its refund, both with the same id.</summary>

@@ -4,7 +4,7 @@ using Grains.Core;
 using Web.Tests.Organisation;
 using Web.Tests.Support;
 
-namespace Web.Tests.Matrix.Malformed;
+namespace Web.Tests.Matrix;
 
 /// <summary>
 /// Guesses values by name and schema. Guess 0 has every field, guess 1 the required ones, and later ones vary.

@@ -1,4 +1,6 @@
-namespace Web.Tests.Matrix.Malformed;
+using System.Text;
+
+namespace Web.Tests.Matrix;
 
 /// <summary>How far a request got.</summary>
 internal enum Reach
@@ -13,6 +15,11 @@ internal enum Reach
 /// <summary>What the hub answered.</summary>
 internal sealed record Verdict(int Status, string? Rule)
 {
+    /// <summary>The body of the answer.</summary>
+    public byte[] Bytes { get; init; } = [];
+
+    public string Text => Encoding.UTF8.GetString(Bytes);
+
     public Reach Reach =>
         Status switch
         {

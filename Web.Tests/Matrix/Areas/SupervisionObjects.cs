@@ -1,0 +1,121 @@
+using Grains.Supervision;
+using Web.Tests.Organisation;
+using Web.Tests.Supervision;
+using Web.Tests.Support;
+
+namespace Web.Tests.Matrix;
+
+internal sealed class SupervisionObjects(Setting on)
+{
+    public Task MakeAsync() =>
+        on.Operation.Words switch
+        {
+            ["enterprise-contact", not "policy", ..] or ["enterprise-contact"] => ContactAsync(),
+            ["applicant", ..] => ApplicantAsync(),
+            ["selections", _, "decide"] => ShortlistAsync(),
+            ["ties", _, "end"] => TieAsync(),
+            ["nodes", _, "targets", "drop"] => TargetAsync(),
+            ["nodes", _, "demonstrations", .. var step] when !on.Operation.Reads => DemonstrationAsync(
+                isAwarded: step is not []
+            ),
+            ["me", "talks", _, "deny"] => TalkAsync(),
+            _ => Task.CompletedTask,
+        };
+
+    private Task ContactAsync()
+    {
+        on.GiveKey("link", ContactScene.Link);
+        return on.Operation.Words is [_, "choice"] ? ShortlistAsync() : Task.CompletedTask;
+    }
+
+    private async Task ApplicantAsync()
+    {
+        var link = Moves.NewId("");
+        var application = new
+        {
+            name = "赵新",
+            phone = NewBranch.NewPhone(),
+            statement = "经历",
+            link,
+        };
+        await on.PostAsync(null, $"/api/vacancies/{ContactScene.Id}/apply", application);
+        on.GiveKey("link", link);
+        on.Given["application"] = await on.Database.First<string>(
+            $"select id from selection_application where name = '赵新'"
+        );
+    }
+
+    private async Task ShortlistAsync()
+    {
+        foreach (var part in Enum.GetValues<ScorePart>())
+        {
+            await on.Database.Execute(
+                $"""
+                insert into selection_score (application, part, score, given_by, at)
+                values ({ContactScene.Id}, {part}, 80, {Tenant.OffRoster.Id}, {on.Now})
+                """
+            );
+        }
+    }
+
+    private async Task TieAsync()
+    {
+        var id = Moves.NewId("i-");
+        await on.Database.Execute($"delete from enterprise_tie");
+        await on.Database.Execute(
+            $"""
+            insert into enterprise_tie (id, enterprise, member, kind, node, since, tied_by)
+            values ({id}, {OrganisationScene.Enterprise}, {Tenant.Member.Id}, 'Instructor', {Tenant.Root}, {on.Now}, {Tenant.Officer.Id})
+            """
+        );
+        on.Given["/id"] = id;
+    }
+
+    private async Task TargetAsync()
+    {
+        var id = Moves.NewId("o-");
+        var node = (await on.Hub.AddSecretaryAsync()).Node;
+        var target = new
+        {
+            id,
+            measure = "registered",
+            goal = 1000,
+            until = on.Today.AddDays(90),
+            source = "计划",
+        };
+        await on.PostAsync(Tenant.OfficerAbove, $"/api/nodes/{node}/targets", target);
+        (on.Given["/id"], on.Given["id"]) = (node, id);
+    }
+
+    private async Task DemonstrationAsync(bool isAwarded)
+    {
+        var (id, node, until) = (Moves.NewId("x-"), (await on.Hub.AddSecretaryAsync()).Node, on.Today.AddDays(90));
+        await Merit.ConfirmAsync(on.Database, node, Tenant.OfficerAbove.Id);
+        (on.Given["/id"], on.Given["id"], on.Given["until"]) = (node, id, $"{until.AddDays(1):O}");
+        if (isAwarded)
+        {
+            var award = new
+            {
+                id,
+                title = "示范支部",
+                reason = "评选",
+                programme = "1",
+                until,
+            };
+            await on.PostAsync(Tenant.OfficerAbove, $"/api/nodes/{node}/demonstrations", award);
+        }
+    }
+
+    private async Task TalkAsync()
+    {
+        var id = Moves.NewId("tk-");
+        await on.Database.Execute($"delete from talk");
+        await on.Database.Execute(
+            $"""
+            insert into talk (id, node, officer, member, day, at)
+            values ({id}, {Tenant.Branch}, {Tenant.Officer.Id}, {Tenant.Member.Id}, {on.Today}, {on.Now})
+            """
+        );
+        on.Given["/id"] = id;
+    }
+}

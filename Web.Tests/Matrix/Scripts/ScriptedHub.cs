@@ -1,0 +1,91 @@
+using Demo.Simulate;
+using Grains.Admin;
+using Grains.Core;
+using Grains.Dues;
+using Grains.Notifications;
+using Grains.Organisation;
+using Grains.Study;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+using Storage;
+using Web.Core;
+using Web.Live;
+using Web.Organisation;
+using Web.Tests.Organisation;
+using Web.Tests.Support;
+
+namespace Web.Tests.Matrix;
+
+/// <summary>A hub that returns to its first state before each scene, so that a row may really dissolve the branch.</summary>
+internal sealed class ScriptedHub(HubServer hub, Callers callers, Snapshot snapshot, WebApplication providers)
+    : IAsyncDisposable
+{
+    private Setting? _setting;
+
+    public HubServer Server => hub;
+
+    public static async Task<ScriptedHub> StartAsync(bool empty)
+    {
+        var hub = await SceneHub.StartAsync(empty);
+        var callers = new Callers(hub);
+        if (!empty)
+        {
+            await OrganisationScene.SetAsync(hub);
+            foreach (var column in Operation.Table.Columns.Append(Tenant.Spare.Key))
+            {
+                await callers.OfAsync(column);
+            }
+        }
+
+        var snapshot = await Snapshot.TakeAsync(hub.Services.GetRequiredService<HubDatabase>());
+        return new ScriptedHub(hub, callers, snapshot, await SimulateProvidersAsync(hub));
+    }
+
+    public async Task<Steps> SetAsync(Operation operation)
+    {
+        _setting?.Dispose();
+        await ResetAsync();
+        _setting = await Setting.MakeAsync(hub, operation);
+        var steps = new Steps(_setting, callers);
+        await steps.PlayAsync();
+        return steps;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _setting?.Dispose();
+        callers.Dispose();
+        await hub.DisposeAsync();
+        await providers.DisposeAsync();
+    }
+
+    private static async Task<WebApplication> SimulateProvidersAsync(HubServer hub)
+    {
+        var providers = await Simulator.StartAsync(new Simulator(hub.Clock), 0, default);
+        var (url, sms) = (new Uri(providers.Urls.First()), Options<SmsOptions>());
+        (sms.Gateway, sms.Secret) = (new Uri(url, SmsPlayed.Path), SmsPlayed.Secret);
+        Options<PaymentOptions>().Simulator = url;
+        Options<InboxOptions>().Url = new Uri(hub.Origin);
+        Options<PlatformOptions>().Gateway = url;
+        Options<OutsideOptions>().Trusted = url.Host;
+        // Switches the directory on. Only scheduled work would read it.
+        Options<DirectoryOptions>().File = Path.Combine(hub.Storage.Data, "staff.csv");
+        return providers;
+
+        T Options<T>()
+            where T : class => hub.Services.GetRequiredService<IOptions<T>>().Value;
+    }
+
+    private async Task ResetAsync()
+    {
+        await snapshot.RestoreAsync();
+        // However long the run takes, everybody has just signed in.
+        var (database, now) = (hub.Services.GetRequiredService<HubDatabase>(), hub.Clock.Now());
+        await database.Execute($"update session set opened_at = {now}, seen_at = {now}");
+        await database.Execute($"update operator_session set opened_at = {now}, seen_at = {now}");
+        hub.Services.GetRequiredService<SessionCache>().Forget(await database.Query<string>($"select id from session"));
+        hub.Services.GetRequiredService<ActorReader>().ForgetAll();
+        hub.Services.GetRequiredService<OwnHttps>().Served = null;
+    }
+}
