@@ -19,6 +19,7 @@ public sealed class ForeignPageTests(HubServer hub)
         );
 
     [Theory]
+    [Trait("Category", "Slow")]
     [MemberData(nameof(Changing))]
     public async Task S6_no_route_that_changes_anything_hears_a_foreign_page(string row)
     {

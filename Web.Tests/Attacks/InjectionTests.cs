@@ -38,47 +38,31 @@ public sealed class InjectionTests(HubServer hub) : IClassFixture<HubServer>
         await EndsAsync(before);
     }
 
+    /// <summary>Each route meets a third of the texts, and all texts meet routes of each kind.</summary>
     [Theory]
-    [MemberData(nameof(Injection.Corpus), MemberType = typeof(Injection))]
-    public async Task S8_hostile_text_in_every_route_is_text_or_refused(string text)
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task S8_hostile_text_in_every_route_is_text_or_refused(int third)
     {
         // This scene adds a past term, so it is set before counting.
         await AssessmentScene.SetAsync(hub, static _ => true);
         var before = await ShapeAsync();
-        var typed = Uri.EscapeDataString(text);
-        // Each route meets a third of the texts, and all texts meet routes of each kind.
-        var turn = Injection.Corpus.Select(static it => it.Single()).ToList().IndexOf(text) % 3;
-        foreach (
-            var row in Table
-                .Rows.Where(static row => row.Contains("/api/", StringComparison.Ordinal))
-                .Where((_, at) => at % 3 == turn)
-        )
+        var rows = Table.Rows.Where(static row => row.Contains("/api/", StringComparison.Ordinal));
+        using var callers = new Callers(hub);
+        foreach (var row in rows.Where((_, at) => at % 3 == third))
         {
-            var scene = await Scene.SetAsync(hub, Rehearsals.NeedsClosed(row), row: row);
-            using var caller = await hub.CallAsync(Tenant.Officer);
-            var plain = Rehearsals.Request(row, scene, Tenant.Officer, caller.Token);
-            var path = plain.RequestUri!.OriginalString;
-            await TryAsync(
-                caller,
-                plain.Method,
-                $"{path}?{string.Join('&', Queries.Select(name => $"{name}={typed}"))}",
-                null
-            );
-            if (row.Contains("{id}", StringComparison.Ordinal))
+            Scene? scene = null;
+            foreach (var text in Injection.Corpus.Select(static it => (string)it[0]).Where((_, at) => at % 3 == third))
             {
-                await TryAsync(
-                    caller,
-                    plain.Method,
-                    row.Split(' ')[1].Replace("{id}", typed, StringComparison.Ordinal),
-                    null
-                );
-            }
-
-            if (plain.Content is StringContent body)
-            {
-                foreach (var hostile in Spoiled([await body.ReadAsStringAsync()], text))
+                scene ??= await Scene.SetAsync(hub, Rehearsals.NeedsClosed(row), row: row);
+                var statuses = await TryRouteAsync(await callers.OfAsync("officer"), row, scene, text);
+                Assert.True(statuses.TrueForAll(static it => it is >= 200 and < 500), $"{row} fails on {text}");
+                // Reads and refusals leave the scene and the session as they were.
+                if (!row.StartsWith("GET ", StringComparison.Ordinal) && statuses.Exists(static it => it < 400))
                 {
-                    await TryAsync(caller, plain.Method, path, hostile[0]);
+                    scene = null;
+                    callers.Forget("officer");
                 }
             }
         }
@@ -114,10 +98,28 @@ public sealed class InjectionTests(HubServer hub) : IClassFixture<HubServer>
         );
     }
 
-    private static async Task TryAsync(HubCaller caller, HttpMethod method, string path, string? body)
+    private static async Task<List<int>> TryRouteAsync(HubCaller caller, string row, Scene scene, string text)
     {
-        var request = new HttpRequestMessage(method, path) { Content = body is null ? null : HubCaller.Json(body) };
-        Assert.InRange((int)(await caller.SendAsync(request)).Status, 200, 499);
+        using var plain = Rehearsals.Request(row, scene, Tenant.Officer, caller.Token);
+        var (path, typed, statuses) = (plain.RequestUri!.OriginalString, Uri.EscapeDataString(text), new List<int>());
+        await TryAsync($"{path}?{string.Join('&', Queries.Select(name => $"{name}={typed}"))}", null);
+        if (row.Contains("{id}", StringComparison.Ordinal))
+        {
+            await TryAsync(row.Split(' ')[1].Replace("{id}", typed, StringComparison.Ordinal), null);
+        }
+
+        if (plain.Content is StringContent body)
+        {
+            foreach (var hostile in Spoiled([await body.ReadAsStringAsync()], text))
+            {
+                await TryAsync(path, HubCaller.Json(hostile[0]));
+            }
+        }
+
+        return statuses;
+
+        async Task TryAsync(string address, HttpContent? content) =>
+            statuses.Add((int)(await caller.SendAsync(new(plain.Method, address) { Content = content })).Status);
     }
 
     /// <summary>The arguments again and again, each time with one string of them replaced.</summary>
