@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Bench.Releases;
 
 /// <summary>A running hub that was made by importing the story's roster, with everybody signed in.</summary>
-internal sealed partial class Cast(ServerProcess server) : IAsyncDisposable
+internal sealed partial class Cast(RunningHub server) : IAsyncDisposable
 {
     /// <summary>In the order of the roster.</summary>
     public List<Player> People { get; } = [];
@@ -34,9 +34,12 @@ internal sealed partial class Cast(ServerProcess server) : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await using (server)
+        try
         {
             await Task.WhenAll(People.Select(static it => it.DisposeAsync().AsTask()));
+        }
+        finally
+        {
             await server.StopAsync();
         }
     }

@@ -4,7 +4,9 @@ namespace Bench.Releases;
 
 /// <summary>Some release's program on a temporary data folder, used through its command line.</summary>
 /// <param name="hub">Its Silo.dll.</param>
-internal sealed class Installation(string hub, string? postgres) : IDisposable
+/// <param name="serve">Serves the data folder in place of <c>hub run</c>.</param>
+internal sealed class Installation(string hub, string? postgres, Func<string, Task<RunningHub>>? serve = null)
+    : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("hub-release-").FullName;
 
@@ -25,16 +27,27 @@ internal sealed class Installation(string hub, string? postgres) : IDisposable
     /// <summary>Answers the exit code.</summary>
     public async Task<int> RunAsync(params string[] command)
     {
-        using var process = Process.Start(
-            new ProcessStartInfo("dotnet", [hub, .. command, .. Place]) { RedirectStandardOutput = true }
-        )!;
+        var start = new ProcessStartInfo("dotnet", [hub, .. command, .. Place]) { RedirectStandardOutput = true };
+        TestDate.PassOn(start);
+        using var process = Process.Start(start)!;
         await process.StandardOutput.ReadToEndAsync();
         await process.WaitForExitAsync();
         return process.ExitCode;
     }
 
-    public Task<ServerProcess> StartAsync() =>
-        ServerProcess.StartAsync(hub, ["run", "--port", "0", .. Place], anywhere: true);
+    public Task<RunningHub> StartAsync() => serve?.Invoke(Data) ?? StartProcessAsync();
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    private async Task<RunningHub> StartProcessAsync()
+    {
+        var server = await ServerProcess.StartAsync(hub, ["run", "--port", "0", .. Place], anywhere: true);
+        return new RunningHub(server.Url, async () =>
+        {
+            await using (server)
+            {
+                await server.StopAsync();
+            }
+        });
+    }
 }

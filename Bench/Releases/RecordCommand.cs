@@ -78,7 +78,8 @@ internal static class RecordCommand
             await WriteDataAsync(release, hub, await server.CreateDatabaseAsync());
         }
 
-        var outcomes = await Replay.RunAsync(release, hub, postgres: null, records: true);
+        using var installation = new Installation(hub, postgres: null);
+        var outcomes = await Replay.RunAsync(release, installation, records: true);
         await File.WriteAllLinesAsync(release.OutcomesFile, outcomes.Lines());
         await Console.Error.WriteLineAsync(
             $"hub: recorded {release.Folder}; give it its section in CHANGELOG.md and commit both"

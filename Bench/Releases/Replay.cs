@@ -14,9 +14,8 @@ internal sealed class Replay(Release release, Installation hub, List<Player> peo
     private Player Head => people[Story.Head];
 
     /// <param name="records">The program is the release's own, so its export is kept.</param>
-    public static async Task<Outcomes> RunAsync(Release release, string program, string? postgres, bool records = false)
+    public static async Task<Outcomes> RunAsync(Release release, Installation hub, bool records = false)
     {
-        using var hub = new Installation(program, postgres);
         await using var cast = await Cast.StartAsync(hub);
         return await new Replay(release, hub, cast.People).RunAsync(records);
     }

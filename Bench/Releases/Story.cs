@@ -313,7 +313,7 @@ internal sealed class Story(List<Player> people, Contract contract, Outcomes out
 
     private async Task PayAsync(Player member, Player finance)
     {
-        var today = new HubCalendar().DateOf(TimeProvider.System.GetUtcNow());
+        var today = new HubCalendar().DateOf(TestDate.Now);
         var month = new DateOnly(today.Year, today.Month, 1);
         await finance.PostAsync($"/api/books/{Node(0)}", new { requestId = "books", firstMonth = month });
         await finance.PostAsync(

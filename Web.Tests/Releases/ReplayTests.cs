@@ -14,8 +14,10 @@ public sealed class ReplayTests
         await using var empty = await ReleasedData.EmptyAsync();
         var release = new Release(name);
         var expected = Expected(release);
+        var postgres = empty.Storage.Postgres;
+        using var hub = new Installation(Repository.Hub, postgres, data => ServeAsync(data, postgres));
 
-        var today = await Replay.RunAsync(release, Repository.Hub, empty.Storage.Postgres);
+        var today = await Replay.RunAsync(release, hub);
 
         var changed = expected
             .ChangedIn(today)
@@ -30,6 +32,14 @@ public sealed class ReplayTests
         var recorded = Outcomes.Parse(["summon\tflash", "read\t甲 200; 乙 404", "upload\t201"]);
 
         Assert.Equal(["read", "upload"], recorded.ChangedIn(Outcomes.Parse(["summon\tflash", "read\t甲乙 200"])));
+    }
+
+    /// <summary>The host of <c>hub run</c>, in this process: a new one spends most of the story compiling.</summary>
+    private static async Task<RunningHub> ServeAsync(string data, string? postgres)
+    {
+        var hub = new StartedHub();
+        await hub.StartAsync(usual => usual with { Data = data, Database = postgres, Clock = TestDate.Clock });
+        return new RunningHub($"http://127.0.0.1:{hub.Port}", hub.DisposeAsync);
     }
 
     /// <summary>An overruled step takes its outcome from another release's record, so none is written by hand.</summary>
