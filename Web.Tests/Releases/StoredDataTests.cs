@@ -11,21 +11,6 @@ public sealed partial class StoredDataTests
 {
     private static readonly TimeSpan OverAYear = TimeSpan.FromDays(400);
 
-    [Theory]
-    [MemberData(nameof(ContractTests.Releases), MemberType = typeof(ContractTests))]
-    public async Task The_migrations_keep_every_column_and_every_value_of_a_release(string release)
-    {
-        await using var data = await ReleasedData.OfAsync(release);
-        var before = await data.ColumnsAsync();
-
-        await (await HubDatabase.OpenAsync(data.Storage)).DisposeAsync();
-
-        var lost = Lost(before, await data.ColumnsAsync())
-            .Where(it => release != ReleasedData.First || !ChangedBySecondRelease().IsMatch(it))
-            .ToList();
-        Assert.True(lost.Count == 0, string.Join('\n', lost));
-    }
-
     [Fact]
     public async Task A_dropped_column_and_a_deleted_row_are_noticed()
     {
@@ -41,9 +26,10 @@ public sealed partial class StoredDataTests
 
     [Theory]
     [MemberData(nameof(ContractTests.Releases), MemberType = typeof(ContractTests))]
-    public async Task All_that_a_release_stored_reads_back_also_after_the_daily_job_a_year_later(string release)
+    public async Task All_that_a_release_stored_is_migrated_whole_and_reads_back_also_a_year_later(string release)
     {
         await using var data = await ReleasedData.OfAsync(release);
+        await AssertMigrationsKeepEveryValueAsync(data, release);
         await data.StartAsync();
         AssertNone(await data.DifferencesAsync());
 
@@ -97,6 +83,18 @@ public sealed partial class StoredDataTests
                 """
             )
         );
+    }
+
+    private static async Task AssertMigrationsKeepEveryValueAsync(ReleasedData data, string release)
+    {
+        var before = await data.ColumnsAsync();
+
+        await (await HubDatabase.OpenAsync(data.Storage)).DisposeAsync();
+
+        var lost = Lost(before, await data.ColumnsAsync())
+            .Where(it => release != ReleasedData.First || !ChangedBySecondRelease().IsMatch(it))
+            .ToList();
+        Assert.True(lost.Count == 0, string.Join('\n', lost));
     }
 
     private static IEnumerable<string> Lost(Dictionary<string, string[]> before, Dictionary<string, string[]> after) =>
