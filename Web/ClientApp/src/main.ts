@@ -7,6 +7,7 @@ import { i18n } from '@/shared/i18n'
 import { usePrefs } from '@/shared/stores/prefs'
 import { sayFaults } from '@/shared/components/faults'
 import { guardComposition } from '@/shared/components/ime'
+import { guardPresses } from '@/shared/components/press'
 import '@/shared/styles/tokens.css'
 import '@/shared/styles/base.css'
 // After the styles, which those of the pages override.
@@ -22,5 +23,6 @@ void prefs.start().then(() => {
   app.use(i18n).use(router)
   sayFaults()
   guardComposition()
+  guardPresses()
   app.mount('#app')
 }, offerNewStart)
