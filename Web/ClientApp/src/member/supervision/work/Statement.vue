@@ -4,6 +4,7 @@ import { post } from '@/shared/api/http'
 import type { JobFamily, WorkStatement } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
+import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 
 /** What the member says of their own work. Others see it only as part of a count. */
@@ -18,7 +19,8 @@ const FAMILIES: JobFamily[] = [
   'management',
   'other',
 ]
-const YEARS = Array.from({ length: 45 }, (_, back) => new Date().getFullYear() - back)
+const thisYear = Number(toField(Date.now()).slice(0, 4))
+const YEARS = Array.from({ length: 45 }, (_, back) => thisYear - back)
 const { t } = useFormat()
 const form = reactive({ ...props.stated })
 const saved = ref(false)
@@ -38,7 +40,7 @@ const { busy, refusal, submit } = useSubmit(() => post('/api/me/work', form).the
     </label>
     <label class="field">
       <span>{{ t('work.keySince') }}</span>
-      <select v-model="form.keySince" class="input">
+      <select v-model="form.keySince" class="input" data-testid="work-key-since">
         <option :value="undefined">{{ t('work.notKey') }}</option>
         <option v-for="it in YEARS" :key="it" :value="it">{{ it }}</option>
       </select>

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import type { MessagesPolicyView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { setMessagePolicy } from './api'
 
@@ -40,8 +41,6 @@ const form = ref<{
 }>()
 function open() {
   const { topic, founded, sms, proofMonths, outsideDays, factorOver } = props.outside.next
-  const now = new Date()
-  const day = [now.getFullYear(), now.getMonth() + 1, now.getDate()].map((it) => String(it).padStart(2, '0'))
   form.value = {
     topic,
     founded,
@@ -51,7 +50,7 @@ function open() {
     factorOver,
     reason: '',
     source: '',
-    day: day.join('-'),
+    day: toField(Date.now()).slice(0, 10),
   }
 }
 async function decide(requestId: string) {

@@ -5,6 +5,7 @@ import type { DutyCell, DutyRow, DutyYear, MissedReason } from '@/shared/api/sch
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
+import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import AmendButton from '@/shared/pages/AmendButton.vue'
@@ -61,7 +62,7 @@ function give(it: MissedReason) {
     </div>
     <RefusalNote :refusal="refusal" />
     <RouterLink
-      v-if="row.kind && year.acts && year.year >= new Date(serverNow()).getFullYear() - 1"
+      v-if="row.kind && year.acts && year.year >= Number(toField(serverNow()).slice(0, 4)) - 1"
       class="link"
       :to="{
         path: '/org/late-entry',
