@@ -36,8 +36,9 @@ export function countdown(ms: number): string {
 
 export const wholeMinutes = (seconds: number) => Math.floor(seconds / 60)
 
+const counters: Record<string, Intl.NumberFormat> = {}
 export function countOf(value: number, locale: string): string {
-  return new Intl.NumberFormat(lang(locale)).format(value)
+  return (counters[locale] ??= new Intl.NumberFormat(lang(locale))).format(value)
 }
 
 /** `2026-11-21T12:30` (a datetime-local field) in the hub's zone as Unix milliseconds, and back. */

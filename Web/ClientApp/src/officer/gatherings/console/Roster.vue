@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { shallowRef } from 'vue'
+import { computed, shallowRef } from 'vue'
 import Purpose from '@/member/registry/data/Purpose.vue'
 import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
@@ -29,6 +29,11 @@ const FILTERS: RosterFilter[] = ['absent', 'notJoined', 'present', 'excused', 'a
 const { t, term, count, clock } = useFormat()
 const now = useNow()
 const { filter, search, shown, next, refusal, busy, load } = props.roster
+/** The same list until it really changes: otherwise each tick of the clock would render hundreds of rows again. */
+const reminded = computed<string[]>((before) => {
+  const members = shown.value.filter((it) => isReminded(it, now.value)).map((it) => it.member)
+  return before?.join() === members.join() ? before : members
+})
 const excusing = shallowRef<RosterLine>()
 
 const excuse = (reason: string) => props.room.run('Excuse', excusing.value?.member, reason)
@@ -120,7 +125,7 @@ function about(it: RosterLine): string {
         </button>
         <template v-if="missing(line)">
           <button
-            v-if="!isReminded(line, now)"
+            v-if="!reminded.includes(line.member)"
             type="button"
             class="button soft slim"
             :aria-label="t('console.remindOne', { name: nameOf(line) })"
