@@ -1,4 +1,5 @@
 import { afterAll } from 'vitest'
+import './date'
 
 // Test files share one window. A timer that outlived its file would send its request to the next file's server.
 const { setTimeout: later, setInterval: repeatedly } = globalThis
