@@ -21,23 +21,32 @@ internal static class Chromium
     /// </summary>
     public const float Patience = 90_000;
 
+    // Without memory for tiles it lays pages out and takes clicks as ever, but fills in no pixels.
+    private static readonly string[] NoPixels =
+    [
+        "--force-gpu-mem-available-mb=0",
+        "--default-tile-width=2048",
+        "--default-tile-height=2048",
+    ];
+
     private static readonly Lazy<Task<IBrowser>> Drawing = new(static () => LaunchAsync());
 
-    // Without memory for tiles it lays pages out and takes clicks as ever, but fills in no pixels.
     private static readonly Lazy<Task<IBrowser>> Blank = new(static () =>
-        LaunchAsync("--force-gpu-mem-available-mb=0", "--default-tile-width=2048", "--default-tile-height=2048")
+        LaunchAsync([
+            .. NoPixels,
+            // A page that lives for seconds does not repay optimising its scripts.
+            "--js-flags=--no-maglev --no-turbofan",
+            // A room plays silence all the time, which costs less in large pieces.
+            "--audio-buffer-size=4096",
+        ])
     );
 
-    private static readonly Lazy<Task<IBrowser>> Speaking = new(static async () =>
-        await LaunchAsync(
-            $"--use-file-for-fake-audio-capture={await Voice.Speech.FileAsync()}",
-            $"--host-resolver-rules=MAP {PlainHost} 127.0.0.1",
-            "--no-proxy-server"
-        )
-    );
+    private static readonly Lazy<Task<IBrowser>> Speaking = new(static () => LaunchSpeakingAsync());
+
+    private static readonly Lazy<Task<IBrowser>> SpeakingBlank = new(static () => LaunchSpeakingAsync(NoPixels));
 
     /// <summary>Its microphones hear <see cref="Voice.Speech"/>, from its beginning each time that one is opened.</summary>
-    public static Task<IBrowser> SpeakingAsync() => Speaking.Value;
+    public static Task<IBrowser> SpeakingAsync(bool draws = true) => (draws ? Speaking : SpeakingBlank).Value;
 
     /// <param name="draws">
     /// False where nobody takes pictures or counts frames: drawing is a sixth of the browser's work.
@@ -69,6 +78,14 @@ internal static class Chromium
 
         return variables;
     }
+
+    private static async Task<IBrowser> LaunchSpeakingAsync(params string[] more) =>
+        await LaunchAsync([
+            $"--use-file-for-fake-audio-capture={await Voice.Speech.FileAsync()}",
+            $"--host-resolver-rules=MAP {PlainHost} 127.0.0.1",
+            "--no-proxy-server",
+            .. more,
+        ]);
 
     private static async Task<IBrowser> LaunchAsync(params string[] more)
     {

@@ -10,7 +10,7 @@ public sealed partial class FirstDayTests
     public async Task Two_people_who_reach_a_new_hub_by_its_name_hear_each_other_and_the_minutes_are_signed()
     {
         var link = ByName(await RunAsync());
-        (_origin, _browser) = (ByName(_origin), await Chromium.SpeakingAsync());
+        (_origin, _browser) = (ByName(_origin), await Chromium.SpeakingAsync(Visitor.Pictured));
         await using var secretary = await VisitAsync("named-secretary", phone: false);
         await using var member = await VisitAsync("named-member", phone: true);
         await Task.WhenAll(Ear.AttachAsync(secretary.Context), Ear.AttachAsync(member.Context));

@@ -52,11 +52,17 @@ internal static partial class Look
     )
     {
         var found = new List<string>();
+        bool? isDark = null;
         foreach (var (width, height, large) in (again ? Tightest : Windows).Where(it => it.Width >= from))
         {
-            await visitor.Page.EmulateMediaAsync(
-                new PageEmulateMediaOptions { ColorScheme = large ? ColorScheme.Dark : ColorScheme.Light }
-            );
+            if (isDark != large)
+            {
+                isDark = large;
+                await visitor.Page.EmulateMediaAsync(
+                    new PageEmulateMediaOptions { ColorScheme = large ? ColorScheme.Dark : ColorScheme.Light }
+                );
+            }
+
             await visitor.Page.SetViewportSizeAsync(width, height);
             found.AddRange(
                 (await visitor.Page.EvaluateAsync<string[]>(Faults.Value, new { large, fills })).Select(fault =>

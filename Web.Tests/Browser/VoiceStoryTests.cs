@@ -13,7 +13,7 @@ public sealed partial class VoiceStoryTests(SmallHub hub) : IClassFixture<SmallH
     /// <summary>Two seconds of speech.</summary>
     private const int WindowsToMatch = 8;
     private const string NoOpenTrack = "probe.tracks.every((it) => it.readyState === 'ended')";
-    private static readonly Lazy<Task<float[]>> Spoken = new(Speech.SamplesAsync);
+    private static readonly Lazy<Task<SpeechSearch>> Spoken = new(static async () => new(await Speech.SamplesAsync()));
 
     [Fact]
     public async Task A_lecturer_is_heard_and_so_is_a_question_from_the_floor_but_only_after_a_tap()
@@ -178,7 +178,7 @@ public sealed partial class VoiceStoryTests(SmallHub hub) : IClassFixture<SmallH
     /// </summary>
     private static async Task HearsAsync(Visitor listener)
     {
-        var (spoken, places, tried) = (await Spoken.Value, new HashSet<int>(), new List<double>());
+        var (search, places, tried) = (await Spoken.Value, new HashSet<int>(), new List<double>());
         await Recording.TakeAsync(listener.Page);
         for (var round = 0; places.Count < WindowsToMatch; round++)
         {
@@ -187,7 +187,7 @@ public sealed partial class VoiceStoryTests(SmallHub hub) : IClassFixture<SmallH
             var heard = await Recording.TakeAsync(listener.Page);
             // On a busy machine, comparing takes longer than listening.
             var windows = heard.Speech.TakeWhile(_ => places.Count < WindowsToMatch);
-            foreach (var (at, likeness) in windows.Select(at => Recording.Find(heard.Cut(at), spoken)))
+            foreach (var (at, likeness) in windows.Select(at => search.Find(heard.Cut(at))))
             {
                 tried.Add(Math.Round(likeness, 2));
                 places.UnionWith(likeness > Recording.Alike ? [at / Recording.Window] : []);
@@ -200,7 +200,7 @@ public sealed partial class VoiceStoryTests(SmallHub hub) : IClassFixture<SmallH
         await person.Page.EvaluateAsync(
             $$"""
             async (patience) => {
-              for (const until = Date.now() + patience; !({{condition}}); await new Promise(requestAnimationFrame))
+              for (const until = Date.now() + patience; !({{condition}}); await new Promise((next) => setTimeout(next, 50)))
                 if (Date.now() > until) throw new Error('It did not come to that.')
             }
             """,
@@ -217,9 +217,15 @@ public sealed partial class VoiceStoryTests(SmallHub hub) : IClassFixture<SmallH
         await person.Page.Locator("h1").ClickAsync();
     }
 
-    private async Task<Visitor> VisitAsync(string name, Person? person, bool phone = true, string? origin = null)
+    private async Task<Visitor> VisitAsync(
+        string name,
+        Person? person,
+        bool phone = true,
+        string? origin = null,
+        bool draws = false
+    )
     {
-        var browser = await Chromium.SpeakingAsync();
+        var browser = await Chromium.SpeakingAsync(draws || Visitor.Pictured);
         var visitor = await DemoHub.VisitAsync(origin ?? hub.Origin, name, phone, english: false, browser: browser);
         await visitor.Context.AddInitScriptAsync(Probes.Page);
         if (person is not null)

@@ -15,9 +15,12 @@ async ({ large, fills }) => {
   if (red.length > 1) found.add(`more than one red button: ${red.map(nameOf)}`)
 
   // Not every machine has the Song font: a title keeps its lines without it.
+  // Taking it away restyles the whole page twice, so that is done only where a title has a font of its own.
+  const usualFont = getComputedStyle(document.body).fontFamily
+  const hasOwnFont = (title) => [title, ...title.querySelectorAll('*')].some((it) => getComputedStyle(it).fontFamily !== usualFont)
   const titles = [...root.querySelectorAll('h1, .lead')].filter(seen)
   const heights = titles.map((it) => it.offsetHeight)
-  page.style.setProperty('--song', 'var(--sans)')
+  if (titles.some(hasOwnFont)) page.style.setProperty('--song', 'var(--sans)')
   titles.filter((it, at) => it.offsetHeight !== heights[at]).forEach((it) => found.add(`${nameOf(it)} has other lines without Song`))
   page.style.removeProperty('--song')
 

@@ -95,7 +95,7 @@ public sealed class EverySpeakerTests(SmallHub hub, ITestOutputHelper output) : 
 
     private async Task<Visitor> VisitAsync(string name, Person person)
     {
-        var browser = await Chromium.SpeakingAsync();
+        var browser = await Chromium.SpeakingAsync(Visitor.Pictured);
         var visitor = await DemoHub.VisitAsync(hub.Origin, name, phone: true, english: false, browser: browser);
         using var caller = await hub.SignInAsync(person);
         await visitor.Context.AddCookiesAsync([

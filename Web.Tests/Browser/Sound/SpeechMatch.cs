@@ -14,6 +14,7 @@ internal sealed class SpeechMatch(float[] spoken)
     private const int PlacesNeeded = 8;
     private const float PausePeak = 0.05f;
 
+    private readonly SpeechSearch _search = new(spoken);
     private readonly HashSet<int> _places = [];
     private readonly List<double> _likenesses = [];
     private int? _before;
@@ -27,7 +28,7 @@ internal sealed class SpeechMatch(float[] spoken)
             .Where(static it => it.Length == Recording.Window && it.Max() > PausePeak);
         foreach (var window in windows.TakeWhile(_ => !IsRecognised))
         {
-            var (at, likeness) = Recording.Find(window, spoken);
+            var (at, likeness) = _search.Find(window);
             _likenesses.Add(Math.Round(likeness, 2));
             if (likeness > Recording.Alike && at - _before is > Recording.Window / 2 and < 2 * Recording.Window)
             {
