@@ -20,10 +20,7 @@ public sealed class BrowserFloorTests(DemoHub hub)
         await OldBrowser.ImitateAsync(browser, phone);
         await desk.ReturnAsync(hub.SignIns[0]);
         await phone.ReturnAsync(hub.SignIns[1]);
-        await desk.GoAsync("/summon");
-        await desk.At("summon-topic").FillAsync("旧手机");
-        await desk.SummonAsync();
-        var room = "/room/" + desk.Page.Url.Split('/')[^1];
+        var room = "/room/" + await desk.OpenGatheringAsync("旧手机");
         await desk.Page.GotoAsync(room);
         await desk.SayAsync("第一条");
         await desk.SayAsync(new string('长', 450));

@@ -168,10 +168,7 @@ public sealed class ComposerTests(DemoHub hub)
 
     private static async Task<string> SummonAsync(Visitor secretary)
     {
-        await secretary.GoAsync("/summon");
-        await secretary.At("summon-topic").FillAsync("商量排班");
-        await secretary.SummonAsync();
-        return "/room/" + secretary.Page.Url.Split('/')[^1];
+        return "/room/" + await secretary.OpenGatheringAsync("商量排班");
     }
 
     /// <summary>Safari ends the composition first, and then sends its Enter as key 229.</summary>

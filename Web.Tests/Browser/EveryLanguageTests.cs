@@ -109,6 +109,7 @@ public sealed class EveryLanguageTests(DemoHub hub)
     {
         await officer.At("console-expected").WaitForAsync();
         await LookAsync(officer, "every-console");
+        await officer.ListOnlyThosePresentAsync();
         if (phone)
         {
             await officer.At("console-tab-order").ClickAsync();

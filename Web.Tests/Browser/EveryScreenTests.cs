@@ -184,7 +184,11 @@ public sealed class EveryScreenTests(DemoHub hub)
     [Fact]
     public async Task Screens_of_a_gathering_and_of_its_members_hold_the_design()
     {
-        var (secretary, phone, english) = await OrderTests.GatherAsync(hub, "旺季夜班，安全先从哪里改起");
+        var (secretary, phone, english) = await OrderTests.GatherAsync(
+            hub,
+            "旺季夜班，安全先从哪里改起",
+            listsAbsent: true
+        );
         await using var _ = secretary;
         await using var __ = phone;
         await using var ___ = english;

@@ -41,10 +41,7 @@ public sealed class LargeRoomTests(LargeRoomHub hub) : IClassFixture<LargeRoomHu
         );
         await author.ReturnAsync(hub.SignIns[0]);
         await reader.ReturnAsync(hub.SignIns[1]);
-        await author.GoAsync("/summon");
-        await author.At("summon-topic").FillAsync("Large room");
-        await author.SummonAsync();
-        var room = "/room/" + author.Page.Url.Split('/')[^1];
+        var room = "/room/" + await author.OpenGatheringAsync("Large room");
         await author.GoAsync(room);
         await reader.GoAsync(room);
         await reader.At("composer").WaitForAsync();
@@ -80,10 +77,7 @@ public sealed class LargeRoomTests(LargeRoomHub hub) : IClassFixture<LargeRoomHu
             """;
         await using var phone = await hub.VisitAsync("large-scroll", phone: true);
         await phone.ReturnAsync(hub.SignIns[0]);
-        await phone.GoAsync("/summon");
-        await phone.At("summon-topic").FillAsync("Long room");
-        await phone.SummonAsync();
-        var room = phone.Page.Url.Split('/')[^1];
+        var room = await phone.OpenGatheringAsync("Long room");
         using var writer = new LeanClient(new Tally());
         await writer.ConnectAsync(
             hub.Origin,

@@ -18,10 +18,7 @@ public sealed class NetworkTests(DemoHub hub)
         await using var phone = await hub.VisitAsync("phone-en", phone: true, "en-GB", worker: true);
         await secretary.ReturnAsync(hub.SignIns[0]);
         await phone.SignInAsync(hub.SignIns[3]);
-        await secretary.Page.GotoAsync("/summon");
-        await secretary.At("summon-topic").FillAsync("断网也不丢");
-        await secretary.SummonAsync();
-        var room = "/room/" + secretary.Page.Url.Split('/')[^1];
+        var room = "/room/" + await secretary.OpenGatheringAsync("断网也不丢");
         await secretary.Page.GotoAsync(room);
         await phone.GoAsync(room);
         await phone.SayAsync("online 1");

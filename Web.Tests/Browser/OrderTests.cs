@@ -13,7 +13,8 @@ public sealed class OrderTests(DemoHub hub)
     /// </summary>
     internal static async Task<(Visitor Secretary, Visitor Phone, Visitor English)> GatherAsync(
         DemoHub hub,
-        string topic
+        string topic,
+        bool listsAbsent = false
     )
     {
         var secretary = await hub.VisitAsync("order-desk", phone: false);
@@ -22,11 +23,13 @@ public sealed class OrderTests(DemoHub hub)
         await secretary.ReturnAsync(hub.SignIns[0]);
         await phone.ReturnAsync(hub.SignIns[1]);
         await english.ReturnAsync(hub.SignIns[2]);
-        await secretary.GoAsync("/summon");
-        await secretary.At("summon-topic").FillAsync(topic);
-        await secretary.SummonAsync();
-        var gathering = secretary.Page.Url.Split('/')[^1];
+        var gathering = await secretary.OpenGatheringAsync(topic);
         await secretary.GoAsync("/console/" + gathering);
+        if (!listsAbsent)
+        {
+            await secretary.ListOnlyThosePresentAsync();
+        }
+
         // Who does not lead it comes into the room, whatever the link.
         await phone.GoAsync("/console/" + gathering);
         await english.GoAsync("/room/" + gathering);

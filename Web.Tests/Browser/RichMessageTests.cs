@@ -15,10 +15,7 @@ public sealed class RichMessageTests(DemoHub hub)
         await using var phone = await hub.VisitAsync("rich-phone", phone: true);
         await secretary.ReturnAsync(hub.SignIns[0]);
         await phone.ReturnAsync(hub.SignIns[1]);
-        await secretary.GoAsync("/summon");
-        await secretary.At("summon-topic").FillAsync("语音也可以");
-        await secretary.SummonAsync();
-        await secretary.GoAsync("/room/" + secretary.Page.Url.Split('/')[^1]);
+        await secretary.GoAsync("/room/" + await secretary.OpenGatheringAsync("语音也可以"));
         await phone.GoAsync("/");
         await phone.At("now-live-enter").First.ClickAsync();
 
