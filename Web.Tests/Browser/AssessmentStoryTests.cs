@@ -33,7 +33,7 @@ public sealed class AssessmentStoryTests(DemoHub hub)
         await secretary.At("finding-plan").ClickAsync();
         await secretary.At("finding-cause").FillAsync("时间只排在中午");
         await secretary.At("step-text").FillAsync("每季度一次安排在交接班时");
-        await secretary.At("finding-day").FillAsync($"{DateTime.UtcNow.AddDays(30):yyyy-MM-dd}");
+        await secretary.At("finding-day").FillAsync($"{TestDate.Now.AddDays(30):yyyy-MM-dd}");
         await secretary.ShootAsync("finding-plan");
         await secretary.At("step-confirm").ClickAsync();
         await Expect(secretary.At("finding-state").Last).ToContainTextAsync(secretary.Says("认可", "agree"));

@@ -14,7 +14,7 @@ public sealed class CashierHub : DemoHub
 {
     private WebApplication _providers = null!;
 
-    internal Simulator Simulator { get; } = new(TimeProvider.System);
+    internal Simulator Simulator { get; } = new(TestDate.Clock);
 
     /// <summary>To a browser, localhost is another site than the hub's 127.0.0.1.</summary>
     internal Uri Cashier => new UriBuilder(_providers.Urls.First()) { Host = "localhost" }.Uri;

@@ -32,7 +32,7 @@ public sealed class ContactStoryTests(DemoHub hub)
         );
         await Expect(filings).ToHaveCountAsync(1);
         await contact.At("file").ClickAsync();
-        await contact.Page.Locator("[type=date]").FillAsync($"{DateTime.UtcNow.AddDays(-2):yyyy-MM-dd}");
+        await contact.Page.Locator("[type=date]").FillAsync($"{TestDate.Now.AddDays(-2):yyyy-MM-dd}");
         await SendAsync(contact, "file", ("whose", name), ("text", "工作地点改到滨江园区"));
         await Expect(filings.First).ToContainTextAsync("滨江园区");
         await Expect(contact.At("filed-late")).ToBeVisibleAsync();

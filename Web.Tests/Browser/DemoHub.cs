@@ -1,11 +1,8 @@
-using System.IO.Pipelines;
-using System.Net;
 using Bench.Pictures;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 using Microsoft.Playwright;
-using Silo.Hosting;
+using Web.Tests.Hosting;
 using Web.Tests.Support;
 
 namespace Web.Tests.Browser;
@@ -18,9 +15,7 @@ public class DemoHub : IAsyncLifetime
     private const string Ready = "listening on ";
 
     private readonly TemporaryFolder _folder = new();
-    private CancellationTokenSource _stop = new();
-    private Task _running = Task.CompletedTask;
-    private HubProcess? _hub;
+    private IAsyncDisposable? _hub;
     private string? _postgres;
 
     /// <summary>Where people open it.</summary>
@@ -31,6 +26,9 @@ public class DemoHub : IAsyncLifetime
 
     /// <summary>Where everybody's phone is shown.</summary>
     internal string Phones { get; private set; } = "";
+
+    /// <summary>What the hub and its visitors go by.</summary>
+    internal ShiftedClock Clock { get; init; } = new();
 
     /// <summary>
     /// Settings of the hub, named as in the environment. A hub with settings runs as a process of its own.
@@ -53,7 +51,7 @@ public class DemoHub : IAsyncLifetime
     public virtual async Task InitializeAsync()
     {
         Chromium.Require();
-        _postgres = await DemoData.CopyAsync(_folder["data"]);
+        _postgres = await PrepareDataAsync();
         var readLine = Settings.Count > 0 ? StartProcess() : StartHere(demo: true);
         var line = await readLine();
         Assert.StartsWith(Ready, line, StringComparison.Ordinal);
@@ -78,8 +76,6 @@ public class DemoHub : IAsyncLifetime
             await _hub.DisposeAsync();
         }
 
-        await _stop.CancelAsync();
-        await _running;
         await TestDatabase.DropAsync(_postgres);
         _folder.Dispose();
     }
@@ -87,11 +83,12 @@ public class DemoHub : IAsyncLifetime
     /// <summary>Stops a hub that runs in this process, and starts it on the same data at another address.</summary>
     internal async Task RestartAsync(bool demo = true)
     {
-        await _stop.CancelAsync();
-        await _running;
-        _stop = new();
+        await _hub!.DisposeAsync();
         Origin = (await StartHere(demo)())![Ready.Length..];
     }
+
+    /// <summary>Fills the data folder. Returns the database's connection string, or null on SQLite.</summary>
+    protected virtual Task<string?> PrepareDataAsync() => DemoData.CopyAsync(Data);
 
     /// <summary>Changes the services of a hub that runs in this process.</summary>
     protected virtual void Adjust(IServiceCollection services) =>
@@ -99,7 +96,7 @@ public class DemoHub : IAsyncLifetime
 
     private Func<Task<string?>> StartProcess()
     {
-        _hub = HubProcess.Start(
+        var hub = HubProcess.Start(
             TestDatabase.Settings(_postgres).Concat(Settings).ToDictionary(),
             "run",
             "--demo",
@@ -109,32 +106,24 @@ public class DemoHub : IAsyncLifetime
             "--port",
             "0"
         );
-        return _hub.ReadLineAsync;
+        _hub = hub;
+        return hub.ReadLineAsync;
     }
 
-    // A new process spends most of its short life compiling code that this one has compiled already.
     private Func<Task<string?>> StartHere(bool demo)
     {
-        var pipe = new Pipe();
-        var settings = new RunSettings(
-            IPAddress.Loopback,
-            0,
-            _folder["data"],
-            _postgres,
-            demo,
-            Roles.Both,
-            LogLevel.Error,
-            ClusterSettings.None
-        )
-        {
-            Quiet = IsQuiet,
-        };
-        _running = Task.Run(async () =>
-        {
-            await using var output = new StreamWriter(pipe.Writer.AsStream());
-            await HubHost.RunAsync(settings with { Output = output, Adjust = Adjust }, _stop.Token);
-        });
-        return new StreamReader(pipe.Reader.AsStream()).ReadLineAsync;
+        var hub = new InProcessHub(
+            CheckTests.Usual(Data) with
+            {
+                Database = _postgres,
+                Demo = demo,
+                Quiet = IsQuiet,
+                Clock = Clock,
+                Adjust = Adjust,
+            }
+        );
+        _hub = hub;
+        return hub.ReadLineAsync;
     }
 
     /// <summary>
@@ -145,7 +134,7 @@ public class DemoHub : IAsyncLifetime
     /// With the worker that keeps the app for when the network is away: it fetches every screen at the first visit.
     /// </param>
     internal Task<Visitor> VisitAsync(string name, bool phone, string locale = "zh-CN", bool worker = false) =>
-        VisitAsync(Origin, name, phone, (locale == "en-GB") != TestDatabase.OnPostgres, worker);
+        VisitAsync(Origin, name, phone, (locale == "en-GB") != TestDatabase.OnPostgres, worker, clock: Clock);
 
     internal static async Task<Visitor> VisitAsync(
         string origin,
@@ -153,7 +142,8 @@ public class DemoHub : IAsyncLifetime
         bool phone,
         bool english,
         bool worker = false,
-        IBrowser? browser = null
+        IBrowser? browser = null,
+        TimeProvider? clock = null
     )
     {
         Chromium.Require();
@@ -167,6 +157,8 @@ public class DemoHub : IAsyncLifetime
                     : new ViewportSize { Width = 1440, Height = 900 },
                 HasTouch = phone,
                 Locale = english ? "en-GB" : "zh-CN",
+                // Not the hub's zone, so that a page which counts days by the device's is found out.
+                TimezoneId = "UTC",
                 BaseURL = origin,
                 IgnoreHTTPSErrors = true,
                 ServiceWorkers = worker ? ServiceWorkerPolicy.Allow : ServiceWorkerPolicy.Block,
@@ -182,6 +174,6 @@ public class DemoHub : IAsyncLifetime
             );
         }
 
-        return await Visitor.OpenAsync(name, context, english);
+        return await Visitor.OpenAsync(name, context, english, clock);
     }
 }

@@ -10,6 +10,7 @@ public sealed partial class FirstDayTests
     [Fact]
     public async Task With_every_optional_part_off_a_gathering_runs_to_signed_minutes_and_no_page_mentions_them()
     {
+        _looksAtSetup = false;
         await using var secretary = await VisitAsync("plain", phone: false, link: await RunAsync());
         await NameAsync(secretary, secretary.Page.Url, "青禾党支部");
         await FoundBranchAsync(secretary);

@@ -10,6 +10,7 @@ public sealed partial class FirstDayTests
     [Fact]
     public async Task A_committee_puts_a_meeting_a_post_and_a_branch_right()
     {
+        _looksAtSetup = false;
         await using var secretary = await VisitAsync("righter", phone: false, await RunAsync());
         await NameAsync(secretary, secretary.Page.Url, "远山集团党委");
         var roster = _folder["花名册.csv"];
@@ -36,9 +37,7 @@ public sealed partial class FirstDayTests
     {
         await secretary.GoAsync("/summon?planned");
         await secretary.At("summon-topic").FillAsync("年度学习计划");
-        await secretary
-            .At("summon-opens-at")
-            .FillAsync($"{TimeProvider.System.GetUtcNow().AddDays(3):yyyy-MM-dd}T10:00");
+        await secretary.At("summon-opens-at").FillAsync($"{TestDate.Now.AddDays(3):yyyy-MM-dd}T10:00");
         await secretary.TapAsync("summon-submit", "meeting-start", "ask-confirm", "console-close");
         await secretary.At("ending-warning").WaitForAsync();
         await LookAsync(secretary, "ending-warning");
@@ -75,7 +74,7 @@ public sealed partial class FirstDayTests
         await Expect(secretary.At("appoint-replaces")).ToContainTextAsync(old);
         await secretary.At("person-words").FillAsync(next);
         await secretary.TapAsync("person-search", "person-found");
-        await secretary.At("term-began").FillAsync($"{TimeProvider.System.GetUtcNow().AddYears(-1):yyyy-MM-dd}");
+        await secretary.At("term-began").FillAsync($"{TestDate.Now.AddYears(-1):yyyy-MM-dd}");
         await secretary.At("note").FillAsync("上级党委指派");
         await LookAsync(secretary, "office-replace");
         await secretary.TapAsync("appoint-confirm");

@@ -11,6 +11,7 @@ public sealed partial class FirstDayTests
     [Fact]
     public async Task A_secretary_mends_each_mistake_on_the_roster_in_a_few_steps()
     {
+        _looksAtSetup = false;
         await using var secretary = await VisitAsync("mender", phone: false, await RunAsync());
         await NameAsync(secretary, secretary.Page.Url, "青禾党支部");
         await ImportAsync(

@@ -13,8 +13,9 @@ public sealed partial class FirstDayTests
     [Fact]
     public async Task A_branch_brings_in_eleven_months_holds_a_meeting_takes_its_dues_and_downloads_the_handbook()
     {
-        var today = HubCalendar.Usual.DateOf(TimeProvider.System.GetUtcNow());
+        var today = HubCalendar.Usual.DateOf(TestDate.Now);
         var first = new DateOnly(today.Year, today.Month, 1).AddMonths(-11);
+        _looksAtSetup = false;
         await using var secretary = await VisitAsync("year", phone: false, await RunAsync());
         await NameAsync(secretary, secretary.Page.Url, "青禾党支部");
         await ImportAsync(

@@ -1,6 +1,9 @@
 using System.Text.RegularExpressions;
+using Microsoft.AspNetCore.Identity;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using Web.Core;
+using Web.Tests.Hosting;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 
@@ -19,9 +22,12 @@ public sealed partial class FirstDayTests : IAsyncLifetime
     private readonly TemporaryFolder _folder = new();
     private readonly List<string> _faults = [];
     private string? _postgres;
-    private HubProcess? _hub;
+    private IAsyncDisposable? _hub;
     private string _origin = "";
     private int _clicks;
+
+    /// <summary>False where a story only passes through the screens that the first two are about.</summary>
+    private bool _looksAtSetup = true;
 
     /// <summary>Null for the usual one, which has no speech in its microphone.</summary>
     private IBrowser? _browser;
@@ -38,7 +44,7 @@ public sealed partial class FirstDayTests : IAsyncLifetime
     [Fact]
     public async Task A_branch_goes_from_an_empty_folder_to_signed_minutes_in_25_clicks()
     {
-        var link = await RunAsync();
+        var link = await RunProcessAsync();
         await using var secretary = await VisitAsync("founder", phone: false);
         await secretary.Page.GotoAsync("/");
         await secretary.At("not-set-up").WaitForAsync();
@@ -59,7 +65,7 @@ public sealed partial class FirstDayTests : IAsyncLifetime
     [Fact]
     public async Task So_does_a_committee_with_2000_people_in_40_sheets_whose_hub_restarts_on_the_way()
     {
-        await using (var early = await VisitAsync("interrupted", phone: false, link: await RunAsync()))
+        await using (var early = await VisitAsync("interrupted", phone: false, link: await RunProcessAsync()))
         {
             await NameAsync(early, early.Page.Url, "远山集团党委");
         }
@@ -121,7 +127,7 @@ public sealed partial class FirstDayTests : IAsyncLifetime
     {
         await secretary.Page.GotoAsync(link);
         await TypeAsync(secretary.At("setup-name"), name);
-        await LookAsync(secretary, "setup-organisation");
+        await LookAtSetupAsync(secretary, "setup-organisation");
         await PressAsync(secretary.At("setup-next"));
         await secretary.At("setup-roster").WaitForAsync();
     }
@@ -155,12 +161,12 @@ public sealed partial class FirstDayTests : IAsyncLifetime
     private async Task SignInAsync(Visitor secretary, string people)
     {
         await TypeAsync(secretary.At("first-password"), Password);
-        await LookAsync(secretary, "setup-secretary");
+        await LookAtSetupAsync(secretary, "setup-secretary");
         await PressAsync(secretary.At("setup-finish"));
         await Expect(secretary.At("address-local")).ToHaveCountAsync(new Uri(_origin).IsLoopback ? 1 : 0);
         await Expect(secretary.At("invite-turnout"))
             .ToContainTextAsync(secretary.Says($"1/{people}", $"1 of {people}"));
-        await LookAsync(secretary, "invite");
+        await LookAtSetupAsync(secretary, "invite");
     }
 
     private async Task InviteAndMeetAsync(
@@ -247,6 +253,9 @@ public sealed partial class FirstDayTests : IAsyncLifetime
         await visitor.CheckAccessAsync(screen, contrast: false);
     }
 
+    private Task LookAtSetupAsync(Visitor secretary, string screen) =>
+        _looksAtSetup ? LookAsync(secretary, screen) : Task.CompletedTask;
+
     private Task PressAsync(ILocator what)
     {
         _clicks++;
@@ -277,12 +286,32 @@ public sealed partial class FirstDayTests : IAsyncLifetime
     }
 
     /// <summary>Starts the hub and answers the link that it prints.</summary>
-    private async Task<string> RunAsync()
+    private Task<string> RunAsync()
     {
-        _hub = HubProcess.Start(TestDatabase.Settings(_postgres), "run", "--port", "0", "--data", _folder["data"]);
-        _origin = (await _hub.ReadLineAsync())!["listening on ".Length..];
-        Assert.Contains("not set up", await _hub.ReadLineAsync(), StringComparison.Ordinal);
-        return (await _hub.ReadLineAsync())!.Trim();
+        var hub = new InProcessHub(
+            CheckTests.Usual(_folder["data"]) with
+            {
+                Database = _postgres,
+                Adjust = static services => services.Configure<PasswordHasherOptions>(QuickHash.Use),
+            }
+        );
+        _hub = hub;
+        return ReadLinkAsync(hub.ReadLineAsync);
+    }
+
+    /// <summary>The same with the real program, which is killed when it is stopped.</summary>
+    private Task<string> RunProcessAsync()
+    {
+        var hub = HubProcess.Start(TestDatabase.Settings(_postgres), "run", "--port", "0", "--data", _folder["data"]);
+        _hub = hub;
+        return ReadLinkAsync(hub.ReadLineAsync);
+    }
+
+    private async Task<string> ReadLinkAsync(Func<Task<string?>> readLine)
+    {
+        _origin = (await readLine())!["listening on ".Length..];
+        Assert.Contains("not set up", await readLine(), StringComparison.Ordinal);
+        return (await readLine())!.Trim();
     }
 
     private async Task StopAsync()

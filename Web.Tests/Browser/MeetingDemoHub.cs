@@ -5,8 +5,6 @@ namespace Web.Tests.Browser;
 /// <summary>The demo as the README starts it, with its people meeting, on a clock that a test can move.</summary>
 public sealed class MeetingDemoHub : DemoHub
 {
-    internal ShiftedClock Clock { get; } = new();
-
     internal IServiceProvider Services { get; private set; } = null!;
 
     protected override bool IsQuiet => false;

@@ -18,7 +18,7 @@ public sealed class NavigationTests(DemoHub hub) : IClassFixture<DemoHub>
     {
         await PlanAsync();
         await using var member = await OpenAsync("ways-member", phone, who: 1);
-        var lastMonth = DateTime.UtcNow.AddHours(8).AddMonths(-1);
+        var lastMonth = TestDate.Now.AddHours(8).AddMonths(-1);
         var heldThen = member.Page.Locator("section", new() { HasText = $"{lastMonth.Year}年{lastMonth.Month}月" });
 
         await Expect(Navigation.EntriesOf(member)).ToHaveTextAsync(["今天", "会议", "学习", "支部", "我"]);
@@ -149,7 +149,7 @@ public sealed class NavigationTests(DemoHub hub) : IClassFixture<DemoHub>
                     subtree = true,
                     type = "branchMeeting",
                     topic = "审议明年工作计划",
-                    opensAt = DateTimeOffset.UtcNow.AddDays(1).ToUnixTimeMilliseconds(),
+                    opensAt = TestDate.Now.AddDays(1).ToUnixTimeMilliseconds(),
                 },
                 Headers = new Dictionary<string, string> { [OwnOrigin.Header] = "1" },
             }

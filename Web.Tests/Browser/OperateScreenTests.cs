@@ -157,7 +157,7 @@ public sealed class OperateScreenTests(DemoHub hub) : IClassFixture<DemoHub>
         await desk.ShootAsync("admin-key");
         await desk.CheckAccessAsync("admin-key");
         await desk.At("admin-next").FillAsync(Operators.Password);
-        await desk.At("admin-code").FillAsync(Authenticator.Code(key, DateTimeOffset.UtcNow));
+        await desk.At("admin-code").FillAsync(Authenticator.Code(key, TestDate.Now));
         await desk.At("admin-submit").ClickAsync();
         await Expect(desk.At("admin-name")).ToHaveTextAsync(name);
     }

@@ -19,7 +19,7 @@ public sealed class RecordsStoryTests(DemoHub hub)
         await member.GoAsync("/me/work");
         await member.At("result-new").ClickAsync();
         await member.At("result-title").FillAsync("夜班交接单减到一页");
-        await member.At("result-day").FillAsync($"{DateTime.UtcNow.AddHours(8):yyyy-MM-dd}");
+        await member.At("result-day").FillAsync($"{TestDate.Now.AddHours(8):yyyy-MM-dd}");
         await member.At("result-send").ClickAsync();
         var mine = new LocatorFilterOptions { HasText = "夜班交接单减到一页" };
         await secretary.At("result-line").Filter(mine).GetByTestId("result-confirm").ClickAsync();

@@ -134,6 +134,7 @@ public sealed class SecretarysMonthTests(SmallHub hub) : IClassFixture<SmallHub>
         // Days have passed, and the session with them.
         async Task OpenDeskAsync()
         {
+            await BrowserClock.SetAsync(desk.Context, hub.Clock);
             await desk.ReturnAsync((_secretary.Number, Person.Password));
             await desk.Page.GotoAsync("/org");
         }

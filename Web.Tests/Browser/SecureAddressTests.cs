@@ -163,5 +163,12 @@ public sealed class SecureAddressTests : IAsyncLifetime
     }
 
     private static async Task<Visitor> VisitAsync(string name, string origin, bool phone = true) =>
-        await DemoHub.VisitAsync(origin, name, phone, english: false, browser: await Chromium.SpeakingAsync());
+        await DemoHub.VisitAsync(
+            origin,
+            name,
+            phone,
+            english: false,
+            browser: await Chromium.SpeakingAsync(Visitor.Pictured),
+            clock: TimeProvider.System
+        );
 }

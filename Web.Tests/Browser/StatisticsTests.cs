@@ -59,7 +59,7 @@ public sealed class StatisticsTests(DemoHub hub) : IClassFixture<DemoHub>
         await phone.ReturnAsync(hub.SignIns[0]);
         await phone.GoAsync("/stats");
         await phone.At("target-set").ClickAsync();
-        await phone.At("target-until").FillAsync($"{DateTime.UtcNow.AddDays(90):yyyy-MM-dd}");
+        await phone.At("target-until").FillAsync($"{TestDate.Now.AddDays(90):yyyy-MM-dd}");
         await phone.At("target-source").FillAsync("Plan of the year");
         await phone.ShootAsync("stats-target");
         await phone.CheckAccessAsync("stats-target");

@@ -91,5 +91,5 @@ public sealed class TalkStoryTests(DemoHub hub)
     }
 
     private static string Day(int days) =>
-        DateTime.UtcNow.AddDays(days).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        TestDate.Now.AddDays(days).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 }

@@ -143,7 +143,7 @@ public class TlsHub : DemoHub
 
     public override Task InitializeAsync()
     {
-        TestCertificates.Write(Certificate, Key, "hub", DateTimeOffset.UtcNow.AddDays(1));
+        TestCertificates.Write(Certificate, Key, "hub", TimeProvider.System.GetUtcNow().AddDays(1));
         return base.InitializeAsync();
     }
 

@@ -81,10 +81,10 @@ public sealed class VirtualBranchTests(DemoHub hub) : IClassFixture<DemoHub>
         await root.At("publish-text-zh").FillAsync("一、按时参加。\n二、互相照应。");
         await root.At("publish-text-en").FillAsync("1. Take part in time.\n2. Look after one another.");
         // In force later, so that nobody else in this house has to sign meanwhile.
-        await root.At("publish-from").FillAsync($"{DateTime.UtcNow.Year + 1}-01-01T09:00");
+        await root.At("publish-from").FillAsync($"{TestDate.Now.Year + 1}-01-01T09:00");
         await Look.LookAsync(root, $"texts-form-{document}");
         await root.At("publish-review").ClickAsync();
-        await Expect(root.At("publish-who")).ToContainTextAsync($"{DateTime.UtcNow.Year + 1}");
+        await Expect(root.At("publish-who")).ToContainTextAsync($"{TestDate.Now.Year + 1}");
         await Look.LookAsync(root, $"texts-review-{document}", "dialog h2,.button");
         await root.At("publish-confirm").ClickAsync();
         await Expect(root.At("text-published")).ToBeVisibleAsync();

@@ -41,8 +41,14 @@ internal sealed partial class Visitor : IAsyncDisposable
     /// <summary>What the register calls this person, once they have come back.</summary>
     public string Name { get; private set; } = "";
 
-    public static async Task<Visitor> OpenAsync(string name, IBrowserContext context, bool english)
+    public static async Task<Visitor> OpenAsync(
+        string name,
+        IBrowserContext context,
+        bool english,
+        TimeProvider? clock = null
+    )
     {
+        await BrowserClock.SetAsync(context, clock ?? TestDate.Clock);
         var page = await context.NewPageAsync();
         page.SetDefaultTimeout(Chromium.Patience);
         return new Visitor(name, context, page, english);

@@ -27,7 +27,7 @@ public sealed partial class VoiceStoryTests
         using var officer = await hub.CallAsync(Tenant.Officer);
         await officer.PostAsync($"/api/gatherings/{room}/recording", """{"on":true}""");
         await using var other = await WebNode.StartAsync(hub);
-        await using var presenter = await VisitAsync("screen-presenter", Tenant.Officer, phone: false);
+        await using var presenter = await VisitAsync("screen-presenter", Tenant.Officer, phone: false, draws: true);
         await using var member = await VisitAsync("screen-member", Tenant.Member, origin: other.Origin);
         var plain = other.Origin.Replace("127.0.0.1", Chromium.PlainHost, StringComparison.Ordinal);
         await using var old = await VisitAsync("screen-plain", Tenant.NonRegistered, phone: false, origin: plain);
@@ -95,9 +95,10 @@ public sealed partial class VoiceStoryTests
     {
         using var folder = new TemporaryFolder();
         var file = Path.Combine(folder.Path, "宣传片.avi");
+        // From where the chair seeks to, it lasts as long as a hang. Each second more has to be converted.
         string[] made =
         [
-            .. "-v error -f lavfi -i testsrc=s=160x90:r=2:d=600 -f lavfi -i sine=d=600:r=8000 -c:a mp3".Split(' '),
+            .. "-v error -f lavfi -i testsrc=s=160x90:r=2:d=200 -f lavfi -i sine=d=200:r=8000 -c:a mp3".Split(' '),
             file,
         ];
         using (var ffmpeg = Process.Start(Tools.Require("ffmpeg"), made))
@@ -115,22 +116,22 @@ public sealed partial class VoiceStoryTests
         await chair.At("film-play").WaitForAsync();
         await chair.ShootAsync("film-sheet");
         await chair.TapAsync("film-play");
-        await chair.At("film-seek").FillAsync("200");
+        await chair.At("film-seek").FillAsync("20");
 
         await EnterAsync(member, room);
         await wall.GoAsync($"/hall/{room}");
 
         const string InStep =
             "((it) => it && !it.paused && Math.abs(it.currentTime * 1000 - (film.position + Date.now() - film.at)) < 1000)(document.querySelector('[data-testid=film]'))";
-        await UntilAsync(chair, "document.querySelector('[data-testid=film]').currentTime >= 200");
+        await UntilAsync(chair, "document.querySelector('[data-testid=film]').currentTime >= 20");
         using var officer = await hub.CallAsync(Tenant.Officer);
         var film = (await officer.GetAsync($"/api/gatherings/{room}"))
             .Json.GetProperty("proceedings")
             .GetProperty("film");
-        var skew = (long)(hub.Clock.GetUtcNow() - DateTimeOffset.UtcNow).TotalMilliseconds;
+        Assert.Equal(20_000, film.GetProperty("position").GetInt64());
         foreach (var page in new[] { member, wall })
         {
-            await page.Page.EvaluateAsync($"window.film = {film}; film.at -= {skew}");
+            await page.Page.EvaluateAsync($"window.film = {film}");
             await UntilAsync(page, InStep);
             await page.ShootAsync("film-playing");
         }

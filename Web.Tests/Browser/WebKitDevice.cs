@@ -59,7 +59,15 @@ internal sealed class WebKitDevice : IDevice, IAsyncDisposable
         _session += $"/{session.GetProperty("sessionId").GetString()}";
     }
 
-    public Task OpenAsync(string address) => PostAsync("/url", new { url = address });
+    public async Task OpenAsync(string address)
+    {
+        await PostAsync("/url", new { url = address });
+        // WebDriver runs no script ahead of the page's own. This is early enough where the sign-in page comes first.
+        await PostAsync(
+            "/execute/sync",
+            new { args = Array.Empty<object>(), script = BrowserClock.Script(TestDate.Clock) }
+        );
+    }
 
     public async Task TapAsync(string testId) => await PostAsync($"{await FindAsync(testId)}/click", new { });
 

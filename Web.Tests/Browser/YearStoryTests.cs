@@ -31,7 +31,7 @@ public sealed class YearStoryTests(DemoHub hub)
         await Expect(phone.At("life-answer")).ToContainTextAsync(phone.Says("联系过你", "contacted you"));
 
         // The demo's meeting of two days ago may belong to last year.
-        var year = DateTimeOffset.UtcNow.AddDays(-2).ToOffset(TimeSpan.FromHours(8)).Year;
+        var year = TestDate.Now.AddDays(-2).ToOffset(TimeSpan.FromHours(8)).Year;
         await desk.GoAsync($"/org/year?year={year}");
         var waiting = desk.Page.Locator("[data-state=toSign]");
         var (cell, minutes) = (await waiting.GetAttributeAsync("data-testid"), await waiting.GetAttributeAsync("href"));

@@ -53,6 +53,10 @@ internal sealed class FirefoxSpeaker : RemoteSpeaker
         );
         await ConnectAsync($"{await Programs.PrintedAsync("WebDriver BiDi listening on ")}/session");
         await AskAsync("session.new", new { capabilities = new { } });
+        await AskAsync(
+            "script.addPreloadScript",
+            new { functionDeclaration = $"() => {BrowserClock.Script(TestDate.Clock)}" }
+        );
         _tab = (await AskAsync("browsingContext.create", new { type = "tab" })).GetProperty("context").GetString()!;
     }
 

@@ -37,6 +37,7 @@ internal sealed class QtSpeaker : RemoteSpeaker
         var pages = await http.GetFromJsonAsync<JsonElement>($"http://{debugger}/json");
         await ConnectAsync(pages[0].GetProperty("webSocketDebuggerUrl").GetString()!);
         await AskAsync("Page.enable", new { });
+        await AskAsync("Page.addScriptToEvaluateOnNewDocument", new { source = BrowserClock.Script(TestDate.Clock) });
     }
 
     public override async Task OpenAsync(Uri address, string session)
