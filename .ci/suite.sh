@@ -46,7 +46,8 @@ dotnet_suite() { # project, filter, what is told beside its name, settings…
     --blame-hang-timeout 20m --blame-hang-dump-type none -- RunConfiguration.CollectSourceInformation=false \
     xUnit.DiagnosticMessages=true xUnit.LongRunningTestSeconds=180 "${@:4}" || status=$?
   text=$(grep -as '<Counters ' "$trx")
-  if [[ ! $text =~ total=\"([0-9]+)\"\ executed=\"([0-9]+)\"\ passed=\"([0-9]+)\" || ${BASH_REMATCH[1]} == 0 ]]; then
+  local counters='total="([0-9]+)" executed="([0-9]+)" passed="([0-9]+)"'
+  if [[ ! $text =~ $counters || ${BASH_REMATCH[1]} == 0 ]]; then
     say "$name did not run"
     tail -n 30 "$log" >&2
     tally 0 1
