@@ -29,6 +29,7 @@ internal static class ProvinceImport
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
             };
+            TestDate.PassOn(start);
             using var process = Process.Start(start)!;
             var (output, error) = (
                 process.StandardOutput.ReadToEndAsync(cancellation),

@@ -39,8 +39,8 @@ public sealed class ActivityStoryTests(DemoHub hub)
         await Expect(phone.MessageWith("欢迎大家")).ToBeVisibleAsync();
 
         static string In(int minutes) =>
-            DateTime
-                .UtcNow.AddHours(8)
+            TestDate
+                .Now.UtcDateTime.AddHours(8)
                 .AddMinutes(minutes)
                 .ToString("yyyy-MM-ddTHH:mm", System.Globalization.CultureInfo.InvariantCulture);
     }

@@ -16,6 +16,7 @@ public sealed class ProxyTests(ProxiedHub hub) : IClassFixture<ProxiedHub>
     [Fact]
     public async Task Behind_the_nginx_sample_a_forged_address_changes_nothing()
     {
+        Tools.RequireLinux();
         using var forger = From("127.0.0.2");
         using var neighbour = From("127.0.0.3");
         // The limit is 30 a minute, and a minute may end on the way.
@@ -31,6 +32,7 @@ public sealed class ProxyTests(ProxiedHub hub) : IClassFixture<ProxiedHub>
     [Fact]
     public async Task The_nginx_sample_logs_nothing_of_a_reporter_not_even_an_error()
     {
+        Tools.RequireLinux();
         using var reporter = From("127.0.0.7");
         foreach (
             var path in new[]
