@@ -14,18 +14,18 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-test('requests that waited for the crowd go in turn, and the rest at once on another page', async () => {
+test('requests that waited for the crowd go in turn, and the rest at once if one hangs', async () => {
   const crowd = await openLink(360)
   const answers: ((value: unknown) => void)[] = []
   for (let i = 0; i < 4; i++) crowd.afterCrowd(() => new Promise((answer) => answers.push(answer)))
   crowd.seatedAmong(2_000)
   expect(answers).toHaveLength(0)
-  await vi.runAllTimersAsync()
+  await vi.advanceTimersToNextTimerAsync()
   expect(answers).toHaveLength(1)
   answers[0]!(null)
-  await vi.runAllTimersAsync()
+  await vi.advanceTimersByTimeAsync(0)
   expect(answers).toHaveLength(2)
-  crowd.leaveRoom()
+  await vi.advanceTimersByTimeAsync(3_000)
   expect(answers).toHaveLength(4)
   answers[1]!(null)
   await vi.runAllTimersAsync()
@@ -43,5 +43,16 @@ test.each([
   await vi.runAllTimersAsync()
   expect(read).toHaveBeenCalledTimes(times)
   crowd.leaveRoom()
+  expect(read).toHaveBeenCalledTimes(1)
+})
+
+test('a phone reads what the rail shows once it is turned, but not when its keyboard opens', async () => {
+  const crowd = await openLink(360)
+  const read = vi.fn()
+  crowd.afterRoom(read)
+  dispatchEvent(new Event('resize'))
+  expect(read).toHaveBeenCalledTimes(0)
+  vi.stubGlobal('innerWidth', 800)
+  dispatchEvent(new Event('resize'))
   expect(read).toHaveBeenCalledTimes(1)
 })

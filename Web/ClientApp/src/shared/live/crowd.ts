@@ -41,16 +41,17 @@ export function leaveRoom(): void {
   leaveCrowd()
 }
 
+// A phone that is turned may show the rail.
+if (unseen) addEventListener('resize', () => innerWidth < RAIL_PX || leaveRoom())
+
 /** Together, the requests would open a connection each, and could hold all the threads that also pass on the sound. */
 async function askInTurn(): Promise<void> {
-  try {
-    for (const ask of deferred ?? []) if (deferred?.delete(ask)) await ask()
-  } finally {
-    leaveCrowd()
-  }
+  // The wait ends even if one of them hangs or fails.
+  setTimeout(leaveCrowd, LEAST_MS)
+  for (const ask of deferred ?? []) if (deferred?.delete(ask)) await ask()
 }
 
 export function seatedAmong(expected: number): void {
   const each = EACH_MS.rush + Math.random() * EACH_MS.spread
-  if (deferred) setTimeout(() => void askInTurn(), LEAST_MS + Math.min(expected, MAX_CROWD) * each)
+  setTimeout(askInTurn, LEAST_MS + Math.min(expected, MAX_CROWD) * each)
 }

@@ -56,7 +56,7 @@ export const useDesk = defineStore('desk', () => {
   // When many branches change at once, their notices make one reading.
   let soon: unknown
   live.connection.on('notice', ({ kind }) => {
-    if (KINDS.includes(kind)) soon ||= setTimeout(() => (soon = void load()), GATHER_MS)
+    if (KINDS.includes(kind)) soon ||= setTimeout(() => (soon = void afterRoom(load)), GATHER_MS)
   })
   watch([() => session.governs, () => questions.waiting], () => afterRoom(load))
 
