@@ -1,5 +1,8 @@
 import { beforeAll } from 'vitest'
-import { useLocale } from '@/shared/i18n'
+import { addWords, useLocale } from '@/shared/i18n'
+
+// A part of the client names its words as its routes load. A test mounts a component without them.
+addWords(import.meta.glob('/src/{admin,later,officer}/**/words.*.ts', { import: 'default' }))
 
 // Test files share their modules, so each would begin in the language in which the last one ended.
 beforeAll(() => useLocale('zh'))

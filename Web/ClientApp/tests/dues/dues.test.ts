@@ -2,7 +2,7 @@ import { flushPromises, mount, RouterLinkStub } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
 import type { Component } from 'vue'
 import { describe, expect, it, vi } from 'vitest'
-import { addWords, i18n, useLocale, useWords } from '@/shared/i18n'
+import { i18n, useLocale, useWords } from '@/shared/i18n'
 import { useLive } from '@/shared/stores/live'
 import { OFFLINE_TODAY, useSession } from '@/shared/stores/session'
 import DuesCard from '@/member/dues/DuesCard.vue'
@@ -64,7 +64,6 @@ describe('money', () => {
 describe('figures that may differ from the ledger', () => {
   async function shown(page: Component, answer: object) {
     setActivePinia(createPinia())
-    addWords(import.meta.glob('/src/officer/dues/funds/words.*.ts', { import: 'default' }))
     await useWords(['dues', 'funds'])
     await useLocale('zh')
     vi.stubGlobal('fetch', async () => new Response(JSON.stringify(answer)))
