@@ -37,6 +37,7 @@ public sealed class TestSilo : IAsyncDisposable
                 silo.Configure<GrainDirectoryOptions>(static options => options.CacheSize = 10_000);
                 silo.Services.Replace(ServiceDescriptor.Singleton(clock));
                 silo.Services.UseTimeProviderForBackgroundAreas(TimeProvider.System);
+                silo.Services.AddUnmeasuredMachine();
                 addServices(silo.Services);
             }
         );

@@ -123,6 +123,7 @@ public class HubServer : IAsyncLifetime
         );
         builder.Services.AddHubWeb(Settings);
         builder.Services.Configure<PasswordHasherOptions>(QuickHash.Use);
+        builder.Services.AddUnmeasuredMachine();
         Adjust?.Invoke(builder.Services);
         _app = builder.Build();
         _app.UseHubWeb();
