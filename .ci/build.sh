@@ -43,9 +43,9 @@ progress() {
   local line
   while IFS= read -r line; do
     case $line in
-      *'Determining projects to restore'*) say '  fetching packages' ;;
+      *'Determining projects to restore'*) say '  fetching any missing packages' ;;
       *'hub: '*) say "  ${line#*hub: }" ;;
-      *' -> '*.dll*) line=${line%% -> *} && say "  built ${line##* }" ;;
+      *' -> '*.dll*) line=${line%% -> *} && say "  ready: ${line##* }" ;;
     esac
   done
 }
