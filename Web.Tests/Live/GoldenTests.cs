@@ -353,6 +353,10 @@ public sealed class GoldenTests
         ["answer-ack"] = static () => Answer(new Ack(null, 7, At, "c-1")),
         ["answer-reflection"] = static () =>
             string.Concat(Enum.GetValues<Worth>().Select(static worth => Answer(new Ack(null, 7, At, "c-1", worth)))),
+        ["answer-repeat"] = static () =>
+            string.Concat(
+                Enum.GetValues<Repeat>().Select(static it => Answer(new Ack(null, 7, At, "c-1", Repeat: it)))
+            ),
         ["answer-refused"] = static () => Answer(new Ack(PostRefusals.TooFast, ClientId: "c-1")),
         ["answer-joined-snapshot"] = static () =>
             Answer(

@@ -21,6 +21,7 @@ public static class ApiHosting
             }
         );
         api.AddEndpointFilter(RefuseNoId);
+        api.AddEndpointFilter(Repeats.Filter);
         api.AddEndpointFilter(Answers.UntilDecided);
         // The API document describes a shared schema as the first route uses it, so this order is part of the document.
         foreach (

@@ -84,6 +84,24 @@ internal sealed class Dossier
     /// The commands that were done. The table of all other commands would time them to the millisecond.
     /// </summary>
     public HashSet<string> Requests { get; init; } = [];
+
+    /// <summary>By request. They stay inside the seal, like the words that they stand for.</summary>
+    public Dictionary<string, string?> Fingerprints { get; init; } = [];
+
+    /// <summary>False where the command was done before; it is then compared with the first.</summary>
+    public bool Take(string request)
+    {
+        if (!Requests.Add(request))
+        {
+            Compare(request);
+            return false;
+        }
+
+        Fingerprints[request] = SentContent.Fingerprint(request);
+        return true;
+    }
+
+    public void Compare(string request) => SentContent.Compare(request, Fingerprints.GetValueOrDefault(request));
 }
 
 /// <summary>Somebody for whom a report's key is wrapped, as a reader of <paramref name="Node"/>.</summary>

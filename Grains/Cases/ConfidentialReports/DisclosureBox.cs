@@ -42,6 +42,8 @@ public sealed class DisclosureBox(
     WorkingDays days
 ) : IFeature
 {
+    private const string Filing = "filing";
+
     public async Task<Refusal?> File(string receipt, FileDisclosure asked)
     {
         string[] names =
@@ -78,8 +80,9 @@ public sealed class DisclosureBox(
         return await rounds.ForNext<Refusal?>(
             async (transaction, day) =>
             {
-                if (await store.ByReceipt(receipt) is not null)
+                if (await store.ByReceipt(receipt) is { } filed)
                 {
+                    filed.File.Compare(Filing);
                     return null;
                 }
 
@@ -99,6 +102,7 @@ public sealed class DisclosureBox(
                     PassOnBy = DisclosureRules.LastDay(days, day, DisclosureRules.PassOnDays),
                     DecideBy = DisclosureRules.LastDay(days, day, DisclosureRules.DecideDays),
                 };
+                file.Take(Filing);
                 // Somebody has to look at it in time to pass it on.
                 var it = new Disclosure
                 {
@@ -161,7 +165,7 @@ public sealed class DisclosureBox(
                     ? DisclosureRefusals.Full
                 : null;
             it.File.Texts.Add(new DisclosureText(null, DisclosureRules.Text(typed) ?? "", day, Waiting: true, null));
-            return Task.FromResult((refusal, refusal is null && it.File.Requests.Add($"reporter {request}")));
+            return Task.FromResult((refusal, refusal is null && it.File.Take($"reporter {request}")));
         });
 
     /// <param name="jpeg">Drawn anew, without metadata. The same picture twice is one.</param>

@@ -122,7 +122,7 @@ public sealed class DisclosureDesk(
             ? Rulebook.Invalid
             : (
                 await Work<string>(by, id, async (it, _) =>
-                    (it.File.Requests.Add($"desk {request}") ? await Decide(by.Actor.Name, it, act, step) : null, "")
+                    (it.File.Take($"desk {request}") ? await Decide(by.Actor.Name, it, act, step) : null, "")
                 )
             ).Item1;
 

@@ -308,7 +308,8 @@ public sealed record ConsultationAnswer(
     [property: Id(0)] Refusal? Refusal,
     [property: Id(1)] long Seq = 0,
     [property: Id(2)] DateTimeOffset At = default,
-    [property: Id(4)] Consultation? Consultation = null
+    [property: Id(4)] Consultation? Consultation = null,
+    [property: Id(5)] Repeat? Repeat = null
 );
 
 /// <summary>

@@ -76,11 +76,13 @@ internal sealed class ConsultationGrain(
 
         if (found.Row.Subject != subject || found.Row.Topic != ask.Topic)
         {
-            return new ConsultationAnswer(Rulebook.Conflict);
+            return new ConsultationAnswer(Rulebook.Conflict, Repeat: found.Head > 0 ? Repeat.Changed : null);
         }
 
+        var repeat = found.Taken(new Say(ask.By, ask.ClientId, ask.Text, ask.Picture, ask.File))?.Repeat
+            ?? Repeat.Changed;
         return found.Head > 0
-            ? new ConsultationAnswer(null, 0, clock.Now(), found.Brief(HasMoved(ask.By, found)))
+            ? new ConsultationAnswer(null, 0, clock.Now(), found.Brief(HasMoved(ask.By, found)), repeat)
             : await Decide(ask.By, (thread, draft) =>
                 ValueTask.FromResult<(Refusal?, long)>((null, draft.RulesOf(thread).Begin(ask)))
             );
@@ -93,7 +95,8 @@ internal sealed class ConsultationGrain(
             return new ConsultationAnswer(Turn.Missing);
         }
 
-        return await Decide(command.By, async (thread, draft) =>
+        var repeat = command is Say say ? Turn.State.Taken(say)?.Repeat : null;
+        var answer = await Decide(command.By, async (thread, draft) =>
         {
             var (refusal, seq) = draft.RulesOf(thread).Decide(command);
             if (refusal is null && command is ChooseAfterWait choice)
@@ -104,6 +107,7 @@ internal sealed class ConsultationGrain(
 
             return (refusal, seq);
         });
+        return answer with { Repeat = repeat };
     }
 
     public async Task<bool> Tick() =>

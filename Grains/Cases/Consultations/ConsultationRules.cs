@@ -76,7 +76,7 @@ internal sealed class ConsultationRules(
     private (Refusal?, long) DecideSay(Say say, bool mine)
     {
         var by = say.By.Member;
-        if (say.ClientId is { } sent && thread.TryGetTaken(by, sent, out var taken))
+        if (thread.Taken(say) is var (taken, _))
         {
             return (null, taken);
         }

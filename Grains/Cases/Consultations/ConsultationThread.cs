@@ -1,3 +1,4 @@
+using Grains.Gatherings;
 using Storage.Journal;
 
 namespace Grains.Cases;
@@ -8,7 +9,7 @@ namespace Grains.Cases;
 /// </summary>
 internal sealed class ConsultationThread(Consultation row)
 {
-    private readonly Dictionary<(string Author, string ClientId), long> _taken = [];
+    private readonly TakenIds _taken = new();
     private readonly List<(string Author, DateTimeOffset At)> _recent = [];
     private readonly Dictionary<string, ReadMark> _marks = [];
     private readonly List<ConsultationEntry> _entries = [];
@@ -41,8 +42,16 @@ internal sealed class ConsultationThread(Consultation row)
 
     public bool IsChanged => _changed || _entries.Count + _read.Count > 0;
 
-    public bool TryGetTaken(string author, string clientId, out long seq) =>
-        _taken.TryGetValue((author, clientId), out seq);
+    /// <summary>The message that was stored under this one's client id, if any.</summary>
+    public (long Seq, Repeat Repeat)? Taken(Say say) =>
+        _taken.Find(
+            say.By.Member,
+            say.ClientId ?? "",
+            Said(PlainText.Clean(say.Text, lines: true), say.Picture, say.File)
+        );
+
+    private static Utterance Said(string text, PictureRef? picture, FileRef? file) =>
+        new(EntryKind.Message, text, Picture: picture?.Media, File: file?.Media);
 
     public long ReadOf(string member) => _marks.TryGetValue(member, out var mark) ? mark.Seq : 0;
 
@@ -58,7 +67,12 @@ internal sealed class ConsultationThread(Consultation row)
         (Head, _last) = (entry.Seq, entry.Kind);
         if (entry.ClientId is { } clientId)
         {
-            _taken[(entry.Author, clientId)] = entry.Seq;
+            _taken.Add(
+                entry.Author,
+                clientId,
+                entry.Seq,
+                entry.Text is { } text ? Said(text, entry.Picture, entry.File) : null
+            );
         }
 
         if (entry.Kind == ConsultationEntryKind.Message)

@@ -19,6 +19,14 @@ public sealed class Changes
     /// <summary>A decision may answer a refusal as it is.</summary>
     public static implicit operator Changes(Refusal refusal) => new() { Refusal = refusal };
 
+    /// <summary>Nothing to do: what the command makes exists already, under another request id.</summary>
+    /// <param name="differs">It is known to differ from what is sent now.</param>
+    internal static Changes MadeBefore(bool differs = false)
+    {
+        SentContent.Note(differs ? Repeat.Changed : Repeat.Unknown);
+        return new Changes();
+    }
+
     /// <summary>
     /// A statement that has to change a row. Where it finds none, somebody else was first: nothing is written, and the
     /// command is decided again.

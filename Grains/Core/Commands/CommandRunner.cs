@@ -51,7 +51,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
             var changes = await decide(now);
             var refusal = await Commit(
                 member,
-                new CommandFact(member, request, now, subject, changes.Result),
+                CommandFact.Sent(member, request, now, subject, changes.Result),
                 now,
                 changes
             );
@@ -66,10 +66,45 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     }
 
     /// <summary>
+    /// For work that commits by itself and is safe to repeat. Its id is optional, and is noted once all of it is done.
+    /// </summary>
+    public async Task<Refusal?> Around(string member, string? request, string subject, Func<Task<Refusal?>> work)
+    {
+        if (request is null || !RequestId.IsValid(request))
+        {
+            return await work();
+        }
+
+        if (await commands.Find(member, request, CancellationToken.None) is not { } done)
+        {
+            return await work() ?? await Run(member, request, subject, static _ => Task.FromResult(new Changes()));
+        }
+
+        if (done.Subject != subject)
+        {
+            return await work();
+        }
+
+        SentContent.Compare(request, done.Fingerprint);
+        return null;
+    }
+
+    /// <summary>For a service that sees by its own state that a command is done: has it compared, and answers done.</summary>
+    public async Task<Refusal?> DoneBefore(string member, string? request)
+    {
+        if (!RequestId.IsValid(request) || await commands.Recall(member, request!) is null)
+        {
+            SentContent.Note(Repeat.Unknown);
+        }
+
+        return null;
+    }
+
+    /// <summary>
     /// What the command came to where it was done already, and a conflict where its id was used for something else.
     /// </summary>
     private async Task<CommandOutcome?> Before(string member, string request, string subject) =>
-        await commands.Find(member, request, CancellationToken.None) is not { } done ? null
+        await commands.Recall(member, request) is not { } done ? null
         : done.Subject == subject ? new CommandOutcome(null, done.Result)
         : new CommandOutcome(Rulebook.Conflict, "");
 

@@ -1,4 +1,3 @@
-using Dapper;
 using Storage;
 using Storage.Journal;
 
@@ -59,27 +58,4 @@ public abstract record RelationWrite
     }
 
     internal virtual void Committed(HubDatabase database) { }
-}
-
-/// <summary>A command that was done. <paramref name="Id"/> is unique for its <paramref name="Actor"/>.</summary>
-/// <param name="Subject">What it was about: a retry with another subject is another command under a used id.</param>
-/// <param name="Result">What a retry is answered with, such as the id of what was made.</param>
-[method: ExplicitConstructor]
-public sealed record CommandFact(string Actor, string Id, DateTimeOffset At, string Subject, string Result)
-{
-    internal Sql Insert =>
-        $"insert into command (actor, id, at, subject, result) values ({Actor}, {Id}, {At}, {Subject}, {Result})";
-}
-
-/// <summary>
-/// Reads commands that were done. Throws <see cref="System.Data.Common.DbException"/> while the database is away.
-/// </summary>
-public sealed class CommandStore(HubDatabase database) : IFeature
-{
-    /// <summary>The command; null where this actor has sent none under this id.</summary>
-    public Task<CommandFact?> Find(string actor, string id, CancellationToken cancellation) =>
-        database.First<CommandFact>(
-            $"select actor, id, at, subject, result from command where actor = {actor} and id = {id}",
-            cancellation
-        );
 }

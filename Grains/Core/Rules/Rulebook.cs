@@ -95,6 +95,12 @@ public static class Rulebook
         "This ID is already in use for something else."
     );
 
+    public static readonly Refusal ContentChanged = new(
+        "request.changed",
+        "先前的内容已保存，这次的修改没有保存。",
+        "The earlier version was saved. This change was not."
+    );
+
     public static readonly Refusal PhoneShape = new(
         "phone.shape",
         "请输入 11 位手机号。",

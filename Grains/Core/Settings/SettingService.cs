@@ -166,6 +166,11 @@ public sealed class SettingService(
                 return Rulebook.NotFound;
             }
 
+            if (it.Setting.IsSecret)
+            {
+                SentContent.Withhold();
+            }
+
             var typed = edit.Value.Trim();
             var value = typed.Length == 0 ? null : it.Setting.Check(typed);
             if (

@@ -7,6 +7,7 @@ namespace Grains.Gatherings;
 /// others, and asking again finishes the rest.
 /// </summary>
 public sealed class BackfillBatches(
+    CommandRunner commands,
     BackfillQueries batches,
     BackfillEntries entries,
     MinutesService minutes,
@@ -37,10 +38,12 @@ public sealed class BackfillBatches(
 
         return batch.State == BackfillState.Waiting
             ? await entries.Withdraw(by, batch, asked.RequestId, reason)
-            : await Each(
-                id,
-                static it => !it.Voided,
-                it => voids.Void(by, it.Charter.Id, new VoidMeeting(Ids.New("r-"), reason))
+            : await commands.Around(by.Member, asked.RequestId, $"withdraw {id}", () =>
+                Each(
+                    id,
+                    static it => !it.Voided,
+                    it => voids.Void(by, it.Charter.Id, new VoidMeeting(Ids.New("r-"), reason))
+                )
             );
     }
 

@@ -77,7 +77,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
     {
         var posts = commands
             .OfType<Post>()
-            .Where(p => !room.Conversation.Posting.TryGetTaken(p.By.Member, p.ClientId, out _))
+            .Where(p => !room.Conversation.Posting.Taken.Contains(p.By.Member, p.ClientId))
             .ToArray();
         foreach (var entry in await chats.Sent(room.Log.Id, posts))
         {

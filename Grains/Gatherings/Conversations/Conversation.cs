@@ -45,12 +45,13 @@ internal sealed class Conversation : ITalk
             return Refuse(PostRefusals.ClientId);
         }
 
-        if (Posting.TryGetTaken(post.By.Member, post.ClientId, out var taken))
+        var text = PlainText.Clean(post.Text, lines: true);
+        var said = Utterance.Of(post, text);
+        if (Posting.Taken.Answer(post.By, post.ClientId, said, draft) is { } repeated)
         {
-            return Done with { Seq = taken, At = draft.At, ClientId = post.ClientId };
+            return repeated;
         }
 
-        var text = PlainText.Clean(post.Text, lines: true);
         var refusal =
             !_host.IsInside(post.By.Member) ? GatheringRefusals.NotInside
             : _log.Fold.IsMuted(post.By.Member) ? PostRefusals.Muted
@@ -92,12 +93,13 @@ internal sealed class Conversation : ITalk
             return Refuse(PostRefusals.ClientId);
         }
 
-        if (Posting.TryGetTaken(edit.By.Member, edit.ClientId, out var taken))
+        var text = PlainText.Clean(edit.Text, lines: true);
+        var said = new Utterance(EntryKind.Edited, text, edit.Seq);
+        if (Posting.Taken.Answer(edit.By, edit.ClientId, said, draft) is { } repeated)
         {
-            return Done with { Seq = taken, At = draft.At, ClientId = edit.ClientId };
+            return repeated;
         }
 
-        var text = PlainText.Clean(edit.Text, lines: true);
         var refusal =
             !_host.IsInside(edit.By.Member) ? GatheringRefusals.NotInside
             : _log.Fold.IsMuted(edit.By.Member) ? PostRefusals.Muted

@@ -6,7 +6,6 @@ namespace Grains.Gatherings;
 /// </summary>
 internal sealed class PostingBook(RoomOptions options)
 {
-    private readonly Dictionary<(string Author, string ClientId), long> _taken = [];
     private readonly Dictionary<long, Posted> _posts = [];
     private readonly Dictionary<string, Pace> _paces = [];
     private Pace _room = new(0, default, default);
@@ -28,8 +27,7 @@ internal sealed class PostingBook(RoomOptions options)
 
     private readonly record struct Pace(double Spent, DateTimeOffset At, DateTimeOffset LastPost);
 
-    public bool TryGetTaken(string author, string clientId, out long seq) =>
-        _taken.TryGetValue((author, clientId), out seq);
+    public TakenIds Taken { get; } = new();
 
     public string? AuthorOf(long seq) => _posts.TryGetValue(seq, out var post) ? post.Author : null;
 
@@ -49,7 +47,7 @@ internal sealed class PostingBook(RoomOptions options)
     {
         if (entry is { Author: { } author, ClientId: { } clientId })
         {
-            _taken[(author, clientId)] = entry.Seq;
+            Taken.Add(author, clientId, entry.Seq, Utterance.Of(entry));
         }
 
         if (entry.Kind == EntryKind.Question)

@@ -60,12 +60,13 @@ internal sealed class Leading(Room room)
             return Refuse(PostRefusals.ClientId);
         }
 
-        if (room.Conversation.Posting.TryGetTaken(decide.By.Member, decide.ClientId, out var taken))
+        var text = PlainText.Clean(decide.Text, lines: true);
+        var said = new Utterance(EntryKind.Decision, text);
+        if (room.Conversation.Posting.Taken.Answer(decide.By, decide.ClientId, said, draft) is { } repeated)
         {
-            return Done with { Seq = taken, At = draft.At, ClientId = decide.ClientId };
+            return repeated;
         }
 
-        var text = PlainText.Clean(decide.Text, lines: true);
         if (text.Length == 0 || PlainText.CodePoints(text) > RoomLimits.DecisionCodePoints)
         {
             return Refuse(PostRefusals.DecisionEmpty);

@@ -125,9 +125,9 @@ internal sealed class Polling(Room room)
         }
 
         // The answer to a ballot was lost and the device asks again, maybe after the close or after a newer ballot.
-        if (poll.Has(who.Member, vote.ClientId))
+        if (poll.RepeatOf(who.Member, vote.ClientId, vote.Choices) is { } repeat)
         {
-            return Done with { At = draft.At, ClientId = vote.ClientId };
+            return Done with { At = draft.At, ClientId = vote.ClientId, Repeat = repeat };
         }
 
         var refusal =

@@ -15,12 +15,13 @@ internal sealed class QuestionTime(Room room)
             return Refuse(PostRefusals.ClientId);
         }
 
-        if (room.Conversation.Posting.TryGetTaken(ask.By.Member, ask.ClientId, out var taken))
+        var text = PlainText.Clean(ask.Text);
+        var said = new Utterance(EntryKind.Question, text);
+        if (room.Conversation.Posting.Taken.Answer(ask.By, ask.ClientId, said, draft) is { } repeated)
         {
-            return Done with { Seq = taken, At = draft.At, ClientId = ask.ClientId };
+            return repeated;
         }
 
-        var text = PlainText.Clean(ask.Text);
         var refusal =
             room.Attendance.Find(ask.By.Member) is not { Inside: true } ? GatheringRefusals.NotInside
             : room.Log.Fold.IsMuted(ask.By.Member) ? PostRefusals.Muted

@@ -90,12 +90,16 @@ public sealed class AgendaProposals(
 
         if (proposal.State != ProposalState.Open)
         {
-            return asked.Accept == (proposal.State == ProposalState.Accepted) ? null : PlanRefusals.ProposalDecided;
+            return asked.Accept == (proposal.State == ProposalState.Accepted)
+                ? await commands.DoneBefore(by.Member, asked.RequestId)
+                : PlanRefusals.ProposalDecided;
         }
 
         var refusal = await (
             asked.Accept
-                ? service.Submit(charter.Id, new AcceptProposal(by, id, proposal.Title))
+                ? commands.Around(by.Member, asked.RequestId, $"accept {id}", () =>
+                    service.Submit(charter.Id, new AcceptProposal(by, id, proposal.Title))
+                )
                 : Decline(by, proposal, asked)
         );
         if (refusal is null)

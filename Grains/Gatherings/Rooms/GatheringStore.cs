@@ -18,11 +18,18 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         GatheringTerms terms,
         string epoch,
         CancellationToken cancellation
-    ) =>
-        database.WriteAsync(
+    )
+    {
+        var made = CommandFact.Made(charter.Summoner, charter.SummonedAt, charter.Id);
+        return database.WriteAsync(
             async (_, transaction) =>
             {
                 var created = await transaction.Execute(Insert(charter, terms, epoch)) == 1;
+                if (created)
+                {
+                    await transaction.Execute(made);
+                }
+
                 if (created && charter.OpensAt > charter.SummonedAt)
                 {
                     await NoteUnits(transaction, charter);
@@ -32,6 +39,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             },
             cancellation
         );
+    }
 
     internal static Sql Insert(GatheringCharter charter, GatheringTerms terms, string epoch) =>
         $"""

@@ -251,7 +251,7 @@ internal sealed class PollBook
 internal sealed class OpenedPoll(long seq, PollForm form)
 {
     private readonly Dictionary<string, Ballot> _ballots = [];
-    private readonly HashSet<(string Member, string Id)> _taken = [];
+    private readonly Dictionary<(string Member, string Id), int[]> _taken = [];
     private readonly int[] _counts = new int[form.Options.Length];
     public long Seq => seq;
     public PollForm Form => form;
@@ -285,9 +285,16 @@ internal sealed class OpenedPoll(long seq, PollForm form)
             ? new OwnVote(form.Id, ballot?.Choices)
             : null;
 
-    /// <summary>Whether this ballot was counted, be it that a newer one has taken its place.</summary>
-    public bool Has(string member, string id) =>
-        form.Anonymous ? Secret.HasTaken(member, id) : _taken.Contains((member, id));
+    /// <summary>Null unless a ballot with this id was counted, be it that a newer one has taken its place.</summary>
+    public Repeat? RepeatOf(string member, string id, int[] choices)
+    {
+        if (_taken.TryGetValue((member, id), out var first))
+        {
+            return first.Order().SequenceEqual(choices.Order()) ? Repeat.Same : Repeat.Changed;
+        }
+
+        return form.Anonymous && Secret.HasTaken(member, id) ? Repeat.Unknown : null;
+    }
 
     /// <summary>
     /// Counts a named ballot in place of the member's last, or takes back the receipt of an anonymous one.
@@ -305,7 +312,7 @@ internal sealed class OpenedPoll(long seq, PollForm form)
             _counts[choice]--;
         }
 
-        _taken.Add((ballot.Member, ballot.Id));
+        _taken[(ballot.Member, ballot.Id)] = ballot.Choices;
         _ballots[ballot.Member] = ballot;
         foreach (var choice in ballot.Choices)
         {

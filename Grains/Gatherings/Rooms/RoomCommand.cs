@@ -43,6 +43,17 @@ public sealed record RoomAnswer(
     /// <summary>For <see cref="FindGroup"/>: the id of the group's room.</summary>
     [Id(6)]
     public string? Group { get; init; }
+
+    /// <summary>Set where the command's client id was known.</summary>
+    [Id(7)]
+    public Repeat? Repeat { get; init; }
+
+    /// <summary>For an HTTP route, whose answer is then marked as any other repeat.</summary>
+    public RoomAnswer Noted()
+    {
+        SentContent.Note(Repeat);
+        return this;
+    }
 }
 
 /// <summary>What a member who came in may do here.</summary>

@@ -94,13 +94,31 @@ internal sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     public bool AreElectable(string[] people) =>
         people.Select(PlaceOf).Where(static place => place >= 0).Distinct().Count() == people.Length;
 
-    public void Take(CastBallot cast, Draft draft)
+    /// <summary>Null for a new ballot. Of a secret one nothing is left to compare with.</summary>
+    public Repeat? RepeatOf(CastBallot cast)
     {
-        int[] places =
+        if (!HasTaken(cast))
+        {
+            return null;
+        }
+
+        if (_named.Find(it => it.Member == cast.By.Member)?.Choices is not { } first)
+        {
+            return Repeat.Unknown;
+        }
+
+        return first.SequenceEqual(PlacesOf(cast)) ? Repeat.Same : Repeat.Changed;
+    }
+
+    private int[] PlacesOf(CastBallot cast) =>
         [
             .. cast.Choices.Select(static (choice, line) => (line * Choices) + (int)choice),
             .. cast.WriteIns.Select(person => (Lines * Choices) + PlaceOf(person)),
         ];
+
+    public void Take(CastBallot cast, Draft draft)
+    {
+        var places = PlacesOf(cast);
         if (IsSealed)
         {
             Tally.Add(cast.By.Member, cast.ClientId, places);

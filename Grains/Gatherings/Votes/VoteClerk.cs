@@ -76,7 +76,7 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
             return proposal.Refusal!;
         }
 
-        return asked.Method switch
+        VoteAnswer answer = asked.Method switch
         {
             not VoteMethod.Paper when room.Votes.Late => VoteRefusals.OnPaper,
             VoteMethod.Open when motion.Secret || motion.Candidates.Length > 0 => VoteRefusals.Secret,
@@ -84,6 +84,12 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
                 VoteRefusals.Phones,
             _ => new Voting(room, draft).Open(by, asked, motion),
         };
+        if (answer.Refusal is null)
+        {
+            draft.Add(new Changes().May(CommandFact.Made(by.Member, draft.At, room.Charter.Id, asked.Id)), by.Member);
+        }
+
+        return answer;
     }
 
     private static Refusal? AskOpen(Room room, VoteRequest asked) =>

@@ -15,8 +15,11 @@ public sealed record CastBallot(
     // A retry gets the same answer after the meeting has ended.
     internal override Phase During => Phase.Open | Phase.Over;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) =>
-        new(new Voting(room, draft).Cast(this), At: draft.At, ClientId: ClientId);
+    internal override RoomAnswer DecideIn(Room room, Draft draft)
+    {
+        var repeat = room.Votes.Find(Vote)?.RepeatOf(this);
+        return new(new Voting(room, draft).Cast(this), At: draft.At, ClientId: ClientId) { Repeat = repeat };
+    }
 
     /// <summary>Leaves out the voter and the choices, so that no log can show them.</summary>
     public override string ToString() => $"{nameof(CastBallot)} {Vote}";

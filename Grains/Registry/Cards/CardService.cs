@@ -135,7 +135,7 @@ public sealed class CardService(
             if (await Find(id) is { } held)
             {
                 return held.Member != by.Member ? Rulebook.NotFound
-                    : held.Host == asked.Host ? new Changes()
+                    : held.Host == asked.Host ? Changes.MadeBefore(held.Note != PlainText.Clean(asked.Note))
                     : Rulebook.Conflict;
             }
 

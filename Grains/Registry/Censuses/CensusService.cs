@@ -117,6 +117,7 @@ public sealed record CensusPlace(Census Census, NodeRow Node, bool Decides);
 /// </summary>
 public sealed class CensusService(
     CommandRunner commands,
+    CommandStore done,
     HubDatabase database,
     IOrganisationStore organisation,
     IGrainFactory grains,
@@ -153,6 +154,7 @@ public sealed class CensusService(
 
         if (await Find(asked.Id) is { } there)
         {
+            await done.Recall(by.Member, CommandFact.Making(there.Id));
             return there.OpenedBy == by.Member && there.Node == node.Id && there.Title == title
                 ? null
                 : Rulebook.Conflict;
@@ -185,7 +187,12 @@ public sealed class CensusService(
             return lost;
         }
 
-        await Freeze(new Census(id, node.Id, node.Path, title, by.Member, now.Ms(), asked.ClosesAt, null));
+        var census = new Census(id, node.Id, node.Path, title, by.Member, now.Ms(), asked.ClosesAt, null);
+        if (!await Freeze(census, CommandFact.Made(by.Member, now, id)))
+        {
+            await done.Recall(by.Member, CommandFact.Making(id));
+        }
+
         grains.GetGrain<IBranchGrain>(node.Id).Notice(new Notice(Kind, id)).Ignore();
         TellOfficers(node.Path, id, now).Ignore();
         return null;
@@ -526,7 +533,7 @@ public sealed class CensusService(
         $"select id, node, path, title, opened_by, opened_at, closes_at, closed_at from census";
 
     // Beside the journal, for a province is a second's work: other commands do not wait for it, unless on SQLite.
-    private Task<int> Freeze(Census census) =>
+    private Task<bool> Freeze(Census census, Sql command) =>
         database.WriteAsync(
             async (_, transaction) =>
             {
@@ -540,10 +547,11 @@ public sealed class CensusService(
                 );
                 if (made == 0)
                 {
-                    return 0;
+                    return false;
                 }
 
-                var asked = await transaction.Execute(
+                await transaction.Execute(command);
+                await transaction.Execute(
                     $"""
                     insert into census_line (census, member, node, category, relation)
                     select {census.Id}, m.id, m.node, m.category, m.relation
@@ -558,7 +566,7 @@ public sealed class CensusService(
                 await transaction.Execute(
                     InboxLines.Add(members, census.Id, Urgency.Soon, census.Id, census.OpenedAt.Moment(), turn)
                 );
-                return asked;
+                return true;
             },
             default
         );

@@ -145,9 +145,9 @@ public sealed class DeclarationService(
 
         if (await Find(id) is { } known)
         {
-            return said == known with { Node = said.Node, NodePath = said.NodePath, State = said.State }
-                ? null
-                : Rulebook.Conflict;
+            var isSame = said == known with { Node = said.Node, NodePath = said.NodePath, State = said.State };
+            SentContent.Note(isSame ? Repeat.Same : Repeat.Changed);
+            return isSame ? null : Rulebook.Conflict;
         }
 
         if (

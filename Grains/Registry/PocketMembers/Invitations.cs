@@ -99,7 +99,8 @@ public sealed class Invitations(
                         by,
                         new BeginTransfer(asked.RequestId, transfer, target, "", TransferReason.Work, "", true, null)
                     )
-                : (await cases.Find(transfer))?.Member == by.Member ? null
+                : (await cases.Find(transfer))?.Member == by.Member
+                    ? await commands.DoneBefore(by.Member, asked.RequestId)
                 : Rulebook.NotFound;
         }
 

@@ -64,7 +64,8 @@ public sealed class TransferService(
             if (await queries.Find(asked.Id!) is { } held)
             {
                 return held.Member != by.Member ? Rulebook.NotFound
-                    : held.Target == asked.Target ? new Changes()
+                    : held.Target == asked.Target
+                        ? Changes.MadeBefore(held.Reason != reason || held.Note != PlainText.Clean(asked.Note))
                     : Rulebook.Conflict;
             }
 
@@ -97,7 +98,7 @@ public sealed class TransferService(
             if (await queries.RunningOf(by.Member) is { } running)
             {
                 // A second tap may have opened this very case meanwhile.
-                return running == asked.Id ? new Changes() : TransferRefusals.Running;
+                return running == asked.Id ? Changes.MadeBefore() : TransferRefusals.Running;
             }
 
             var here = standing.Relation == Relation.Registered;
@@ -163,7 +164,9 @@ public sealed class TransferService(
 
             if (await queries.Find(asked.Id!) is { } held)
             {
-                return held.Source == asked.Source && held.Target == asked.Target ? new Changes() : Rulebook.Conflict;
+                return held.Source == asked.Source && held.Target == asked.Target
+                    ? Changes.MadeBefore(held.Note != PlainText.Clean(asked.Note))
+                    : Rulebook.Conflict;
             }
 
             var note = PlainText.Clean(asked.Note);

@@ -103,7 +103,7 @@ public sealed class ServiceRequests(
             is var (known, author)
         )
         {
-            return author == by.Member ? new Changes().Answer(known) : Rulebook.Conflict;
+            return author == by.Member ? Changes.MadeBefore().Answer(known) : Rulebook.Conflict;
         }
 
         return await cases.File(CaseCaller.Of(by), filing!, now, file =>

@@ -52,21 +52,16 @@ internal sealed class ReflectionThread : ITalk
             return new RoomAnswer(PostRefusals.ClientId);
         }
 
-        if (Posting.TryGetTaken(post.By.Member, post.ClientId, out var taken))
-        {
-            return new RoomAnswer(
-                null,
-                taken,
-                draft.At,
-                post.ClientId,
-                Worth: _worths.GetValueOrDefault(taken, Worth.Nothing)
-            );
-        }
-
         // In a topic everything is a reply, in writing, and earns nothing.
         var isTopic = RoomId.IsTopic(Id);
         post = isTopic && post.ReplyTo is null ? post with { ReplyTo = Topic.Opening } : post;
         var text = PlainText.Clean(post.Text, lines: true);
+        var said = new Utterance(EntryKind.Message, text, post.ReplyTo, post.Picture?.Media, post.Clip?.Media);
+        if (Posting.Taken.Answer(post.By, post.ClientId, said, draft) is { } repeated)
+        {
+            return repeated with { Worth = _worths.GetValueOrDefault(repeated.Seq, Worth.Nothing) };
+        }
+
         var refusal =
             post.Picture is not null || (post.Clip is not null && (isTopic || text.Length > 0)) ? Rulebook.Invalid
             : post.Clip is { Kind: not ClipKind.Voice } ? PostRefusals.Clip

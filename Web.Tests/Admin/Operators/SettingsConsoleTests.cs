@@ -110,6 +110,11 @@ public sealed class SettingsConsoleTests(HubServer hub)
                 $"select secret from setting_change where name = 'Feishu:Secret' and value is null"
             )
         );
+        Assert.Null(
+            Assert.Single(
+                await Database.Query<string>($"select fingerprint from command where subject like '%Feishu:Secret%'")
+            )
+        );
         Assert.Equal("", hub.Services.GetRequiredService<IOptions<FeishuOptions>>().Value.App);
         await using (var restarted = await NodeAsync(new ServerSettings(), new FakeClock()))
         {

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using SkiaSharp;
+using Web.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;
@@ -11,6 +12,10 @@ internal sealed class Sending(Setting setting, Operation operation, JsonObject v
 {
     public const string Mark = "SPOILED";
 
+    public JsonObject Values => values;
+
+    public bool IsStrict { get; init; }
+
     /// <summary>Only the setting's holder keeps the cookies that come back: the others serve many settings.</summary>
     public async Task<Verdict> SendAsync(HubCaller caller)
     {
@@ -20,6 +25,11 @@ internal sealed class Sending(Setting setting, Operation operation, JsonObject v
         }
 
         using var request = setting.Request(operation.Method, Address(), Content(), forged: !setting.IsHolder(caller));
+        if (IsStrict)
+        {
+            request.Headers.Add(Repeats.Strict, "1");
+        }
+
         var cookies = (caller.Token, caller.Device, caller.Guest, caller.Operator);
         var reply = await caller.SendAsync(request);
         if (!setting.IsHolder(caller))
@@ -27,7 +37,11 @@ internal sealed class Sending(Setting setting, Operation operation, JsonObject v
             (caller.Token, caller.Device, caller.Guest, caller.Operator) = cookies;
         }
 
-        return new Verdict((int)reply.Status, (int)reply.Status < 400 ? null : reply.Rule) { Bytes = reply.Bytes };
+        return new Verdict((int)reply.Status, (int)reply.Status < 400 ? null : reply.Rule)
+        {
+            Bytes = reply.Bytes,
+            Repeat = reply.Header(Repeats.Mark),
+        };
     }
 
     // A socket for each call, because the hub closes one that is refused too often.
@@ -54,7 +68,11 @@ internal sealed class Sending(Setting setting, Operation operation, JsonObject v
             operation.Row,
             [.. operation.Values.Fields.Select(name => Json(values[name]))]
         );
-        return Verdict.OfLive(HubSocket.OutcomeOf(answer)) with { Bytes = Encoding.UTF8.GetBytes(answer.GetRawText()) };
+        return Verdict.OfLive(HubSocket.OutcomeOf(answer)) with
+        {
+            Bytes = Encoding.UTF8.GetBytes(answer.GetRawText()),
+            Repeat = (string?)JsonNode.Parse(answer.GetRawText())!["repeat"],
+        };
     }
 
     public string Address()

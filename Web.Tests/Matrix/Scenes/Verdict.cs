@@ -18,6 +18,9 @@ internal sealed record Verdict(int Status, string? Rule)
     /// <summary>The body of the answer.</summary>
     public byte[] Bytes { get; init; } = [];
 
+    /// <summary>The mark of a command whose id was known.</summary>
+    public string? Repeat { get; init; }
+
     public string Text => Encoding.UTF8.GetString(Bytes);
 
     public Reach Reach =>

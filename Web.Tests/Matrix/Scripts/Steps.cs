@@ -29,6 +29,8 @@ internal sealed class Steps(Setting on, Callers callers)
 
     private Verdict? _answer;
 
+    public Setting Setting => on;
+
     public async Task PlayAsync()
     {
         foreach (var line in Script.LinesOf(on.Operation.Row))
@@ -97,7 +99,10 @@ internal sealed class Steps(Setting on, Callers callers)
         return await SendAsync(await CallerAsync(column), operation, given);
     }
 
-    private Task<Verdict> SendAsync(HubCaller caller, Operation operation, JsonObject given)
+    private Task<Verdict> SendAsync(HubCaller caller, Operation operation, JsonObject given) =>
+        Prepare(operation, given).SendAsync(caller);
+
+    public Sending Prepare(Operation operation, JsonObject given)
     {
         var values = new Plausible(on.Now, OnlyRequired, given).Fill(
             operation.Values,
@@ -105,10 +110,10 @@ internal sealed class Steps(Setting on, Callers callers)
         );
         var sending = new Sending(on, operation, values);
         Rehearsals.AssertSupplied(operation.Row, sending.Address());
-        return sending.SendAsync(caller);
+        return sending;
     }
 
-    private async Task<HubCaller> CallerAsync(string column) =>
+    public async Task<HubCaller> CallerAsync(string column) =>
         column == Callers.KeyHolder ? on.Holder : await callers.OfAsync(column);
 
     private string ValueOf(string word) =>

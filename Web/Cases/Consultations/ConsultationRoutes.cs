@@ -181,6 +181,7 @@ public sealed class ConsultationRoutes : IRoutes
         }
 
         var answer = await grains.GetGrain<IConsultationGrain>(asked.Id).Open(asked with { By = by });
+        SentContent.Note(answer.Repeat);
         return answer.Refusal is { } refused ? refused : Answers.Created(answer.Consultation!.For(by.Actor.Member));
     }
 
@@ -283,6 +284,7 @@ public sealed record ConsultationCall(
         }
 
         var answer = await Grains.GetGrain<IConsultationGrain>(Id).Submit(command);
+        SentContent.Note(answer.Repeat);
         return answer.Refusal is { } refusal
             ? refusal
             : new ConsultationAckView(

@@ -11,6 +11,8 @@ namespace Web.Core;
 internal interface IAnswer
 {
     Refused? Refused { get; }
+
+    object? Value => null;
 }
 
 /// <summary>
@@ -29,6 +31,8 @@ public sealed class Answer<T> : IResult, IAnswer, IEndpointMetadataProvider
     private Answer(Refused refused) => Refused = refused;
 
     public Refused? Refused { get; }
+
+    object? IAnswer.Value => Refused is null ? _value : null;
 
     public static implicit operator Answer<T>(T value) => new(value, StatusCodes.Status200OK);
 

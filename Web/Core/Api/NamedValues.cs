@@ -27,8 +27,7 @@ internal static class NamedValues
         }
     }
 
-    private static bool IsRead(JsonPropertyInfo field) =>
-        field.Set is not null || field.AssociatedParameter is not null;
+    public static bool IsRead(JsonPropertyInfo field) => field.Set is not null || field.AssociatedParameter is not null;
 
     private static bool HoldsEnum(Type type) =>
         type.IsEnum ? !type.IsDefined(typeof(FlagsAttribute), inherit: false)

@@ -85,6 +85,8 @@ internal static class TableUpload
                 choices = await ReadForm(new MultipartReader(boundary, request.Body), file, cancellation);
             }
 
+            await SentContent.IncludeAsync(file, cancellation);
+            SentContent.Include(RequestContent.Of(choices ?? TableChoices.None));
             return (
                 file.Length > bytesMost ? tooLarge
                 : IsWhole(choices) ? null

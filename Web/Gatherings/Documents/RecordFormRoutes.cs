@@ -103,6 +103,7 @@ public sealed class RecordFormRoutes : IRoutes
             return DocumentRefusals.FormSize;
         }
 
+        await SentContent.IncludeAsync(file, context.RequestAborted);
         var title = Path.GetFileNameWithoutExtension(PlainText.Clean(name).Replace('\\', '/'));
         return Answers.Done(
             await OwnThread.Run(() => RecordFormFile.Check(file))

@@ -94,7 +94,9 @@ public sealed class BreakoutRoutes : IRoutes
                     officer.Id,
                     new TellGroups(officer.Actor, request.ClientId ?? "", Shape.Short(request.Text))
                 )
-            ).Refusal
+            )
+                .Noted()
+                .Refusal
         );
 
     private static async Task<Answer<GroupPeopleView>> People(Entrance? entrance, Breakouts breakouts) =>

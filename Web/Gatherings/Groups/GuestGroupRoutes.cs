@@ -155,7 +155,7 @@ public sealed class GuestGroupRoutes : IRoutes
         Done(guest, by => new CloseMicrophone(by, number));
 
     private static async Task<Answer> Done(GuestInGroup? guest, Func<Actor, RoomCommand> command) =>
-        guest is null ? Rulebook.NotFound : Answers.Done((await guest.Submit(command)).Refusal);
+        guest is null ? Rulebook.NotFound : Answers.Done((await guest.Submit(command)).Noted().Refusal);
 
     // Counted by guest, because a whole hall may share one address.
     private static Refusal? AskOften(Actor? guest, HttpContext context, Throttle throttle) =>

@@ -74,6 +74,7 @@ public sealed class RecordPhotoRoutes : IRoutes
             return RecordRefusals.Photo;
         }
 
+        await SentContent.IncludeAsync(file, context.RequestAborted);
         if (await converter.HeicToJpegAsync(file, cancellation) is { } unconverted)
         {
             return unconverted;

@@ -83,6 +83,7 @@ public sealed class PaperRoutes : IRoutes
             return PlanRefusals.PaperSize;
         }
 
+        await SentContent.IncludeAsync(file, context.RequestAborted);
         if (await converter.HeicToJpegAsync(file, context.RequestAborted) is { } unconverted)
         {
             return unconverted;

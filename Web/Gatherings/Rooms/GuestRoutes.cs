@@ -256,7 +256,9 @@ public sealed class GuestRoutes : IRoutes
                 await guest.Submit(by =>
                     asked.Question ? new AskQuestion(by, id, text) : new Post(by, id, text, null, null)
                 )
-            ).Refusal
+            )
+                .Noted()
+                .Refusal
         );
     }
 }

@@ -121,6 +121,7 @@ public sealed partial class SummonRoutes : IRoutes
         ProceedingsChecks checks,
         GatheringDoor door,
         IGrainFactory grains,
+        CommandStore commands,
         TimeProvider clock
     )
     {
@@ -179,9 +180,9 @@ public sealed partial class SummonRoutes : IRoutes
             return twin;
         }
 
-        var answer = await grains
-            .GetGrain<IGatheringGrain>(charter.Id)
-            .Summon(by, charter, TimeSpan.FromMinutes(minutes), plan);
+        var answer = await commands.InGrain(by.Actor.Member, CommandFact.Making(charter.Id), () =>
+            grains.GetGrain<IGatheringGrain>(charter.Id).Summon(by, charter, TimeSpan.FromMinutes(minutes), plan)
+        );
         return answer is { Refusal: null, Gathering: { } brief }
             ? Answers.Created(
                 BriefView.Of(brief.Charter, brief.Terms, brief.Counts, await door.OfCaller(brief.Charter, by))

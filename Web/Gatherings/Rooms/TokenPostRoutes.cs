@@ -43,7 +43,8 @@ public sealed class TokenPostRoutes : IRoutes
     {
         var answer = (
             await room.Submit(node: "", [new Post(by, asked.ClientId ?? "", Shape.Short(asked.Text), null, null)])
-        )[0];
+        )[0]
+            .Noted();
         return answer.Refusal ?? Answers.Ok(new Posted(answer.Seq));
     }
 }

@@ -23,8 +23,12 @@ public sealed class VoteRoutes : IRoutes
         api.MapGet("/gatherings/{id}/votes/{vote}/names", (string vote, VotingRoom room, Acting by) =>
             room.Read(grain => grain.VoteNames(by, vote))
         );
-        api.MapPost("/gatherings/{id}/votes", (VoteRequest asked, VotingRoom room, Acting by) =>
-            room.Conduct(by, new OpenVote(asked))
+        api.MapPost(
+            "/gatherings/{id}/votes",
+            (string id, VoteRequest asked, VotingRoom room, Acting by, CommandStore commands) =>
+                commands.InGrain(by.Actor.Member, CommandFact.Making(id, asked.Id), () =>
+                    room.Conduct(by, new OpenVote(asked))
+                )
         );
         api.MapPost("/gatherings/{id}/votes/{vote}/close", Close);
         api.MapPost(

@@ -59,11 +59,12 @@ public sealed record Ack(
     long Seq = 0,
     DateTimeOffset At = default,
     string? ClientId = null,
-    Worth? Worth = null
+    Worth? Worth = null,
+    Repeat? Repeat = null
 ) : IHubAnswer
 {
     public static Ack Of(RoomAnswer answer, string? clientId) =>
-        new(answer.Refusal, answer.Seq, answer.At, answer.ClientId ?? clientId, answer.Worth);
+        new(answer.Refusal, answer.Seq, answer.At, answer.ClientId ?? clientId, answer.Worth, answer.Repeat);
 
     public void WriteTo(Utf8JsonWriter writer)
     {
@@ -86,6 +87,11 @@ public sealed record Ack(
         if (Worth is { } worth)
         {
             writer.WriteString("worth"u8, EnumNames.Of(worth));
+        }
+
+        if (Repeat is { } repeat and not Grains.Core.Repeat.Same)
+        {
+            writer.WriteString("repeat"u8, EnumNames.Of(repeat));
         }
     }
 }

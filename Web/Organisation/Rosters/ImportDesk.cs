@@ -57,7 +57,7 @@ public sealed class ImportDesk(
         CancellationToken cancellation
     )
     {
-        if (await FateAsync(order.Who, requestId, cancellation) is { } before)
+        if (await FateAsync(order.Who, requestId) is { } before)
         {
             await lines.WriteAsync(new ImportLine("done") { Counts = before });
             return;
@@ -103,7 +103,7 @@ public sealed class ImportDesk(
             var plan = FirstCodes.Issue(checkedPlan, codes, share => lines.Tell("codes", share));
             codes.Flush();
             await lines.FlushAsync();
-            var command = new CommandFact(order.Who, requestId, clock.Now(), "import", Result(counts));
+            var command = CommandFact.Sent(order.Who, requestId, clock.Now(), "import", Result(counts));
             var act = new RosterAct(order.Who, command) { FileName = order.Choices.FileName };
             await writer.ImportAsync(plan, act, new Progress(lines), cancellation);
             Tell(plan);
@@ -111,7 +111,7 @@ public sealed class ImportDesk(
         }
         catch (RosterConflictException conflict)
         {
-            var done = await FateAsync(order.Who, requestId, CancellationToken.None);
+            var done = await FateAsync(order.Who, requestId);
             await (
                 done is not null
                     ? lines.WriteAsync(new ImportLine("done") { Counts = done })
@@ -157,9 +157,9 @@ public sealed class ImportDesk(
     }
 
     /// <summary>What an import added; null where none was done under this id.</summary>
-    public async Task<ImportCounts?> FateAsync(string member, string requestId, CancellationToken cancellation)
+    public async Task<ImportCounts?> FateAsync(string member, string requestId)
     {
-        var command = await commands.Find(member, requestId, cancellation);
+        var command = await commands.Recall(member, requestId);
         return
             command?.Subject == "import"
             && command.Result.Split(' ') is [var members, var nodes, var offices, var minted, .. var later]

@@ -60,14 +60,9 @@ public sealed class ImportRoutes : IRoutes
                 desk.ImportAsync(order, requestId, hash, tree, lines, context.RequestAborted)
             );
 
-    private static async Task<Answer<ImportFateView>> Fate(
-        string id,
-        HttpContext context,
-        ImportDesk desk,
-        CancellationToken cancellation
-    )
+    private static async Task<Answer<ImportFateView>> Fate(string id, HttpContext context, ImportDesk desk)
     {
-        var counts = await desk.FateAsync(context.User.Member(), id, cancellation);
+        var counts = await desk.FateAsync(context.User.Member(), id);
         return Answers.Ok(new ImportFateView(counts is not null, counts));
     }
 

@@ -38,12 +38,12 @@ public sealed class VirtualRoutes : IRoutes
                     new OwnVirtualsView(options.Value.Most, await queries.OfMember(by.Actor.Member, cancellation))
                 )
         );
-        api.MapPost("/virtual-branches", (FoundVirtual asked, Acting by, IGrainFactory grains) =>
-                Found(asked, by, grains, OutsideTree.IsVirtualId(asked.Id))
+        api.MapPost("/virtual-branches", (FoundVirtual asked, Acting by, VirtualSender sender) =>
+                Found(asked, by, sender, OutsideTree.IsVirtualId(asked.Id))
             )
             .Creates();
-        api.MapPost("/life-groups", (FoundVirtual asked, Acting by, IGrainFactory grains) =>
-                Found(asked, by, grains, OutsideTree.IsGroupId(asked.Id))
+        api.MapPost("/life-groups", (FoundVirtual asked, Acting by, VirtualSender sender) =>
+                Found(asked, by, sender, OutsideTree.IsGroupId(asked.Id))
             )
             .Creates();
         api.MapGet(
@@ -64,47 +64,47 @@ public sealed class VirtualRoutes : IRoutes
         api.MapGet("/virtual-branches/{id}/requests", Requests);
         api.MapGet("/virtual-branches/{id}/members", Members);
         var one = api.MapGroup("/virtual-branches/{id}");
-        one.MapPost("/join", (string id, JoinVirtual asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked, by, grains)
+        one.MapPost("/join", (string id, JoinVirtual asked, Acting by, VirtualSender sender) =>
+            Send(id, asked, by, sender)
         );
-        one.MapPost("/take-back", (string id, TakeBackRequest asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked, by, grains)
+        one.MapPost("/take-back", (string id, TakeBackRequest asked, Acting by, VirtualSender sender) =>
+            Send(id, asked, by, sender)
         );
-        one.MapPost("/answer", (string id, AnswerRequest asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked, by, grains)
+        one.MapPost("/answer", (string id, AnswerRequest asked, Acting by, VirtualSender sender) =>
+            Send(id, asked, by, sender)
         );
-        one.MapPost("/leave", (string id, LeaveVirtual asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked, by, grains)
+        one.MapPost("/leave", (string id, LeaveVirtual asked, Acting by, VirtualSender sender) =>
+            Send(id, asked, by, sender)
         );
-        one.MapPost("/sign", (string id, SignTexts asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked, by, grains)
+        one.MapPost("/sign", (string id, SignTexts asked, Acting by, VirtualSender sender) =>
+            Send(id, asked, by, sender)
         );
-        one.MapPost("/settings", (string id, ChangeVirtual asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked, by, grains)
+        one.MapPost("/settings", (string id, ChangeVirtual asked, Acting by, VirtualSender sender) =>
+            Send(id, asked, by, sender)
         );
-        one.MapPost("/offer", (string id, OfferPost asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked, by, grains)
+        one.MapPost("/offer", (string id, OfferPost asked, Acting by, VirtualSender sender) =>
+            Send(id, asked, by, sender)
         );
-        one.MapPost("/accept", (string id, AcceptPost asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked, by, grains)
+        one.MapPost("/accept", (string id, AcceptPost asked, Acting by, VirtualSender sender) =>
+            Send(id, asked, by, sender)
         );
-        one.MapPost("/stand", (string id, StandForPost asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked, by, grains)
+        one.MapPost("/stand", (string id, StandForPost asked, Acting by, VirtualSender sender) =>
+            Send(id, asked, by, sender)
         );
-        one.MapPost("/vote", (string id, CastVote asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked, by, grains)
+        one.MapPost("/vote", (string id, CastVote asked, Acting by, VirtualSender sender) =>
+            Send(id, asked, by, sender)
         );
-        one.MapPost("/county", (string id, MoveCounty asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked, by, grains)
+        one.MapPost("/county", (string id, MoveCounty asked, Acting by, VirtualSender sender) =>
+            Send(id, asked, by, sender)
         );
-        one.MapPost("/suspend", (string id, SuperviseVirtual asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked with { To = VirtualState.Suspended }, by, grains)
+        one.MapPost("/suspend", (string id, SuperviseVirtual asked, Acting by, VirtualSender sender) =>
+            Send(id, asked with { To = VirtualState.Suspended }, by, sender)
         );
-        one.MapPost("/resume", (string id, SuperviseVirtual asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked with { To = VirtualState.Active }, by, grains)
+        one.MapPost("/resume", (string id, SuperviseVirtual asked, Acting by, VirtualSender sender) =>
+            Send(id, asked with { To = VirtualState.Active }, by, sender)
         );
-        one.MapPost("/dissolve", (string id, SuperviseVirtual asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked with { To = VirtualState.Dissolved }, by, grains)
+        one.MapPost("/dissolve", (string id, SuperviseVirtual asked, Acting by, VirtualSender sender) =>
+            Send(id, asked with { To = VirtualState.Dissolved }, by, sender)
         );
         api.MapGet("/life-groups", (string? q, string? after, VirtualQueries queries, CancellationToken cancellation) =>
             Register(NodeKind.LifeGroup, q, null, after, queries, cancellation)
@@ -122,11 +122,11 @@ public sealed class VirtualRoutes : IRoutes
         string id,
         VirtualCommand command,
         Actor by,
-        IGrainFactory grains
+        VirtualSender sender
     )
     {
         var (refusal, result) = OutsideTree.IsId(id)
-            ? await grains.GetGrain<IBranchGrain>(id).Submit(by, command)
+            ? await sender.Submit(id, by, command)
             : new(Rulebook.NotFound, "");
         return refusal is null ? new VirtualDoneView(result) : refusal;
     }
@@ -134,13 +134,11 @@ public sealed class VirtualRoutes : IRoutes
     private static async Task<Answer<VirtualDoneView>> Found(
         FoundVirtual asked,
         Actor by,
-        IGrainFactory grains,
+        VirtualSender sender,
         bool hasId
     )
     {
-        var (refusal, result) = hasId
-            ? await grains.GetGrain<IBranchGrain>(asked.Id!).Submit(by, asked)
-            : new(VirtualRefusals.Id, "");
+        var (refusal, result) = hasId ? await sender.Submit(asked.Id!, by, asked) : new(VirtualRefusals.Id, "");
         return refusal is null ? Answers.Created(new VirtualDoneView(result)) : refusal;
     }
 

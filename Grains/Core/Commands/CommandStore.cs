@@ -1,0 +1,95 @@
+using System.Buffers.Text;
+using System.Security.Cryptography;
+using System.Text;
+using Dapper;
+using Storage;
+
+namespace Grains.Core;
+
+/// <summary>A command that was done. <paramref name="Id"/> is unique for its <paramref name="Actor"/>.</summary>
+/// <param name="Subject">What it was about: a retry with another subject is another command under a used id.</param>
+/// <param name="Result">What a retry is answered with, such as the id of what was made.</param>
+/// <param name="Fingerprint">See <see cref="SentContent.Fingerprint"/>.</param>
+[method: ExplicitConstructor]
+public sealed record CommandFact(
+    string Actor,
+    string Id,
+    DateTimeOffset At,
+    string Subject,
+    string Result,
+    string? Fingerprint = null
+)
+{
+    internal Sql Insert =>
+        $"""
+            insert into command (actor, id, at, subject, result, fingerprint)
+            values ({Actor}, {(Fingerprint is null ? Id : Hashed(Id))}, {At}, {Subject}, {Result}, {Fingerprint})
+            """;
+
+    /// <summary>The command of the current request.</summary>
+    public static CommandFact Sent(string actor, string id, DateTimeOffset at, string subject, string result) =>
+        new(actor, id, at, subject, result, SentContent.Fingerprint(id));
+
+    /// <summary>Stands for the request id of a command that has only the id of what it makes.</summary>
+    public static string Making(params string?[] ids) => $"make {string.Join(' ', ids.Where(RequestId.IsValid))}";
+
+    /// <summary>Goes into the transaction that makes the thing.</summary>
+    internal static Sql Made(string actor, DateTimeOffset at, params string[] ids) =>
+        $"""
+            {Sent(actor, Making(ids), at, "make", "").Insert}
+            on conflict (actor, id) do update set fingerprint = excluded.fingerprint
+            """;
+
+    /// <summary>The id is the fingerprint's key, so it is not stored beside it.</summary>
+    internal static string Hashed(string id) =>
+        $"#{Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes(id)).AsSpan(0, 16))}";
+}
+
+/// <summary>
+/// Reads commands that were done. Throws <see cref="System.Data.Common.DbException"/> while the database is away.
+/// </summary>
+public sealed class CommandStore(HubDatabase database) : IFeature
+{
+    /// <summary>The command; null where this actor has sent none under this id.</summary>
+    public async Task<CommandFact?> Find(string actor, string id, CancellationToken cancellation)
+    {
+        var found = await database.First<CommandFact>(
+            $"""
+            select actor, id, at, subject, result, fingerprint from command
+            where actor = {actor} and id in ({id}, {CommandFact.Hashed(id)})
+            """,
+            cancellation
+        );
+        return found is null ? null : found with { Id = id };
+    }
+
+    /// <summary>As <see cref="Find"/>, and tells <see cref="SentContent"/> how the current request compares with it.</summary>
+    public async Task<CommandFact?> Recall(string actor, string id)
+    {
+        var done = await Find(actor, id, CancellationToken.None);
+        if (done is not null)
+        {
+            SentContent.Compare(id, done.Fingerprint);
+        }
+
+        return done;
+    }
+
+    /// <summary>Calls a grain that stores the command, and compares here, where the request is answered.</summary>
+    public async Task<T> InGrain<T>(string actor, string id, Func<Task<T>> call)
+    {
+        var before = await Recall(actor, id);
+        var answer = await SentContent.PassOn(call);
+        // Another version may have been on its way at the same time.
+        if (
+            before is null
+            && await Find(actor, id, CancellationToken.None) is { } stored
+            && stored.Fingerprint != SentContent.Fingerprint(id)
+        )
+        {
+            SentContent.Compare(id, stored.Fingerprint);
+        }
+
+        return answer;
+    }
+}

@@ -1,0 +1,14 @@
+namespace Grains.Organisation;
+
+/// <summary>Brings a request's command to its virtual branch.</summary>
+public sealed class VirtualSender(IGrainFactory grains, CommandStore commands) : IFeature
+{
+    public Task<CommandOutcome> Submit(string id, Actor by, VirtualCommand command)
+    {
+        var branch = grains.GetGrain<IBranchGrain>(id);
+        // No fingerprint is taken of a ballot.
+        return command is CastVote || !RequestId.IsValid(command.RequestId)
+            ? branch.Submit(by, command)
+            : commands.InGrain(by.Member, command.RequestId!, () => branch.Submit(by, command));
+    }
+}

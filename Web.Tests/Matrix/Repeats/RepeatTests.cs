@@ -1,0 +1,119 @@
+using System.Text.Json.Nodes;
+
+namespace Web.Tests.Matrix;
+
+/// <summary>Sends every command that has an id again: as it was, and with each of its values changed.</summary>
+public sealed class RepeatTests(ScriptedHubs hubs) : IClassFixture<ScriptedHubs>
+{
+    private static readonly Operation[] Commands =
+    [
+        .. Operation.All().Where(static it => it.IsLive || it.Method == "POST"),
+    ];
+
+    /// <summary>The rows below each heading of <c>not-compared.txt</c>.</summary>
+    private static readonly ILookup<string, string> NotCompared = (
+        from paragraph in File.ReadAllText(Path.Combine(Repository.Root(), "Web.Tests/Matrix/Repeats/not-compared.txt"))
+            .Split("\n\n")
+        let lines = paragraph.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+        from row in lines.Skip(1)
+        select (Heading: lines[0].Split(':')[0].TrimStart('#', ' '), Row: row)
+    ).ToLookup(static it => it.Heading, static it => it.Row);
+
+    public static TheoryData<string> Compared() =>
+        new(Commands.Select(static it => it.Row).Except(NotCompared.SelectMany(static it => it)));
+
+    public static TheoryData<string> Secret() => new(NotCompared["Secret"]);
+
+    [Fact]
+    public void The_commands_that_are_said_to_have_no_id_have_none() =>
+        Assert.Equal(
+            NotCompared["No id"].Order(StringComparer.Ordinal),
+            Commands.Where(static it => !Variations.HasId(it)).Select(static it => it.Row).Order(StringComparer.Ordinal)
+        );
+
+    [Theory]
+    [Trait("Category", "Slow")]
+    [MemberData(nameof(Compared))]
+    public async Task A_repeat_is_recognised_and_no_changed_value_passes_for_saved(string row)
+    {
+        var sent = await SendOnceAsync(row);
+        var isLive = sent.On.Operation.IsLive;
+        var same = await sent.AgainAsync(sent.Values);
+        Assert.True((sent.First.Status, isLive ? null : "same") == (same.Status, same.Repeat), $"same: {Tell(same)}");
+
+        foreach (var (name, values) in Variations.Of(sent.On, sent.Values))
+        {
+            var changed = await sent.AgainAsync(values);
+            Assert.True(changed.Repeat == "changed" || changed.Status is >= 400 and < 500, $"{name}: {Tell(changed)}");
+            // An import's answer is a stream of lines, which only gets the mark.
+            if (changed.Repeat == "changed" && !isLive && !changed.Text.EndsWith('\n'))
+            {
+                var strict = await sent.AgainAsync(values, isStrict: true);
+                Assert.True(strict is { Status: 409, Rule: "request.changed" }, $"{name}, strict: {Tell(strict)}");
+                Assert.Equal(
+                    changed is { Reach: Reach.Done, Bytes: not [] },
+                    JsonNode.Parse(strict.Bytes)!["first"] is not null
+                );
+            }
+        }
+
+        var last = await sent.AgainAsync(sent.Values, isStrict: true);
+        Assert.True((same.Status, same.Repeat) == (last.Status, last.Repeat), $"same, strict: {Tell(last)}");
+    }
+
+    [Theory]
+    [Trait("Category", "Slow")]
+    [MemberData(nameof(Secret))]
+    public async Task A_secret_ballot_leaves_no_fingerprint(string row)
+    {
+        var sent = await SendOnceAsync(row);
+        Assert.Equal(sent.CommandsBefore, await CountCommandsAsync(sent.On));
+        var same = await sent.AgainAsync(sent.Values, isStrict: true);
+        Assert.Equal((sent.First.Status, null), (same.Status, same.Repeat));
+        foreach (var (_, values) in Variations.Of(sent.On, sent.Values))
+        {
+            Assert.Null((await sent.AgainAsync(values, isStrict: true)).Repeat);
+        }
+    }
+
+    private async Task<Sent> SendOnceAsync(string row)
+    {
+        var (operation, table) = (Operation.Of(row), Operation.Table);
+        var hub = await hubs.ForAsync(operation);
+        var scene = await hub.SetAsync(operation);
+        // A branch's own officer only gets a report of the scene's roster.
+        var column =
+            row == "POST /api/imports"
+                ? "officer-above"
+                : table.Columns.First(it => AuthorizationMatrix.GetsThrough(table.ForPost(row, it)));
+        if (Enum.TryParse<Grains.Core.Role>(column, ignoreCase: true, out var post))
+        {
+            await Standings.GivePostAsync(hub.Server, post);
+            column = "member";
+        }
+
+        var caller = await scene.CallerAsync(column);
+        var sending = scene.Prepare(operation, scene.Setting.GivenTo(caller));
+        var before = await CountCommandsAsync(scene.Setting);
+        var first = await sending.SendAsync(caller);
+        Assert.True(first is { Reach: Reach.Done, Repeat: null }, $"first: {Tell(first)}");
+        return new Sent(scene.Setting, caller, sending.Values, first, before);
+    }
+
+    private static Task<long> CountCommandsAsync(Setting on) =>
+        on.Database.First<long>($"select count(*) from command");
+
+    private static string Tell(Verdict answer) => $"{answer.Status} [{answer.Repeat}] {answer.Text}";
+
+    private sealed record Sent(
+        Setting On,
+        Support.HubCaller Caller,
+        JsonObject Values,
+        Verdict First,
+        long CommandsBefore
+    )
+    {
+        public Task<Verdict> AgainAsync(JsonObject values, bool isStrict = false) =>
+            new Sending(On, On.Operation, values) { IsStrict = isStrict }.SendAsync(Caller);
+    }
+}

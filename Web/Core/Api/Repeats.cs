@@ -1,0 +1,41 @@
+using Microsoft.AspNetCore.Http;
+
+namespace Web.Core;
+
+/// <summary>Tells a caller that its command's id was known, and whether the content was the same (protocol, §2).</summary>
+public static class Repeats
+{
+    public const string Mark = "X-Hub-Repeat";
+    public const string Strict = "X-Hub-Strict";
+
+    public static ValueTask<object?> Filter(EndpointFilterInvocationContext call, EndpointFilterDelegate next) =>
+        HttpMethods.IsPost(call.HttpContext.Request.Method) ? Compare(call, next) : next(call);
+
+    private static async ValueTask<object?> Compare(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    {
+        var context = call.HttpContext;
+        using var sent = SentContent.Begin(() => RequestContent.Of(call));
+        // An import begins its answer before it returns.
+        context.Response.OnStarting(() =>
+        {
+            if (sent.Repeat is { } repeat)
+            {
+                context.Response.Headers[Mark] = $"{repeat}".ToLowerInvariant();
+            }
+
+            return Task.CompletedTask;
+        });
+        var answer = await next(call);
+        if (sent.Repeat != Repeat.Changed || context.Request.Headers[Strict] != "1" || context.Response.HasStarted)
+        {
+            return answer;
+        }
+
+        var refusal = Rulebook.ContentChanged;
+        var view = new ChangedRepeat(refusal.Rule, refusal.Zh, refusal.En, (answer as IAnswer)?.Value);
+        return Results.Json(view, ApiJson.Options, statusCode: refusal.Status);
+    }
+
+    /// <param name="First">What a caller that is not strict would have got.</param>
+    private sealed record ChangedRepeat(string Rule, string Zh, string En, object? First);
+}
