@@ -199,7 +199,7 @@ export default defineConfig({
     environment: 'happy-dom',
     isolate: false,
     include: ['tests/**/*.test.ts'],
-    setupFiles: ['tests/timers.ts', 'tests/language.ts'],
+    setupFiles: ['tests/timers.ts', 'tests/language.ts', 'tests/commands.ts'],
     // For hangs only: the first test that needs a file waits until it is compiled.
     testTimeout: 180_000,
     hookTimeout: 180_000,

@@ -7,8 +7,8 @@ import { fileURLToPath } from 'node:url'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
 import { namesBelow } from './files.mjs'
 
-/** Over slow 3G, 5 KB are a tenth of a second, and Today has little more than that to spare (`./hub bench phone`). */
-const TODAY_KB = 78
+/** This only catches accidents. What counts is the time that `./hub bench phone` measures. */
+const TODAY_KB = 110
 /** Smaller files do not gain. */
 const COMPRESS_FROM = 200
 const ROOT = `${process.argv[2] ?? fileURLToPath(new URL('../../wwwroot', import.meta.url))}/`

@@ -25,7 +25,11 @@ it('asks by itself until the hub is back, and keeps the address', async () => {
 
   await vi.advanceTimersByTimeAsync(20_000)
   expect(useSession().state).toBe('unknown')
-  fetch.mockResolvedValue({ ok: true, text: async () => '{"member":"m-1","offices":[]}' })
+  fetch.mockResolvedValue({
+    ok: true,
+    headers: new Headers(),
+    text: async () => '{"member":"m-1","offices":[]}',
+  })
   await vi.advanceTimersByTimeAsync(3_000)
 
   expect(useSession().state).toBe('in')

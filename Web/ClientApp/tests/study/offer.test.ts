@@ -1,4 +1,4 @@
-import { flushPromises, mount } from '@vue/test-utils'
+import { mount } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import Offer from '@/member/study/Offer.vue'
@@ -22,10 +22,12 @@ it('offers an item to another organisation as another command, though the first 
   const offer = mount(Offer, { props: { item: { id: 's-1' } as StudyBrief }, global: { plugins: [i18n] } })
   onTestFinished(() => offer.unmount())
 
+  vi.useFakeTimers({ toFake: ['setTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
   for (const node of ['b-1', 'b-2']) {
     await offer.find('select').setValue(node)
     await offer.find('button').trigger('click')
-    await flushPromises()
+    await vi.runAllTimersAsync()
   }
 
   expect([...sent.keys()]).toEqual(['/api/nodes/b-1/study/pick', '/api/nodes/b-2/study/pick'])

@@ -205,7 +205,10 @@ describe('Today', () => {
   })
   it('says after 5 s that the network is slow, and asks again on a tap', async () => {
     vi.useFakeTimers()
-    const answers = [new Promise(() => {}), { ok: true, text: async () => '{"number":7}' }]
+    const answers = [
+      new Promise(() => {}),
+      { ok: true, headers: new Headers(), text: async () => '{"number":7}' },
+    ]
     vi.stubGlobal('fetch', (path: string) =>
       path === '/api/study' ? answers.shift() : new Promise(() => {}),
     )

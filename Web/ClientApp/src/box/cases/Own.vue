@@ -59,7 +59,7 @@ onMounted(() => props.report ?? submit())
       </li>
     </ol>
   </section>
-  <form class="card stack" autocomplete="off" spellcheck="false" @submit.prevent="submit" @input="renew">
+  <form class="card stack" autocomplete="off" spellcheck="false" @submit.prevent="submit">
     <label class="field">
       <span>{{ words.add }}</span>
       <textarea

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, reactive, ref, shallowRef } from 'vue'
 import { newReceipt } from '@/member/organisation/rights/api'
+import { SAVED_OTHERWISE } from '@/shared/api/refusal'
 import type { FileDisclosure, NamedUnit } from '@/shared/api/schema'
 import { vFault } from '@/shared/components/faults'
 import { useSubmit } from '@/shared/components/useSubmit'
@@ -107,7 +108,16 @@ const { busy, refusal, submit } = useSubmit(async () => {
     </label>
     <p v-if="!unit" class="small quiet">{{ words.unitUnknown }}</p>
     <Note :refusal="refusal" />
-    <button class="button primary" :aria-busy="busy" data-testid="box-send">{{ words.send }}</button>
+    <button
+      v-if="refusal?.rule === SAVED_OTHERWISE.rule"
+      type="button"
+      class="button primary"
+      data-testid="box-saved"
+      @click="emit('sent', receipt, files)"
+    >
+      {{ words.openSaved }}
+    </button>
+    <button v-else class="button primary" :aria-busy="busy" data-testid="box-send">{{ words.send }}</button>
     <button type="button" class="button" @click="written = false">{{ words.back }}</button>
   </form>
 </template>

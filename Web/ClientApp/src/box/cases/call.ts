@@ -10,7 +10,12 @@ export async function call<T = undefined>(
   const isFile = body instanceof Blob
   const response = await fetch(path, {
     method: 'POST',
-    headers: { 'X-Hub-Client': '1', ...(isFile ? {} : { 'Content-Type': 'application/json' }), ...headers },
+    headers: {
+      'X-Hub-Client': '1',
+      'X-Hub-Strict': '1',
+      ...(isFile ? {} : { 'Content-Type': 'application/json' }),
+      ...headers,
+    },
     body: isFile ? body : JSON.stringify(body),
     credentials,
     cache: 'no-store',

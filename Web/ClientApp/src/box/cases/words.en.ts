@@ -37,6 +37,7 @@ const words: typeof zh = {
   keep: 'Write down your code first',
   keepLine:
     "It is the only way to read answers and add more, and it can't be recovered. Write it on paper. Don't take a screenshot or show it to anybody.",
+  openSaved: 'See what is saved, and add to it',
   lastFour: 'Type the last 4 characters of the code',
   lastFourWrong: "These aren't the last 4 characters",
   send: 'Send the report',

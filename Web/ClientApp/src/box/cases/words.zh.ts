@@ -30,6 +30,7 @@ export default {
   back: '返回修改',
   keep: '先抄下查询码',
   keepLine: '以后只能凭它看答复、补充材料，丢了找不回来。请抄在纸上，不要截图，也不要给别人看。',
+  openSaved: '查看已保存的内容，再作补充',
   lastFour: '输入查询码的最后 4 位',
   lastFourWrong: '和查询码的最后 4 位不一样',
   send: '提交举报',

@@ -1,3 +1,6 @@
+import type { Reply } from './commands/command'
+import { deliver } from './commands/deliver'
+import { commandOf } from './commands/overHttp'
 import {
   INTERCEPTED,
   RefusedError,
@@ -107,8 +110,20 @@ export async function call(
   path: string,
   body?: unknown,
   own?: Record<string, string>,
-  attempt = 1,
 ): Promise<unknown> {
+  const strictly = (path: string, body: unknown) =>
+    exchange(method, path, body, { ...own, 'X-Hub-Strict': '1' })
+  const command = method === 'POST' && commandOf(path, body, strictly)
+  return command ? deliver(command) : (await exchange(method, path, body, own)).answer
+}
+
+async function exchange(
+  method: string,
+  path: string,
+  body?: unknown,
+  own?: Record<string, string>,
+  attempt = 1,
+): Promise<Reply> {
   const headers: Record<string, string> = { Accept: 'application/json', ...own }
   if (method !== 'GET') headers['X-Hub-Client'] = '1'
   const isFile = body instanceof Blob || body instanceof FormData
@@ -132,11 +147,11 @@ export async function call(
   if (isRefusal(answer) && answer.rule === 'hub.busy' && attempt < ATTEMPTS_WHEN_BUSY) {
     const seconds = Number(response.headers.get('Retry-After')) + attempt * Math.random()
     await new Promise((resolve) => setTimeout(resolve, seconds * 1_000))
-    return call(method, path, body, own, attempt + 1)
+    return exchange(method, path, body, own, attempt + 1)
   }
   if (!response.ok || /^\s*</.test(text))
     throw refuse(response.status, answer, response.headers.get('Retry-After'))
-  return answer
+  return { answer, repeat: response.headers.get('X-Hub-Repeat') }
 }
 
 /** Half a character, which a cut text can end in, would make the whole request unreadable. */

@@ -44,6 +44,30 @@ export const PAGE_FAULT: Refusal = {
   en: 'The page has a fault. Reload it and try again.',
 }
 
+export const UNCONFIRMED: Refusal = {
+  rule: 'client.unconfirmed',
+  zh: '连不上服务器，还不能确认是否已保存。请稍后再提交一次，不会重复保存。',
+  en: 'The server cannot be reached, so this may or may not be saved. Send it again later; it will not be saved twice.',
+}
+
+export const SAVED_OTHERWISE: Refusal = {
+  rule: 'request.changed',
+  zh: '先前的内容已保存，这次的修改没有保存。',
+  en: 'The earlier version was saved. This change was not.',
+}
+
+export const SAVED_BEFORE: Refusal = {
+  rule: 'client.saved-before',
+  zh: '同样的内容先前已保存，这次没有再保存。',
+  en: 'The same was saved before. It has not been saved again.',
+}
+
+/** Refusals that leave it open whether a command was done. */
+export const isDoubtful = (refusal: Refusal): boolean => /^(client|hub)\./.test(refusal.rule)
+
+export const isUnanswered = (refusal?: Refusal): boolean =>
+  refusal?.rule === UNREACHABLE.rule || refusal?.rule === UNCONFIRMED.rule
+
 const NO_NETWORK = { zh: '没有网络，请连上后重试。', en: 'No network. Connect and try again.' }
 
 /** Each is a copy, because only the newest is shown. */
@@ -67,7 +91,7 @@ export function isTransient(refusal: Refusal): boolean {
 
 /** What a page gets while the hub is away: no answer, or that of a proxy. */
 export const isOutage = (refusal?: Refusal): boolean =>
-  !!refusal && (isTransient(refusal) || [UNREACHABLE.rule, UNEXPECTED.rule].includes(refusal.rule))
+  !!refusal && (isTransient(refusal) || isUnanswered(refusal) || refusal.rule === UNEXPECTED.rule)
 
 /** Refusals that stay however often one tries. */
 export function isLasting(refusal: Refusal): boolean {

@@ -1,10 +1,7 @@
 import { ref } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
+import { isDoubtful, refusalOf } from '@/shared/api/refusal'
 import type { Refusal } from '@/shared/api/wire'
 import { randomId } from '@/shared/live/ids'
-
-/** Refusals that leave it open whether the command was done. */
-const DOUBTFUL = /^(client|hub)\./
 
 /**
  * Sends what a form holds: once at a time, and says why it was refused. `run` gets the command's id: pressing twice,
@@ -31,7 +28,7 @@ export function useSubmit(run: (requestId: string) => Promise<unknown>, { staysF
       if (!staysFilled) renew()
     } catch (error) {
       refusal.value = refusalOf(error)
-      if (!DOUBTFUL.test(refusal.value.rule)) renew()
+      if (!isDoubtful(refusal.value)) renew()
     } finally {
       busy.value = false
     }

@@ -1,10 +1,31 @@
+import { deliver } from '@/shared/api/commands/deliver'
 import { RefusedError, UNEXPECTED } from '@/shared/api/refusal'
 import { unreachable } from '@/shared/api/unreachable'
 import type { Ack } from '@/shared/api/wire'
 import type { LiveConnection } from './connection'
 
+/** The methods that store what somebody typed, and which of their arguments holds the client id. */
+const ID_AT: Record<string, number> = { Post: 1, Ask: 1, Decide: 1, Edit: 2 }
+
 /** A hub method that answers an acknowledgement: resolves once it is committed, throws the refusal otherwise. */
-export async function command(connection: LiveConnection, method: string, ...args: unknown[]): Promise<Ack> {
+export function command(connection: LiveConnection, method: string, ...args: unknown[]): Promise<Ack> {
+  const at = ID_AT[method]
+  if (at === undefined) return invoke(connection, method, args)
+  const holder = args[at] as string | { clientId: string }
+  const under = (clientId: string) => [
+    ...args.slice(0, at),
+    typeof holder === 'string' ? clientId : { ...holder, clientId },
+    ...args.slice(at + 1),
+  ]
+  return deliver({
+    place: [method, ...args.slice(0, at)].join(' '),
+    id: typeof holder === 'string' ? holder : holder.clientId,
+    content: { ...under('') },
+    send: (id) => invoke(connection, method, under(id)).then((answer) => ({ answer, repeat: answer.repeat })),
+  }) as Promise<Ack>
+}
+
+async function invoke(connection: LiveConnection, method: string, args: unknown[]): Promise<Ack> {
   const ack = await connection.invoke<Ack>(method, ...args)
   unreachable.value = undefined
   if (!ack.ok) throw new RefusedError(ack.refusal ?? UNEXPECTED, 0)

@@ -12,6 +12,7 @@ import { deviceStorage } from '@/shared/storage'
 import { useLive } from '@/shared/stores/live'
 import { OFFLINE_WEEK, useSession } from '@/shared/stores/session'
 import { useArrival } from './arrive'
+import CommandPrompts from './CommandPrompts.vue'
 import NavBar from './NavBar.vue'
 import { pageFault } from './pageFault'
 import { HERE, loadSitemap, sitemap } from './sitemap'
@@ -101,6 +102,7 @@ watch(
       <component :is="call.bar" v-if="call" :key="call.room.id" :hall="call.room" :page="call.page" />
     </div>
   </div>
+  <CommandPrompts />
 </template>
 
 <style scoped>

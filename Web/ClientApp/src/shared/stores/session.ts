@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { listenForRefusals } from '@/shared/api/http'
 import { RefusedError, refusalOf } from '@/shared/api/refusal'
 import type { OptionalPart } from '@/shared/api/schema'
+import { forgetUnsettled } from '@/shared/api/commands/unsettled'
 import * as api from '@/shared/api/session'
 import type { Me, Refusal } from '@/shared/api/wire'
 import { draftKey, outboxKey } from '@/shared/live/outboxStore'
@@ -94,6 +95,7 @@ export const useSession = defineStore('session', () => {
     // Unsent words outlast a session that ends by itself, but not this.
     deviceStorage.removeItem(outboxKey(last!))
     deviceStorage.removeAll(draftKey(last!))
+    forgetUnsettled()
     ended()
   }
 

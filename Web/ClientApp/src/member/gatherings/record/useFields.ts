@@ -1,6 +1,6 @@
 import { computed, onUnmounted, reactive, ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
+import { isDoubtful, refusalOf } from '@/shared/api/refusal'
 import type { RecordField } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
 import { requestId } from '@/shared/live/ids'
@@ -9,8 +9,6 @@ import type { Fields } from './fields'
 
 const PAUSE_MS = 800
 const RETRY_MS = 5000
-/** After these it is open whether the text was stored. */
-const DOUBTFUL = /^(client|hub)\./
 
 /** `was` is the stored text that it began from. `sent` is an earlier state of it whose answer was lost. */
 type Typed = { text: string; was: string; sent?: string }
@@ -40,7 +38,7 @@ export function useFields(
 
   function failed(error: unknown) {
     refusal.value = refusalOf(error)
-    if (DOUBTFUL.test(refusal.value.rule) && !isClosed) later(RETRY_MS)
+    if (isDoubtful(refusal.value) && !isClosed) later(RETRY_MS)
   }
 
   function later(ms: number) {
@@ -75,7 +73,7 @@ export function useFields(
       faults.delete(key)
     } catch (error) {
       const refused = refusalOf(error)
-      if (DOUBTFUL.test(refused.rule)) {
+      if (isDoubtful(refused)) {
         mine.sent = text
         throw error
       }

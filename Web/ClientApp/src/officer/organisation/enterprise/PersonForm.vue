@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
+import { isDoubtful, refusalOf } from '@/shared/api/refusal'
 import { requestId } from '@/shared/live/ids'
 import type { DeclareMember } from '@/shared/api/schema'
 import type { Category, Refusal } from '@/shared/api/wire'
@@ -44,8 +44,7 @@ async function submit() {
   } catch (error) {
     refusal.value = refusalOf(error)
     // Another name or number is another command.
-    if (refusal.value.rule !== 'client.unreachable' && !refusal.value.rule.startsWith('hub.'))
-      request.value = requestId()
+    if (!isDoubtful(refusal.value)) request.value = requestId()
   } finally {
     busy.value = false
   }

@@ -7,7 +7,7 @@ import GroupSummary from '@/member/gatherings/groups/GroupSummary.vue'
 import { GroupSlides } from '@/member/gatherings/groups/lazy'
 import { useScreenOn } from '@/member/gatherings/room/useScreenOn'
 import { post } from '@/shared/api/http'
-import { UNREACHABLE } from '@/shared/api/refusal'
+import { isUnanswered } from '@/shared/api/refusal'
 import type { GuestRoom, HallGroups } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -51,10 +51,7 @@ const say = useSubmit(async (clientId) => {
   void follow()
 })
 // What did not reach the hub goes when it is back, unless it was changed meanwhile.
-watch(
-  trouble,
-  (now) => !now && say.refusal.value?.rule === UNREACHABLE.rule && text.value === lastSent && say.submit(),
-)
+watch(trouble, (now) => !now && isUnanswered(say.refusal.value) && text.value === lastSent && say.submit())
 </script>
 
 <template>

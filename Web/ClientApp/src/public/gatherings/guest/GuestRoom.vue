@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
-import { UNREACHABLE } from '@/shared/api/refusal'
+import { isUnanswered } from '@/shared/api/refusal'
 import type { GuestRoom } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -41,7 +41,7 @@ const say = useSubmit(async (clientId) => {
 // What did not reach the hub goes when it is back, unless it was changed meanwhile.
 watch(
   () => props.trouble,
-  (now) => !now && say.refusal.value?.rule === UNREACHABLE.rule && text.value === lastSent && say.submit(),
+  (now) => !now && isUnanswered(say.refusal.value) && text.value === lastSent && say.submit(),
 )
 const hand = useSubmit(async () => {
   await post('/api/guest/{id}/hand', { up: !props.room.handUp }, { id: props.id })

@@ -68,6 +68,8 @@ export interface Ack {
   refusal?: Refusal | null
   /** Of a reflection: whether it earns a point, or why not. */
   worth?: Worth | null
+  /** The client id was known, and what is stored under it is not known to be this. */
+  repeat?: 'changed' | 'unknown'
 }
 export interface Replayed {
   entries: Entry[]

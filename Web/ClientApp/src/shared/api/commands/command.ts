@@ -1,0 +1,36 @@
+/** What the hub answered. `repeat` is set where it knew the command's id (docs/retries.md). */
+export interface Reply {
+  answer: unknown
+  repeat?: string | null
+}
+
+/** One version of what a person wants stored. */
+export interface Command {
+  /** Where it goes. The next command to the same place may be this one's correction. */
+  place: string
+  /** The id that its page gave it. */
+  id: string
+  /** What it says, without that id. */
+  content: object
+  /** The id of what it makes, where its page chose one. Under that, only one version can ever be stored. */
+  makes?: unknown
+  send(id: string): Promise<Reply>
+}
+
+/** The hub holds an earlier command under the id of the present one. */
+export interface Earlier {
+  isSame: boolean
+  /** Missing after a reload, because the device keeps only the id. */
+  stored?: object
+  present: object
+  /** Besides going back to the form: to store the present one too, or to go on with the stored one. */
+  offer?: 'both' | 'stored'
+}
+
+/** How the person is told. The shell fills it in; this folder loads before Vue does. */
+export const prompts = {
+  /** Shown until `until` settles. Resolves when the person stops waiting. */
+  confirming: undefined as ((until: Promise<unknown>) => Promise<void>) | undefined,
+  /** True: they take the offer. */
+  earlier: undefined as ((earlier: Earlier) => Promise<boolean>) | undefined,
+}

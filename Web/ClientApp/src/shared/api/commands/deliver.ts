@@ -1,0 +1,83 @@
+import { requestId } from '@/shared/live/ids'
+import { RefusedError, SAVED_BEFORE, SAVED_OTHERWISE, isDoubtful, refusalOf } from '../refusal'
+import { prompts, type Command, type Earlier, type Reply } from './command'
+import { confirmed } from './confirm'
+import { giveBack, settle, take, type Unsettled } from './unsettled'
+
+/** Later than this, the same content may be meant a second time. */
+const RETRY_WITHIN_MS = 10 * 60_000
+
+/** Where a command went out under another id than its page's, a second press has to find that one. */
+const usedIds = new Map<string, string>()
+
+/**
+ * Stores a command once, and resolves only if this version is the stored one, or the person chose to go on with the
+ * stored one. After a lost answer the next command to the same place takes over the id, whichever its page gives it.
+ */
+export async function deliver(command: Command): Promise<unknown> {
+  const own = `${command.place} ${command.id}`
+  let slot = take(command.place, usedIds.get(own) ?? command.id)
+  try {
+    let reply = await send(command, slot)
+    if (isEarlier(reply, command, slot)) {
+      const stored = await findStored(slot, command)
+      const isOnlyOne = !!command.makes && command.makes === (stored?.version ?? slot.versions[0])?.makes
+      const earlier = {
+        isSame: reply.repeat === 'same',
+        stored: stored?.version.content,
+        present: command.content,
+      }
+      if (!isOnlyOne) {
+        await ask({ ...earlier, offer: 'both' })
+        settle(slot)
+        slot = take(command.place, requestId())
+        reply = await send(command, slot)
+      }
+      // Even a new id stores nothing where the hub knows the thing by something else, such as a visitor's code.
+      if (isOnlyOne || reply.repeat === 'changed' || reply.repeat === 'unknown') {
+        await ask({ ...earlier, offer: stored && 'stored' })
+        reply = stored!.reply
+      }
+    }
+    if (slot.id !== command.id) usedIds.set(own, slot.id)
+    settle(slot)
+    return reply.answer
+  } finally {
+    giveBack(slot)
+  }
+}
+
+async function send(command: Command, slot: Unsettled): Promise<Reply> {
+  const doubt = () => void (slot.versions.includes(command) || slot.versions.push(command))
+  try {
+    return await confirmed(() => command.send(slot.id), doubt)
+  } catch (error) {
+    const refusal = refusalOf(error)
+    if (refusal.rule === SAVED_OTHERWISE.rule) return { answer: undefined, repeat: 'changed' }
+    if (isDoubtful(refusal)) doubt()
+    throw error
+  }
+}
+
+/** Whether the answer is that of an earlier command, which the person may not mean. */
+function isEarlier({ repeat }: Reply, command: Command, slot: Unsettled): boolean {
+  // Joining, leaving and joining again are three commands.
+  if (repeat === 'same') return !command.makes && Date.now() - slot.at > RETRY_WITHIN_MS
+  if (repeat !== 'unknown') return repeat === 'changed'
+  const present = JSON.stringify(command.content)
+  return !!slot.isFromEarlierLoad || slot.versions.some((it) => JSON.stringify(it.content) !== present)
+}
+
+/** The id is taken, so sending its versions again stores nothing, and the hub recognises the one that it has. */
+async function findStored(slot: Unsettled, present: Command) {
+  // Without a request id, another thing of the same kind would be made by its repeat.
+  for (const version of slot.versions.filter((it) => present.id || it.makes === present.makes)) {
+    const reply = await version.send(slot.id).catch(() => undefined)
+    if (reply && (reply.repeat ?? 'same') === 'same') return { version, reply }
+  }
+}
+
+async function ask(earlier: Earlier): Promise<void> {
+  if (!(await prompts.earlier?.(earlier)))
+    throw new RefusedError(earlier.isSame ? SAVED_BEFORE : SAVED_OTHERWISE, 409)
+}

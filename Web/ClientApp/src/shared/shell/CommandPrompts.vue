@@ -1,0 +1,67 @@
+<script setup lang="ts">
+import { computed, shallowReactive } from 'vue'
+import { prompts, type Earlier } from '@/shared/api/commands/command'
+import { differences } from '@/shared/api/commands/differences'
+import Sheet from '@/shared/components/Sheet.vue'
+
+/** What a person is told after a lost answer, above whichever form sent the command. */
+const waits = shallowReactive(new Set<() => void>())
+const questions = shallowReactive<{ earlier: Earlier; answer: (takes: boolean) => void }[]>([])
+
+prompts.confirming = (until) =>
+  new Promise((resolve) => {
+    const end = () => waits.delete(resolve)
+    waits.add(resolve)
+    until.then(end, end)
+  })
+prompts.earlier = (earlier) => new Promise((answer) => questions.push({ earlier, answer }))
+
+function stopWaiting() {
+  waits.forEach((stop) => stop())
+  waits.clear()
+}
+
+const earlier = computed(() => questions[0]?.earlier)
+const answer = (takes: boolean) => questions.shift()?.answer(takes)
+const versions = computed(() => {
+  const { stored, present } = earlier.value!
+  return [
+    { name: 'stored', texts: differences(stored, present) },
+    { name: 'present', texts: stored ? differences(present, stored) : [] },
+  ].filter((it) => it.texts.length)
+})
+</script>
+
+<template>
+  <Sheet v-if="waits.size" :title="$t('saving.confirming')" data-testid="confirming" @close="stopWaiting">
+    <p role="status">{{ $t('saving.lost') }}</p>
+    <button type="button" class="button" @click="stopWaiting">{{ $t('saving.stop') }}</button>
+  </Sheet>
+  <Sheet v-if="earlier" :title="$t('saving.earlier')" data-testid="earlier" @close="answer(false)">
+    <p>{{ $t(earlier.isSame ? 'saving.same' : 'saving.changed') }}</p>
+    <div v-for="it in versions" :key="it.name" class="version" :data-testid="`earlier-${it.name}`">
+      <b class="small quiet">{{ $t(`saving.${it.name}`) }}</b>
+      <p v-for="(text, at) in it.texts" :key="at">{{ text }}</p>
+    </div>
+    <p v-if="earlier.offer === 'both'" class="small quiet">{{ $t('saving.bothHint') }}</p>
+    <button type="button" class="button primary" data-testid="earlier-back" @click="answer(false)">
+      {{ $t('saving.back') }}
+    </button>
+    <button
+      v-if="earlier.offer"
+      type="button"
+      class="button"
+      data-testid="earlier-offer"
+      @click="answer(true)"
+    >
+      {{ $t(`saving.offer.${earlier.offer}`) }}
+    </button>
+  </Sheet>
+</template>
+
+<style scoped>
+.version {
+  overflow-wrap: break-word;
+  white-space: pre-line;
+}
+</style>

@@ -1,0 +1,121 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { prompts, type Earlier } from '@/shared/api/commands/command'
+import { differences } from '@/shared/api/commands/differences'
+import { call } from '@/shared/api/http'
+import { SAVED_OTHERWISE, refusalOf } from '@/shared/api/refusal'
+import { requestId } from '@/shared/live/ids'
+
+const stored = new Map<string, string>()
+const texts = () => [...stored.values()]
+const ask = vi.fn<(earlier: Earlier) => Promise<boolean>>()
+/** What becomes of the next requests. The last holds for all later ones. */
+let fates: ('answered' | 'answer lost' | 'request lost' | 'hangs' | 'signed out')[]
+
+function hub(request: RequestInit): Response {
+  const { requestId, id, text } = JSON.parse(request.body as string)
+  const key = requestId ?? id
+  const first = stored.get(key)
+  if (!text) return Response.json({ rule: 'post.empty', zh: '', en: '' }, { status: 400 })
+  if (first && first !== text && new Headers(request.headers).has('X-Hub-Strict'))
+    return Response.json(SAVED_OTHERWISE, { status: 409 })
+  stored.set(key, first ?? text)
+  return Response.json(stored.get(key), { headers: first === text ? { 'X-Hub-Repeat': 'same' } : {} })
+}
+
+async function send(text: string, ids: object = { requestId: requestId() }, path = '/api/topics') {
+  const outcome = call('POST', path, { ...ids, text }).catch((error) => refusalOf(error).rule)
+  await vi.runAllTimersAsync()
+  fates = ['answered']
+  return outcome
+}
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout'] })
+  stored.clear()
+  fates = ['answered']
+  prompts.earlier = ask.mockReset().mockResolvedValue(false)
+  vi.stubGlobal('fetch', async (_: string, request: RequestInit) => {
+    const fate = fates.length > 1 ? fates.shift() : fates[0]
+    if (fate === 'signed out') return Response.json({ rule: 'session.over', zh: '', en: '' }, { status: 403 })
+    const response = fate === 'request lost' ? undefined : hub(request)
+    if (fate === 'hangs') await new Promise(() => undefined)
+    if (fate !== 'answered') throw new TypeError('Failed to fetch')
+    return response
+  })
+})
+afterEach(() => {
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+  prompts.earlier = undefined
+})
+
+it.each(['answer lost', 'request lost', 'hangs'] as const)('confirms by itself: %s', async (fate) => {
+  fates = [fate, 'answered']
+  expect([await send('七点'), texts(), ask.mock.calls]).toEqual(['七点', ['七点'], []])
+})
+
+it('stores once what is sent again under a new id, also after a refusal in between', async () => {
+  fates = ['answer lost', 'signed out']
+  expect(await send('七点')).toBe('session.over')
+  expect(await send('')).toBe('post.empty')
+  expect([await send('七点'), texts()]).toEqual(['七点', ['七点']])
+})
+
+it('stores only the correction where the first version never arrived, and a second press adds nothing', async () => {
+  fates = ['request lost']
+  expect(await send('七点')).toBe('client.unconfirmed')
+  const ids = { requestId: requestId() }
+  expect([await send('八点', ids), await send('八点', ids), texts()]).toEqual(['八点', '八点', ['八点']])
+})
+
+it('names which of several versions is stored, and stores another only when told to', async () => {
+  fates = ['request lost']
+  await send('六点')
+  fates = ['answer lost']
+  await send('七点')
+  expect(sessionStorage.getItem('hub.unsettled')).not.toContain('点')
+
+  expect([await send('八点'), texts()]).toEqual(['request.changed', ['七点']])
+  expect(ask).toHaveBeenCalledWith({
+    isSame: false,
+    stored: { text: '七点' },
+    present: { text: '八点' },
+    offer: 'both',
+  })
+
+  ask.mockResolvedValue(true)
+  expect([await send('八点'), texts()]).toEqual(['八点', ['七点', '八点']])
+  expect(sessionStorage.getItem('hub.unsettled')).toBeNull()
+})
+
+it('offers the stored version where its id can make only one thing', async () => {
+  fates = ['answer lost']
+  await send('七点', { id: 'g-1' }, '/api/gatherings')
+  ask.mockResolvedValue(true)
+  expect([await send('八点', { id: 'g-1' }, '/api/gatherings'), texts()]).toEqual(['七点', ['七点']])
+  expect(ask.mock.calls.map(([it]) => it.offer)).toEqual(['stored'])
+})
+
+it('does not take joining again after leaving for a repeat', async () => {
+  fates = ['answer lost']
+  await send('加入', undefined, '/api/join')
+  await send('退出', undefined, '/api/leave')
+  ask.mockResolvedValue(true)
+  await send('加入', undefined, '/api/join')
+  expect(texts()).toEqual(['加入', '退出', '加入'])
+})
+
+it('gives two commands at once an id each', async () => {
+  expect(await Promise.all([send('七点'), send('八点')])).toEqual(['七点', '八点'])
+})
+
+it('keeps nothing of a secret ballot', async () => {
+  fates = ['answer lost']
+  expect(await send('赞成', undefined, '/api/post-elections/p-1/vote')).toBe('client.unreachable')
+  expect(sessionStorage.getItem('hub.unsettled')).toBeNull()
+})
+
+it('shows the texts, dates and amounts that differ, and no ids', () => {
+  const stored = { member: 'm-1', fen: 1250, note: '一样', facts: { day: '2026-11-18', title: '七点' } }
+  expect(differences(stored, { note: '一样' })).toEqual(['¥12.50', '2026-11-18', '七点'])
+})
