@@ -109,6 +109,14 @@ it('gives two commands at once an id each', async () => {
   expect(await Promise.all([send('七点'), send('八点')])).toEqual(['七点', '八点'])
 })
 
+it('lets a slow upload take its time', async () => {
+  const fetch = vi.fn(() => new Promise((resolve) => setTimeout(resolve, 300_000, Response.json('done'))))
+  vi.stubGlobal('fetch', fetch)
+  const answer = call('POST', '/api/gatherings/g-1/papers?requestId=r-1', new Blob(['%PDF']))
+  await vi.runAllTimersAsync()
+  expect([await answer, fetch.mock.calls.length]).toEqual(['done', 1])
+})
+
 it('keeps nothing of a secret ballot', async () => {
   fates = ['answer lost']
   expect(await send('赞成', undefined, '/api/post-elections/p-1/vote')).toBe('client.unreachable')

@@ -14,6 +14,8 @@ export interface Command {
   content: object
   /** The id of what it makes, where its page chose one. Under that, only one version can ever be stored. */
   makes?: unknown
+  /** A file may rightly take minutes, and is too large to repeat unasked. */
+  isFile?: boolean
   send(id: string): Promise<Reply>
 }
 

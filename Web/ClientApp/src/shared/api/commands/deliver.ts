@@ -20,7 +20,7 @@ export async function deliver(command: Command): Promise<unknown> {
   try {
     let reply = await send(command, slot)
     if (isEarlier(reply, command, slot)) {
-      const stored = await findStored(slot, command)
+      const stored = command.isFile ? undefined : await findStored(slot, command)
       const isOnlyOne = !!command.makes && command.makes === (stored?.version ?? slot.versions[0])?.makes
       const earlier = {
         isSame: reply.repeat === 'same',
@@ -50,7 +50,8 @@ export async function deliver(command: Command): Promise<unknown> {
 async function send(command: Command, slot: Unsettled): Promise<Reply> {
   const doubt = () => void (slot.versions.includes(command) || slot.versions.push(command))
   try {
-    return await confirmed(() => command.send(slot.id), doubt)
+    const once = () => command.send(slot.id)
+    return await (command.isFile ? once() : confirmed(once, doubt))
   } catch (error) {
     const refusal = refusalOf(error)
     if (refusal.rule === SAVED_OTHERWISE.rule) return { answer: undefined, repeat: 'changed' }

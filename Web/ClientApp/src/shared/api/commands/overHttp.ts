@@ -22,7 +22,7 @@ export function commandOf(path: string, body: unknown, send: Send): Command | un
   const inQuery = ID_IN_QUERY.exec(path)?.[2]
   if (inQuery) {
     const under = (id: string) => path.replace(ID_IN_QUERY, (_, name: string) => name + id)
-    return { place: under(''), id: inQuery, content: {}, send: (id) => send(under(id), body) }
+    return { place: under(''), id: inQuery, content: {}, isFile: true, send: (id) => send(under(id), body) }
   }
 
   // A copy, because the form's own values change as the person types on.
