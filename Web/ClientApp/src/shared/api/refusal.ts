@@ -46,8 +46,8 @@ export const PAGE_FAULT: Refusal = {
 
 export const UNCONFIRMED: Refusal = {
   rule: 'client.unconfirmed',
-  zh: '连不上服务器，还不能确认是否已保存。请稍后再提交一次，不会重复保存。',
-  en: 'The server cannot be reached, so this may or may not be saved. Send it again later; it will not be saved twice.',
+  zh: '连不上服务器，还不能确认是否已保存。请不要关闭或刷新，稍后在这里再提交一次，就不会重复保存。',
+  en: 'The server cannot be reached, so this may or may not be saved. Keep this form open and send it again later; then it will not be saved twice.',
 }
 
 export const SAVED_OTHERWISE: Refusal = {

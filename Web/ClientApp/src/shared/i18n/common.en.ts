@@ -34,7 +34,8 @@ const words: typeof zh = {
     same: 'You sent the same before, and it was saved. It has not been saved again.',
     stored: 'Saved',
     present: 'Not saved',
-    bothHint: 'If you send this too, an edit replaces the earlier one. A new entry is added beside it.',
+    bothHint:
+      'Sending this too does not undo the earlier one. Of a booking or a new item there will be two, and you have to reverse the wrong one.',
     back: 'Go back without sending',
     offer: { both: 'Send this too', stored: 'Drop the change and use what is saved' },
   },

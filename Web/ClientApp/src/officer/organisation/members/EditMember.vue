@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
+import { isDoubtful, refusalOf } from '@/shared/api/refusal'
 import type { Category, MemberFileView, Relation, RosterOutcome } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import ActButton from '@/shared/pages/ActButton.vue'
@@ -32,10 +33,13 @@ const stored = computed(() => ({
 }))
 const typed = ref({ ...stored.value })
 const reason = ref('')
+/** Fields that may be stored with another value, because their answer was lost. */
+const inDoubt = ref<string[]>([])
 const edits = computed(() =>
   Object.fromEntries(
     Object.entries(typed.value).filter(
-      ([field, value]) => value !== stored.value[field as keyof typeof typed.value],
+      ([field, value]) =>
+        inDoubt.value.includes(field) || value !== stored.value[field as keyof typeof typed.value],
     ),
   ),
 )
@@ -45,10 +49,16 @@ const categories = computed(() => new Set([...CATEGORIES, stored.value.category 
 function begin() {
   typed.value = { ...stored.value }
   reason.value = ''
+  inDoubt.value = []
 }
 async function save(requestId: string) {
   const asked = { requestId, ...edits.value, reason: reason.value }
-  emit('done', await post('/api/members/{id}/edit', asked, { id: props.file.person.member }))
+  try {
+    emit('done', await post('/api/members/{id}/edit', asked, { id: props.file.person.member }))
+  } catch (error) {
+    if (isDoubtful(refusalOf(error))) inDoubt.value = Object.keys(asked)
+    throw error
+  }
 }
 </script>
 
