@@ -31,6 +31,8 @@ public sealed class PlatformSync(
 
     private Task _round = Task.CompletedTask;
 
+    internal Task RunningRound => _round;
+
     /// <summary>Does not wait, because a gateway that hangs must not hold up the clock.</summary>
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
