@@ -8,9 +8,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Core;
 
 /// <summary>What counts as the same content, and what is stored to tell.</summary>
-[Collection(AccountsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class FingerprintTests(HubServer hub)
+public sealed class FingerprintTests(HubServer hub) : IClassFixture<HubServer>
 {
     private const string Topics = "/api/topics";
 
@@ -40,10 +39,8 @@ public sealed class FingerprintTests(HubServer hub)
             strict.Text
         );
         Assert.Equal(["七点"], await TitlesAsync(member));
-        Assert.NotEqual(
-            _id,
-            Assert.Single(await Database.Query<string>($"select id from command where actor = {member.Id}"))
-        );
+        // A node of the release before finds it by that id.
+        Assert.Equal([_id], await Database.Query<string>($"select id from command where actor = {member.Id}"));
     }
 
     [Fact]
@@ -63,12 +60,21 @@ public sealed class FingerprintTests(HubServer hub)
     }
 
     [Fact]
-    public async Task A_command_of_an_earlier_release_answers_as_before()
+    public async Task After_a_week_the_fingerprint_is_gone_and_a_repeat_gets_the_first_answer()
     {
         var member = await hub.AddMemberAsync();
         using var caller = await hub.CallAsync(member);
         var first = await caller.PostAsync(Topics, Topic("七点"));
-        await Database.Execute($"update command set id = {_id}, fingerprint = null where actor = {member.Id}");
+        var job = hub.Services.GetRequiredService<RetentionJob>();
+        foreach (var (days, mark) in new[] { (6, "same"), (8, "unknown") })
+        {
+            await Database.Execute(
+                $"update command set at = {hub.Clock.Now().AddDays(-days)} where actor = {member.Id}"
+            );
+            await Database.Execute($"delete from retention_run");
+            await job.RunIfDue();
+            Assert.Equal(mark, (await caller.PostAsync(Topics, Topic("七点"))).Header(Repeats.Mark));
+        }
 
         var again = (await StrictlyAsync(caller, Topic("八点"))).Expect(HttpStatusCode.OK);
 

@@ -1,2 +1,3 @@
--- A hash of what the command said, keyed with its id. A row that has one holds only a hash of that id.
+-- A hash of what the command said, keyed with its id. It is erased after a week.
 alter table command add column fingerprint ctext;
+create index command_fingerprinted on command (at) where fingerprint is not null;

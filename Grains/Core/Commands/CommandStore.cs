@@ -1,6 +1,3 @@
-using System.Buffers.Text;
-using System.Security.Cryptography;
-using System.Text;
 using Dapper;
 using Storage;
 
@@ -23,7 +20,7 @@ public sealed record CommandFact(
     internal Sql Insert =>
         $"""
             insert into command (actor, id, at, subject, result, fingerprint)
-            values ({Actor}, {(Fingerprint is null ? Id : Hashed(Id))}, {At}, {Subject}, {Result}, {Fingerprint})
+            values ({Actor}, {Id}, {At}, {Subject}, {Result}, {Fingerprint})
             """;
 
     /// <summary>The command of the current request.</summary>
@@ -39,10 +36,6 @@ public sealed record CommandFact(
             {Sent(actor, Making(ids), at, "make", "").Insert}
             on conflict (actor, id) do update set fingerprint = excluded.fingerprint
             """;
-
-    /// <summary>The id is the fingerprint's key, so it is not stored beside it.</summary>
-    internal static string Hashed(string id) =>
-        $"#{Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes(id)).AsSpan(0, 16))}";
 }
 
 /// <summary>
@@ -50,18 +43,15 @@ public sealed record CommandFact(
 /// </summary>
 public sealed class CommandStore(HubDatabase database) : IFeature
 {
+    /// <summary>Longer than any retry. Afterwards nobody can test guesses at content that has been erased.</summary>
+    private static readonly TimeSpan FingerprintsKept = TimeSpan.FromDays(7);
+
     /// <summary>The command; null where this actor has sent none under this id.</summary>
-    public async Task<CommandFact?> Find(string actor, string id, CancellationToken cancellation)
-    {
-        var found = await database.First<CommandFact>(
-            $"""
-            select actor, id, at, subject, result, fingerprint from command
-            where actor = {actor} and id in ({id}, {CommandFact.Hashed(id)})
-            """,
+    public Task<CommandFact?> Find(string actor, string id, CancellationToken cancellation) =>
+        database.First<CommandFact>(
+            $"select actor, id, at, subject, result, fingerprint from command where actor = {actor} and id = {id}",
             cancellation
         );
-        return found is null ? null : found with { Id = id };
-    }
 
     /// <summary>As <see cref="Find"/>, and tells <see cref="SentContent"/> how the current request compares with it.</summary>
     public async Task<CommandFact?> Recall(string actor, string id)
@@ -92,4 +82,14 @@ public sealed class CommandStore(HubDatabase database) : IFeature
 
         return answer;
     }
+
+    /// <summary>Erases some of the fingerprints that have expired; false where none is left.</summary>
+    internal async Task<bool> ForgetFingerprints(DateTimeOffset now) =>
+        await database.Execute(
+            $"""
+            update command set fingerprint = null where (actor, id) in (
+                select actor, id from command where fingerprint is not null and at < {now - FingerprintsKept}
+                limit {Expiry.Some})
+            """
+        ) > 0;
 }

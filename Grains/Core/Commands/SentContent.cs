@@ -66,7 +66,7 @@ public sealed class SentContent : IDisposable
         Note(own == stored ? Core.Repeat.Same : Core.Repeat.Changed);
     }
 
-    /// <summary>Keyed with the id, so that only the sender can test a guess at the content. Null outside a request.</summary>
+    /// <summary>Keyed with the id, so that two commands with the same content do not look alike. Null outside a request.</summary>
     public static string? Fingerprint(string id)
     {
         if ((RequestContext.Get(GrainKey) as byte[] ?? Current.Value?._digest?.Value) is not { } digest)

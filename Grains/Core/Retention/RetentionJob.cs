@@ -43,6 +43,7 @@ public sealed class RetentionJob(
     RetentionPolicies policies,
     IRetentionHolds holds,
     CleanUp cleanUp,
+    CommandStore commands,
     AuditRetention audit,
     HubCalendar calendar,
     TimeProvider clock,
@@ -146,6 +147,14 @@ public sealed class RetentionJob(
                 }
 
                 some = await step();
+            }
+        }
+
+        while (await commands.ForgetFingerprints(clock.Now()))
+        {
+            if (await load.IsPeak(cancellation))
+            {
+                return null;
             }
         }
 
