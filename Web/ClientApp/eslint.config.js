@@ -65,5 +65,25 @@ export default ts.config(
     },
   },
   floor,
+  {
+    // docs/retries.md: pages neither name their commands nor keep the state of a request by hand.
+    files: ['src/**/*.{ts,vue}'],
+    ignores: ['src/shared/api/**'],
+    rules: {
+      'no-restricted-syntax': [
+        ...floor.rules['no-restricted-syntax'],
+        { selector: 'ImportSpecifier[imported.name="requestId"]', message: '`post` gives a command its id.' },
+        {
+          selector: 'Identifier[name=/^use(Submit|Action|List|Loaded|Resource)$/]',
+          message: 'Send with `useForm` or `useCommand`; read with `useGet`, `usePaged` or `useReader`.',
+        },
+        {
+          selector:
+            'CallExpression[callee.name="onMounted"] AssignmentExpression CallExpression[callee.name=/^(get|read[A-Z].*)$/]',
+          message: 'Read with `useGet`, `usePaged` or `useReader`.',
+        },
+      ],
+    },
+  },
   prettier,
 )

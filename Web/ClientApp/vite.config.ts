@@ -5,6 +5,7 @@ import vue from '@vitejs/plugin-vue'
 import { minify } from 'terser'
 import { build, runnerImport, type Plugin } from 'vite'
 import { defineConfig } from 'vitest/config'
+import { splitOffIds } from './scripts/commandIds.mjs'
 import { withSlashes } from './scripts/files.mjs'
 import { floor } from './scripts/floor/plugin.ts'
 import { SCRIPT_TARGET } from './scripts/floor/targets.ts'
@@ -148,7 +149,7 @@ export default defineConfig({
   ],
   // The guides lie outside this folder, where no `vue` is found.
   resolve: { alias, dedupe: ['vue'] },
-  define,
+  define: { ...define, __ID_PATHS__: JSON.stringify(splitOffIds().idPaths) },
   worker: { rolldownOptions: { output: { entryFileNames: 'assets/later-[hash:7].js' } } },
   build: {
     outDir: '../wwwroot',
@@ -170,7 +171,7 @@ export default defineConfig({
             { name: 'shell', tags: ['$initial'] },
             {
               name: 'common',
-              test: matching(/\/src\/shared\/(?!pages\/(?!useList\.|useLoaded\.)|places\/|.*\.(zh|en)\.ts)/),
+              test: matching(/\/src\/shared\/(?!pages\/|places\/|.*\.(zh|en)\.ts)/),
             },
             { name: 'room', test: matching(/\/src\/member\/gatherings\/room\/Room\.vue/) },
             { name: 'cards', test: matching(/\/src\/member\/(now\/cards\.ts|dues\/DuesCard\.vue)/) },

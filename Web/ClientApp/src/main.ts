@@ -3,6 +3,7 @@ import { createPinia } from 'pinia'
 import { createApp } from 'vue'
 import App from '@/shared/shell/App.vue'
 import { showFault } from '@/shared/shell/pageFault'
+import { guardLeaving } from '@/shared/forms/guardLeaving'
 import { i18n } from '@/shared/i18n'
 import { usePrefs } from '@/shared/stores/prefs'
 import { sayFaults } from '@/shared/components/faults'
@@ -24,5 +25,6 @@ void prefs.start().then(() => {
   sayFaults()
   guardComposition()
   guardPresses()
+  guardLeaving(router)
   app.mount('#app')
 }, offerNewStart)

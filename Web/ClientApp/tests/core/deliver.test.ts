@@ -1,9 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { prompts, type Earlier } from '@/shared/api/commands/command'
-import { differences } from '@/shared/api/commands/differences'
-import { call } from '@/shared/api/http'
+import { presses, type SentIds } from '@/shared/api/commands/press'
+import { post, storeFile } from '@/shared/api/http'
 import { SAVED_OTHERWISE, refusalOf } from '@/shared/api/refusal'
-import { requestId } from '@/shared/live/ids'
 
 const stored = new Map<string, string>()
 const texts = () => [...stored.values()]
@@ -22,8 +21,11 @@ function hub(request: RequestInit): Response {
   return Response.json(stored.get(key), { headers: first === text ? { 'X-Hub-Repeat': 'same' } : {} })
 }
 
-async function send(text: string, ids: object = { requestId: requestId() }, path = '/api/topics') {
-  const outcome = call('POST', path, { ...ids, text }).catch((error) => refusalOf(error).rule)
+async function send(text: string, more: object = {}, path = '/api/topics', sent: SentIds = new Map()) {
+  presses[0] = { sent, repeats: sent, shown: ['范围：全厂', `内容：${text}`] }
+  const outcome = post(path as '/api/topics', { ...more, text } as never).catch(
+    (error) => refusalOf(error).rule,
+  )
   await vi.runAllTimersAsync()
   fates = ['answered']
   return outcome
@@ -64,8 +66,9 @@ it('stores once what is sent again under a new id, also after a refusal in betwe
 it('stores only the correction where the first version never arrived, and a second press adds nothing', async () => {
   fates = ['request lost']
   expect(await send('七点')).toBe('client.unconfirmed')
-  const ids = { requestId: requestId() }
-  expect([await send('八点', ids), await send('八点', ids), texts()]).toEqual(['八点', '八点', ['八点']])
+  const ids: SentIds = new Map()
+  const press = () => send('八点', {}, undefined, ids)
+  expect([await press(), await press(), texts()]).toEqual(['八点', '八点', ['八点']])
 })
 
 it('names which of several versions is stored, and stores another only when told to', async () => {
@@ -78,8 +81,8 @@ it('names which of several versions is stored, and stores another only when told
   expect([await send('八点'), texts()]).toEqual(['request.changed', ['七点']])
   expect(ask).toHaveBeenCalledWith({
     isSame: false,
-    stored: { text: '七点' },
-    present: { text: '八点' },
+    stored: ['内容：七点'],
+    present: ['内容：八点'],
     offer: 'both',
   })
 
@@ -90,9 +93,9 @@ it('names which of several versions is stored, and stores another only when told
 
 it('offers the stored version where its id can make only one thing', async () => {
   fates = ['answer lost']
-  await send('七点', { id: 'g-1' }, '/api/gatherings')
+  await send('七点', { id: 'q-1' }, '/api/consultations')
   ask.mockResolvedValue(true)
-  expect([await send('八点', { id: 'g-1' }, '/api/gatherings'), texts()]).toEqual(['七点', ['七点']])
+  expect([await send('八点', { id: 'q-1' }, '/api/consultations'), texts()]).toEqual(['七点', ['七点']])
   expect(ask.mock.calls.map(([it]) => it.offer)).toEqual(['stored'])
 })
 
@@ -112,7 +115,7 @@ it('gives two commands at once an id each', async () => {
 it('lets a slow upload take its time', async () => {
   const fetch = vi.fn(() => new Promise((resolve) => setTimeout(resolve, 300_000, Response.json('done'))))
   vi.stubGlobal('fetch', fetch)
-  const answer = call('POST', '/api/gatherings/g-1/papers?requestId=r-1', new Blob(['%PDF']))
+  const answer = storeFile('/api/gatherings/{id}/papers', new Blob(['%PDF']), { id: 'g-1' })
   await vi.runAllTimersAsync()
   expect([await answer, fetch.mock.calls.length]).toEqual(['done', 1])
 })
@@ -123,7 +126,18 @@ it('keeps nothing of a secret ballot', async () => {
   expect(sessionStorage.getItem('hub.unsettled')).toBeNull()
 })
 
-it('shows the texts, dates and amounts that differ, and no ids', () => {
-  const stored = { member: 'm-1', fen: 1250, note: '一样', facts: { day: '2026-11-18', title: '七点' } }
-  expect(differences(stored, { note: '一样' })).toEqual(['¥12.50', '2026-11-18', '七点'])
+it('makes one gathering of a summons that is filled in again, and answers its id', async () => {
+  fates = ['answer lost']
+  await send('七点', {}, '/api/gatherings')
+  expect(await send('七点', {}, '/api/gatherings')).toMatchObject({ id: [...stored.keys()][0] })
+  expect([...stored.keys()]).toEqual([expect.stringMatching(/^g-[\w-]{22}$/)])
+})
+
+it.each([
+  ['/api/agency-link/answers', { part: { requestId: expect.any(String) } }],
+  ['/api/guest/{id}/say', { part: {}, clientId: expect.any(String) }],
+  ['/api/me/tokens', { part: {} }],
+])('puts the id where %s takes it', async (route, expected) => {
+  vi.stubGlobal('fetch', async (_: string, request: RequestInit) => new Response(request.body))
+  expect(await send('七点', { part: {} }, route)).toEqual({ text: '七点', ...expected })
 })

@@ -6,7 +6,8 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { sayFaults } from '@/shared/components/faults'
 import { handOn } from '@/shared/components/handOn'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
+import { idOfPress } from '@/shared/api/commands/press'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import EditSheet from '@/member/gatherings/room/EditSheet.vue'
 import AcceptSheet from '@/officer/registry/declare/AcceptSheet.vue'
@@ -17,8 +18,8 @@ const no = { rule: 'tree.name', zh: '名称太长。', en: 'The name is too long
 /** A form whose command answers as told, with the ids it was sent with. */
 function form(answers: (Error | undefined)[], blocked = false) {
   const ids: string[] = []
-  const run = (id: string) => {
-    ids.push(id)
+  const run = () => {
+    ids.push(idOfPress('/api/topics', {}).id)
     const answer = answers.shift()
     return answer ? Promise.reject(answer) : Promise.resolve()
   }
@@ -66,8 +67,8 @@ describe('StateBlock', () => {
 describe('A button that can be pressed again', () => {
   it('repeats a command whose answer was lost, and sends another once that is done', async () => {
     const ids: string[] = []
-    const { submit } = useSubmit(async (id) => {
-      if (ids.push(id) === 1) throw new RefusedError(UNREACHABLE, 0)
+    const { submit } = useCommand(async () => {
+      if (ids.push(idOfPress('/api/topics', {}).id) === 1) throw new RefusedError(UNREACHABLE, 0)
     })
     await submit()
     await submit()
@@ -78,7 +79,7 @@ describe('A button that can be pressed again', () => {
 
   it('takes a double click as one press, however soon the first is done', async () => {
     const run = vi.fn(async () => undefined)
-    const { submit } = useSubmit(run)
+    const { submit } = useCommand<[MouseEvent]>(run)
     for (const detail of [1, 2]) await submit(new MouseEvent('click', { detail }))
     expect(run).toHaveBeenCalledOnce()
   })
@@ -92,19 +93,18 @@ describe('FormSheet', () => {
     expect(ids[1]).toBe(ids[0])
   })
 
-  it('sends the same command again after a lost answer, and another one after a refusal', async () => {
+  it('repeats the same command after a lost answer and after a refusal', async () => {
     const { ids, send } = form([new RefusedError(UNREACHABLE, 0), new RefusedError(no, 409), undefined])
     await send()
     await send()
     await send()
-    expect(ids[1]).toBe(ids[0])
-    expect(ids[2]).not.toBe(ids[0])
+    expect(ids).toEqual([ids[0], ids[0], ids[0]])
   })
 
-  it('takes what was changed after a lost answer for another command', async () => {
-    const { ids, sheet, send } = form([new RefusedError(UNREACHABLE, 0), undefined])
+  it('takes what is filled in after a success for another command', async () => {
+    const { ids, send } = form([undefined, undefined])
     await send()
-    await sheet.find('form').trigger('input')
+    document.dispatchEvent(new Event('input'))
     await send()
     expect(ids[1]).not.toBe(ids[0])
   })
@@ -157,6 +157,7 @@ describe('AcceptSheet', () => {
       due: 0,
     } as const
     const sheet = mount(AcceptSheet, { props: { line }, global: { plugins: [i18n] } })
+    await flushPromises()
     await sheet.find('[data-testid=accept-search]').trigger('click')
     answers[1]!('客户服务党支部')
     await flushPromises()

@@ -12,7 +12,7 @@ import {
   toField,
   wholeMinutes,
 } from '@/shared/format/time'
-import { gatheringId, randomId } from '@/shared/live/ids'
+import { randomId, requestId } from '@/shared/live/ids'
 import { faultOf, fit } from '@/member/gatherings/room/picture'
 
 describe('numbers', () => {
@@ -72,7 +72,7 @@ describe('refusals', () => {
 
 describe('small things', () => {
   it('makes ids of the protocol’s form', () => {
-    expect(gatheringId()).toMatch(/^g-[\w-]{22}$/)
+    expect(requestId()).toMatch(/^r-[\w-]{22}$/)
     expect(randomId()).not.toBe(randomId())
   })
   it('names a device so that its owner knows it', () =>

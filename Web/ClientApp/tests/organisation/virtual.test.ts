@@ -1,6 +1,6 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { isOutside } from '@/member/organisation/virtual/api'
-import { groupId, virtualId } from '@/shared/live/ids'
+import { post } from '@/shared/api/http'
 import { sizeText } from '@/member/organisation/virtual/words'
 
 describe('virtual branches', () => {
@@ -9,9 +9,13 @@ describe('virtual branches', () => {
     expect(sizeText('10-49', t)).toBe('virtual.size 10–49')
     expect(sizeText('50000+', t)).toBe('virtual.sizePlus 50000')
   })
-  it('have ids of their own that the hub takes', () => {
-    expect(virtualId()).toMatch(/^v-[A-Za-z0-9_-]{22}$/)
-    expect(groupId()).toMatch(/^l-[A-Za-z0-9_-]{22}$/)
-    expect([virtualId(), groupId(), 'b-1'].map(isOutside)).toEqual([true, true, false])
+  it('have ids of their own that the hub takes', async () => {
+    vi.stubGlobal('fetch', async () => Response.json({}))
+    const virtual = await post('/api/virtual-branches', {} as never)
+    const group = await post('/api/life-groups', {} as never)
+    vi.unstubAllGlobals()
+    expect(virtual.id).toMatch(/^v-[A-Za-z0-9_-]{22}$/)
+    expect(group.id).toMatch(/^l-[A-Za-z0-9_-]{22}$/)
+    expect([virtual.id, group.id, 'b-1'].map(isOutside)).toEqual([true, true, false])
   })
 })

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import type { OwnDisclosure } from '@/shared/api/schema'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import { call } from './call'
 import Note from './Note.vue'
 import Own from './Own.vue'
@@ -12,7 +12,7 @@ import Write from './Write.vue'
 const asking = ref(false)
 const typed = ref('')
 const open = shallowRef<{ receipt: string; report?: OwnDisclosure; files?: File[] }>()
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit } = useCommand(async () => {
   // People copy the code by hand, and its alphabet has no O, I or L.
   const receipt = typed.value.normalize('NFKC').replace(/o/gi, '0').replace(/[il]/gi, '1')
   open.value = { receipt, report: await call<OwnDisclosure>('/api/box/open', { receipt }) }

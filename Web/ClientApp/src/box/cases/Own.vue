@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { onMounted, ref, shallowRef } from 'vue'
+import { idInMemory } from '@/shared/api/commands/secret'
 import type { OwnDisclosure } from '@/shared/api/schema'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { dateOf } from '@/shared/format/time'
+import { useCommand } from '@/shared/forms/useCommand'
 import { call } from './call'
 import Note from './Note.vue'
 import Pictures from './Pictures.vue'
@@ -16,12 +17,13 @@ const left = shallowRef(props.files ?? [])
 const text = ref('')
 const date = (day: string) => dateOf(Date.parse(day), locale.value)
 
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
+const once = idInMemory()
+const { busy, refusal, submit } = useCommand(async () => {
   const { receipt } = props
   try {
-    if (text.value.trim()) await call('/api/box/add', { receipt, requestId, text: text.value })
-    text.value = ''
-    renew()
+    const sent = text.value
+    if (sent.trim()) await once((requestId) => call('/api/box/add', { receipt, requestId, text: sent }))
+    if (text.value === sent) text.value = ''
     for (const file of left.value) {
       await call('/api/box/picture', file, { 'X-Receipt': receipt })
       left.value = left.value.filter((it) => it !== file)

@@ -4,7 +4,7 @@ import { newReceipt } from '@/member/organisation/rights/api'
 import { SAVED_OTHERWISE } from '@/shared/api/refusal'
 import type { FileDisclosure, NamedUnit } from '@/shared/api/schema'
 import { vFault } from '@/shared/components/faults'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import { call } from './call'
 import Note from './Note.vue'
 import Pictures from './Pictures.vue'
@@ -28,7 +28,7 @@ async function showCode() {
   await nextTick()
   heading.value?.focus()
 }
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit } = useCommand(async () => {
   await call('/api/box/send', { ...said, receipt, unit: unit.value?.id } satisfies FileDisclosure)
   emit('sent', receipt, files.value)
 })

@@ -3,14 +3,14 @@ import { ref } from 'vue'
 import { readCase } from '@/member/cases/api'
 import Case from '@/member/cases/Case.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import OwnCode from './OwnCode.vue'
 
 /** For people without an account. The code stays in this page: it is in no address and no storage. */
 const typed = ref('')
 const code = ref<string>()
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit } = useCommand(async () => {
   await readCase({ code: typed.value })
   code.value = typed.value
 })

@@ -12,9 +12,9 @@ const emit = defineEmits<{ replaced: [code: string] }>()
 const next = ref<string>()
 const shown = (code: string) => (props.kind === 'code' ? code : `${sharedOrigin()}/services/agency#${code}`)
 
-async function replace(requestId: string) {
+async function replace() {
   const [code, isCode] = [next.value!, props.kind === 'code']
-  const asked = { requestId, code: props.code, next: code }
+  const asked = { code: props.code, next: code }
   try {
     await post(isCode ? '/api/case-code/replace' : '/api/agency-link/replace', asked)
   } catch (error) {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 
 export interface Choice {
   id: string
@@ -12,7 +12,7 @@ export interface Choice {
 /** Chooses units or people by searching. What is chosen stays in sight while the search goes on. */
 const props = defineProps<{ label: string; one?: boolean; find: (word?: string) => Promise<Choice[]> }>()
 const chosen = defineModel<Choice[]>({ required: true })
-const { word, items, refusal } = useList(async (typed) => ({ items: await props.find(typed) }))
+const { word, items, refusal } = usePaged(async (typed) => ({ items: await props.find(typed) }))
 const has = (choices: Choice[], choice: Choice) => choices.some((it) => it.id === choice.id)
 const shown = computed(() => [
   ...chosen.value.filter((it) => !has(items.value ?? [], it)),

@@ -10,7 +10,7 @@ export interface Reasoned {
   text?: string
   label?: string
   optional?: boolean
-  send: (requestId: string, text: string) => Promise<unknown>
+  send: (text: string) => Promise<unknown>
 }
 
 /** A step that takes one text, mostly its reason. */
@@ -18,8 +18,8 @@ const props = defineProps<{ step: Reasoned; reload: () => Promise<unknown> }>()
 const emit = defineEmits<{ close: [] }>()
 const text = ref(props.step.text ?? '')
 
-async function run(requestId: string) {
-  await props.step.send(requestId, text.value).finally(props.reload)
+async function run() {
+  await props.step.send(text.value).finally(props.reload)
   emit('close')
 }
 </script>

@@ -4,7 +4,7 @@ import { post } from '@/shared/api/http'
 import type { SignUpList, StintFacts } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import StintSheet from './volunteering/StintSheet.vue'
 
@@ -20,13 +20,12 @@ const props = defineProps<{
 }>()
 const { t } = useFormat()
 const me = useSession().me
-const { data, refusal, load } = useLoaded(props.read)
+const { data, refusal, load } = useReader(props.read)
 watch(() => props.figures, load)
 const [members, confirming, confirmed] = [ref<string[]>([]), ref(false), ref(0)]
 
-async function confirm(requestId: string, facts: StintFacts) {
+async function confirm(facts: StintFacts) {
   await post('/api/volunteering/confirmations', {
-    requestId,
     subject: props.subject,
     members: members.value,
     facts,

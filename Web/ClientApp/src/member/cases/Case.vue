@@ -8,8 +8,8 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import { useRead } from '@/shared/live/useRead'
-import { useLoaded } from '@/shared/pages/useLoaded'
-import { usePolledByCode } from '@/shared/pages/usePolled'
+import { usePolledByCode } from '@/shared/reading/usePolled'
+import { useReader } from '@/shared/reading/useReader'
 import AnswerText from './AnswerText.vue'
 import { readCase, takeStep, type Door } from './api'
 import CaseTags from './CaseTags.vue'
@@ -24,8 +24,12 @@ import { useCaseWords } from './useCaseWords'
 const props = defineProps<{ door: Door; heading: 'h1' | 'h2' }>()
 const { t } = useFormat()
 const { standing, lastDay } = useCaseWords()
-const useCase = props.door.id ? useLoaded : usePolledByCode
-const { data: view, refusal, load } = useCase(() => withKinds(readCase(props.door)))
+const read = () => withKinds(readCase(props.door))
+const {
+  data: view,
+  refusal,
+  load,
+} = props.door.id ? useReader(read, { key: () => props.door.id }) : usePolledByCode(read)
 const part = computed(() => view.value && kindOf(view.value.summary.kind)?.part)
 const earlier = computed(() => view.value?.answers.slice(0, -1).reverse() ?? [])
 

@@ -3,16 +3,19 @@ import { get } from '@/shared/api/http'
 import type { CaseKind } from '@/shared/api/schema'
 import { useNotice } from '@/shared/live/useNotice'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import { casePath } from './api'
 import CaseRow from './CaseRow.vue'
 import { withKinds } from './kinds'
 
 /** The page of one kind: what it is for, the way to a new case in the slot, and the reader's own. */
 const props = defineProps<{ kind: CaseKind; lead: string; empty: string }>()
-const list = useList(async () => ({
-  items: (await withKinds(get('/api/me/cases'))).items.filter((it) => it.kind === props.kind),
-}))
+const list = usePaged(
+  async () => ({
+    items: (await withKinds(get('/api/me/cases'))).items.filter((it) => it.kind === props.kind),
+  }),
+  { key: () => props.kind },
+)
 useNotice(['case'], list.load)
 </script>
 

@@ -1,6 +1,6 @@
 <script setup lang="ts" generic="Step extends string">
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 
 /** Buttons for steps that only one kind has. Their words are `WORDS.do.STEP`. */
 const props = defineProps<{
@@ -8,15 +8,14 @@ const props = defineProps<{
   steps: Step[]
   main?: Step
   /** Takes the step, or opens its form. */
-  press: (step: Step, requestId: string) => unknown
+  press: (step: Step) => unknown
 }>()
 let tapped: Step
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
-  await props.press(tapped, requestId)
+const { busy, refusal, submit } = useCommand(async () => {
+  await props.press(tapped)
 })
 function tap(step: Step) {
   if (busy.value) return
-  if (step !== tapped) renew()
   tapped = step
   void submit()
 }

@@ -30,9 +30,8 @@ const audiences = computed(() =>
 )
 const audience = ref(audiences.value[0]!)
 
-async function send(requestId: string) {
+async function send() {
   await props.take({
-    requestId,
     step: props.step,
     text: text.value,
     readers: audience.value,

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import type { CaseStep, CaseView, TakeCaseStep } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import { kindOf } from './kinds'
 import StepSheet from './StepSheet.vue'
 
@@ -32,14 +32,13 @@ const main = computed(() => {
 const sheet = ref<CaseStep>()
 
 let tapped: CaseStep
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
-  await props.take({ requestId, step: tapped })
+const { busy, refusal, submit } = useCommand(async () => {
+  await props.take({ step: tapped })
 })
 
 function press(step: CaseStep) {
   if (!ONE_TAP.includes(step)) sheet.value = step
   else if (!busy.value) {
-    if (step !== tapped) renew()
     tapped = step
     void submit()
   }

@@ -17,8 +17,8 @@ const emit = defineEmits<{ close: [] }>()
 const { t, options } = useMoney()
 const form = reactive({ since: monthFromNow(), months: 6, quarters: 2, note: '' })
 
-async function send(requestId: string) {
-  await post('/api/me/dues/requests', { requestId, ...props, ...form })
+async function send() {
+  await post('/api/me/dues/requests', { ...props, ...form })
   emit('close')
 }
 </script>

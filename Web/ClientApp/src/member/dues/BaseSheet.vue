@@ -26,9 +26,8 @@ const fen = computed(() =>
   ),
 )
 
-async function send(requestId: string) {
+async function send() {
   const base = {
-    requestId,
     income: income.value,
     fen: fen.value,
     currency: currency.value.trim().toUpperCase(),

@@ -13,7 +13,6 @@ const emit = defineEmits<{ close: [] }>()
 const link = figuresOf(
   async () => `${sharedOrigin()}/pay#${(await post('/api/me/dues/link', { upTo: props.upTo })).token}`,
 )
-void link.load()
 const copied = ref(false)
 </script>
 

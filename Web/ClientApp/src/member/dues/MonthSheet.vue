@@ -11,7 +11,10 @@ import { useFigures } from './useFigures'
 const props = defineProps<{ it: DuesMonthView }>()
 const emit = defineEmits<{ close: []; wrong: [] }>()
 const { t, month, amount, baseText, date } = useMoney()
-const why = useFigures(() => get('/api/me/dues/price', { month: props.it.month }), [], ['dues'])
+const why = useFigures(() => get('/api/me/dues/price', { month: props.it.month }), {
+  key: () => props.it.month,
+  kinds: ['dues'],
+})
 </script>
 
 <template>

@@ -2,11 +2,11 @@
 import { computed, ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { post } from '@/shared/api/http'
+import { useForm } from '@/shared/forms/useForm'
 import { sharedOrigin } from '@/shared/pages/https'
 import type { Checkout, DuesReceipt } from '@/shared/api/schema'
 import { copyText } from '@/shared/components/copy'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { tabStorage } from '@/shared/storage'
 import BigAmount from './BigAmount.vue'
 import ChannelPicker from './ChannelPicker.vue'
@@ -27,7 +27,7 @@ const state = useProgress(() => orderId.value)
 const channel = ref<DuesReceipt['channel']>()
 const scan = ref<Checkout>()
 const copied = ref(false)
-const link = figuresOf(() => post('/api/dues/link', { token }))
+const link = figuresOf(() => post('/api/dues/link', { token }), { when: () => false })
 if (token) void link.load().then(() => (channel.value = link.data?.channels[0]))
 // A link that has been paid is refused, which must not be said before it is known who paid it.
 const showsForm = computed(
@@ -36,7 +36,7 @@ const showsForm = computed(
 
 const showResult = (id: string) => router.replace(resultOf({ link: { token } }, id))
 const copy = () => copyText(`${sharedOrigin()}/pay#${token}`).then(() => (copied.value = true))
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit, attach } = useForm(async () => {
   const wish = { link: { token, channel: channel.value, fen: link.data?.fen } }
   const checkout = await order(wish)
   tabStorage.setItem(TOKEN, token)
@@ -69,7 +69,7 @@ const { busy, refusal, submit } = useSubmit(async () => {
         @paid="showResult(scan.id)"
         @back="scan = undefined"
       />
-      <form v-else class="card main stack" @submit.prevent="submit">
+      <form v-else :ref="attach" class="card main stack" @submit.prevent="submit">
         <p class="quiet">{{ t('dues.linkFor', { name: data.surname }) }}</p>
         <BigAmount :fen="data.fen" />
         <ChannelPicker v-model="channel" :channels="data.channels" :simulated="data.simulated" />

@@ -2,7 +2,7 @@
 import { onMounted, ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import { keepDetour, order, resultOf, takeDetour } from './checkout'
 import { openCashier, type CashierEnd } from './weChatBridge'
 
@@ -13,7 +13,7 @@ import { openCashier, type CashierEnd } from './weChatBridge'
 const [{ query }, router] = [useRoute(), useRouter()]
 const detour = takeDetour()
 const end = ref<CashierEnd>(detour ? 'ok' : 'fail')
-const { refusal, submit } = useSubmit(async () => {
+const { refusal, submit } = useCommand(async () => {
   if (!detour) return
   // After a reload the code is used up, and only the order's fate is left to show.
   if (!detour.order && query.state === detour.state && typeof query.code === 'string') {

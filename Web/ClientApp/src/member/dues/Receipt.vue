@@ -14,7 +14,10 @@ import { useFigures } from './useFigures'
 
 const props = defineProps<{ id: string }>()
 const { t, yearMonth, monthsOf, amount, date, clock } = useMoney()
-const receipt = useFigures(() => get('/api/me/dues/receipts/{id}', { id: props.id }), [], ['dues'])
+const receipt = useFigures(() => get('/api/me/dues/receipts/{id}', { id: props.id }), {
+  key: () => props.id,
+  kinds: ['dues'],
+})
 const { dues } = useDues()
 const objection = computed(() => dues.data?.requests.find((it) => it.receipt === props.id))
 const objecting = ref(false)

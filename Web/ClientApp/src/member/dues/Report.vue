@@ -5,7 +5,7 @@ import { get, link, post } from '@/shared/api/http'
 import type { SourceReport } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import { useSession } from '@/shared/stores/session'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Loaded from './Loaded.vue'
@@ -17,10 +17,12 @@ import { useFigures } from './useFigures'
 const { t, date, accountName } = useMoney()
 const id = String(useRoute().query.node ?? useSession().me?.nodePath.at(-1)?.id)
 const year = ref<number>()
-const report = useFigures(() => get('/api/nodes/{id}/funds/report', { id, year: year.value }), [year])
+const report = useFigures(() => get('/api/nodes/{id}/funds/report', { id, year: year.value }), {
+  key: () => year.value,
+})
 const print = () => window.print()
-const { busy, refusal, submit } = useSubmit(async (requestId) => {
-  await post('/api/nodes/{id}/funds/entries', { requestId, kind: 'present', year: report.data?.year }, { id })
+const { busy, refusal, submit } = useCommand(async () => {
+  await post('/api/nodes/{id}/funds/entries', { kind: 'present', year: report.data?.year }, { id })
   await report.load()
 })
 

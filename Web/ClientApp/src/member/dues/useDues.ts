@@ -1,13 +1,13 @@
-import { computed } from 'vue'
+import { computed, watch } from 'vue'
 import { get } from '@/shared/api/http'
 import type { DuesView } from '@/shared/api/schema'
 import { useLiveRead } from '@/shared/live/useNotice'
 import { useSession } from '@/shared/stores/session'
 import { useSaved } from '@/member/now/saved'
-import { figuresOf, type Figures } from './useFigures'
+import { figuresOf } from './useFigures'
 
 /** Kept between pages for when the phone is offline, and in memory only: the amount tells the income. */
-let kept: { member?: string; dues: Figures<DuesView> } | undefined
+let kept: { member?: string; answer: DuesView; at: number } | undefined
 
 /** The bill for everything up to this month. */
 export const billNow = (view: DuesView) => view.bills.filter((it) => it.upTo <= view.month).at(-1)
@@ -15,8 +15,14 @@ export const billNow = (view: DuesView) => view.bills.filter((it) => it.upTo <= 
 /** The member's own dues, and the one state that sums them up. */
 export function useDues() {
   const member = useSession().me?.member
-  if (!kept || kept.member !== member) kept = { member, dues: figuresOf(() => get('/api/me/dues')) }
-  const { dues } = kept
+  const dues = figuresOf(() => get('/api/me/dues'), {
+    when: () => false,
+    kept: kept?.member === member ? kept : undefined,
+  })
+  watch(
+    () => dues.data,
+    (answer) => (kept = answer && { member, answer, at: dues.at }),
+  )
   useLiveRead(['dues'], dues.load)
 
   const current = computed(() => dues.data?.months.find((it) => it.month === dues.data!.month))

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
-import { requestId } from '@/shared/live/ids'
 
 /** A button that asks once before it acts, and for a reason if `ask` is given. */
 const props = defineProps<{
@@ -10,29 +9,23 @@ const props = defineProps<{
   text?: string
   ask?: string
   primary?: boolean
-  run: (asked: { requestId: string; reason: string }) => Promise<unknown>
+  run: (asked: { reason: string }) => Promise<unknown>
 }>()
-const request = ref<string>()
-const send = (reason: string) => props.run({ requestId: request.value!, reason })
+const isOpen = ref(false)
+const send = (reason: string) => props.run({ reason })
 </script>
 
 <template>
-  <button
-    type="button"
-    class="button"
-    :class="{ primary }"
-    :data-testid="testid"
-    @click="request = requestId()"
-  >
+  <button type="button" class="button" :class="{ primary }" :data-testid="testid" @click="isOpen = true">
     {{ label }}
   </button>
   <ConfirmSheet
-    v-if="request"
+    v-if="isOpen"
     :title="label"
     :text="text"
     :ask="ask"
     :confirm="$t('act.confirm')"
     :run="send"
-    @close="request = undefined"
+    @close="isOpen = false"
   />
 </template>

@@ -40,11 +40,11 @@ async function order() {
   ordering.value = !races.value.some(isShort)
 }
 
-async function send(requestId: string) {
+async function send() {
   const candidates = races.value.flatMap(({ role, candidates }) =>
     candidates.map(({ member }) => ({ member, role })),
   )
-  await post('/api/elections/{id}/candidates', { requestId, candidates }, { id: props.view.election.id })
+  await post('/api/elections/{id}/candidates', { candidates }, { id: props.view.election.id })
   await props.reload()
   ordering.value = false
 }

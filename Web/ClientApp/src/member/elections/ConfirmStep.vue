@@ -17,12 +17,10 @@ const outgoing = ref(
   })),
 )
 const note = ref('')
-function confirm(requestId: string) {
+function confirm() {
   const { id, version } = props.view.election
   const keep = outgoing.value.filter((it) => it.stays).map(({ member, role }) => ({ member, role }))
-  return post('/api/elections/{id}/confirm', { requestId, version, note: note.value, keep }, { id }).then(
-    props.reload,
-  )
+  return post('/api/elections/{id}/confirm', { version, note: note.value, keep }, { id }).then(props.reload)
 }
 </script>
 

@@ -16,20 +16,14 @@ const contested = ref(
   races.filter((it) => it.role !== 'committeeMember' && it.candidates.length > 1).map((it) => ({ ...it })),
 )
 const note = ref('')
-function decide(requestId: string, consents: boolean, note: string) {
+function decide(consents: boolean, note: string) {
   const order = idsOf(contested.value.flatMap((it) => it.candidates))
-  return post('/api/elections/{id}/consent', { requestId, version, consents, note, order }, { id }).then(
-    props.reload,
-  )
+  return post('/api/elections/{id}/consent', { version, consents, note, order }, { id }).then(props.reload)
 }
 </script>
 
 <template>
-  <StepForm
-    :label="t('elections.consent')"
-    testid="election-consent"
-    :run="(request) => decide(request, true, note)"
-  >
+  <StepForm :label="t('elections.consent')" testid="election-consent" :run="() => decide(true, note)">
     <template v-for="race in contested" :key="race.role">
       <h2>{{ t('elections.orderOf', { role: term('role', race.role) }) }}</h2>
       <OrderedNames :people="race.candidates" :movable="() => true" @reorder="race.candidates = $event" />
@@ -44,6 +38,6 @@ function decide(requestId: string, consents: boolean, note: string) {
     :label="t('elections.sendBack')"
     testid="election-return"
     :ask="t('elections.reason')"
-    :run="(it) => decide(it.requestId, false, it.reason)"
+    :run="(it) => decide(false, it.reason)"
   />
 </template>

@@ -21,8 +21,8 @@ const rows = computed(() =>
     running: !['confirmed', 'cancelled'].includes(it.stage),
   })),
 )
-async function call(requestId: string) {
-  const { id } = await post('/api/nodes/{id}/elections', { requestId, ...form.value! }, { id: view.node })
+async function call() {
+  const { id } = await post('/api/nodes/{id}/elections', form.value!, { id: view.node })
   await router.push(`/elections/${id}`)
 }
 </script>

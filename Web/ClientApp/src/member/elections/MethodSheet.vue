@@ -13,10 +13,10 @@ const onPhones = ref(props.view.phonesAllowed && !!method?.onPhones)
 const scrutineers = ref(method?.scrutineers ?? [])
 const candidates = races.flatMap((it) => [...it.candidates, ...it.elected, ...it.tied])
 
-async function save(requestId: string) {
+async function save() {
   await post(
     '/api/elections/{id}/method',
-    { requestId, onPhones: onPhones.value, scrutineers: idsOf(scrutineers.value) },
+    { onPhones: onPhones.value, scrutineers: idsOf(scrutineers.value) },
     { id },
   )
   await props.reload()

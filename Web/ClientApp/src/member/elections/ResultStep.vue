@@ -28,10 +28,10 @@ function edit() {
   }))
 }
 
-async function save(requestId: string) {
+async function save() {
   await post(
     '/api/elections/{id}/portfolios',
-    { requestId, portfolios: shares.value!.filter((it) => it.member) },
+    { portfolios: shares.value!.filter((it) => it.member) },
     { id: election.value.id },
   )
   await props.reload()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { UNREACHABLE } from '@/shared/api/refusal'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useForm } from '@/shared/forms/useForm'
 
 /** A form inside a page: its fields, why it was refused, and one button. */
 const props = defineProps<{
@@ -11,15 +11,15 @@ const props = defineProps<{
   quiet?: boolean
   /** A ballot is never queued, so the voter must know when it has not arrived. */
   ballot?: boolean
-  run: (requestId: string) => Promise<unknown>
+  run: () => Promise<unknown>
 }>()
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
-  await props.run(requestId)
+const { busy, refusal, submit, attach } = useForm(async () => {
+  await props.run()
 })
 </script>
 
 <template>
-  <form class="stack" @submit.prevent="submit" @input="renew">
+  <form :ref="attach" class="stack" @submit.prevent="submit">
     <slot />
     <p v-if="ballot && refusal?.rule === UNREACHABLE.rule" class="fault" role="alert">
       {{ $t('elections.undelivered') }}

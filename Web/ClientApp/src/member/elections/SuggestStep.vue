@@ -8,12 +8,10 @@ import { idsOf, namesOf, type StepProps } from './step'
 
 const props = defineProps<StepProps>()
 const chosen = ref<Nominee[]>(props.view.own)
-const send = (requestId: string) =>
-  post(
-    '/api/elections/{id}/suggest',
-    { requestId, members: idsOf(chosen.value) },
-    { id: props.view.election.id },
-  ).then(props.reload)
+const send = () =>
+  post('/api/elections/{id}/suggest', { members: idsOf(chosen.value) }, { id: props.view.election.id }).then(
+    props.reload,
+  )
 </script>
 
 <template>

@@ -18,11 +18,10 @@ const running = computed(() => props.view.votes.find((it) => it.state === 'open'
 const onPhones = computed(
   () => method.value?.onPhones && !props.late && (next.value.voters ?? Infinity) >= MIN_ON_PHONES,
 )
-const open = (topic: string, method: VoteMethod) => (id: string) =>
+const open = (topic: string, method: VoteMethod) => () =>
   post(
     '/api/gatherings/{id}/votes',
     {
-      id,
       topic: `election.${topic}`,
       title: '',
       note: '',

@@ -1,29 +1,19 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
+import { ref } from 'vue'
 import { endDevice, readDevices } from '@/shared/api/session'
-import type { Device, Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 
 const { t, dayClock } = useFormat()
 const session = useSession()
-const devices = shallowRef<Device[]>([])
-const refusal = ref<Refusal>()
 const asking = ref<'here' | 'everywhere'>()
 
-async function guarded(work: () => Promise<unknown>) {
-  try {
-    await work()
-    devices.value = await readDevices()
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(() => guarded(async () => undefined))
+const { data: devices, load } = useReader(readDevices)
+const { act: guarded, fault: refusal } = useCommands(load)
 </script>
 
 <template>

@@ -14,13 +14,13 @@ const phone = ref('')
 const password = ref('')
 const code = ref<string>()
 
-async function begin(requestId: string) {
+async function begin() {
   try {
     await post('/api/me/phone/change/code', { phone: phone.value, password: password.value })
     code.value = ''
   } catch (error) {
     if (!FOR_AN_OFFICER.includes(refusalOf(error).rule)) throw error
-    await fileCorrection({ requestId, field: 'phone', wanted: phone.value, reason: t('me.phone.reason') })
+    await fileCorrection({ field: 'phone', wanted: phone.value, reason: t('me.phone.reason') })
     emit('done', t('me.phone.asked', { phone: phone.value }))
   }
 }

@@ -2,21 +2,20 @@
 import { ref } from 'vue'
 import { useRoute } from 'vue-router'
 import KeptColumns from '@/member/organisation/columns/KeptColumns.vue'
-import { get } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { spaced } from '@/shared/format/number'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import PageRows from '@/shared/pages/PageRows.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
 import PhoneSheet from './PhoneSheet.vue'
 
 /** 个人信息: what the roll says about the member. */
 const { t, term, date } = useFormat()
 const session = useSession()
-const { data: file, refusal, load } = useLoaded(() => get('/api/me/file'))
+const { data: file, refusal, load } = useGet('/api/me/file')
 useNotice(['correction'], load)
 const showsNumber = ref(false)
 const changing = ref('phone' in useRoute().query)

@@ -3,7 +3,6 @@ import { casePath } from '@/member/cases/api'
 import QuestionRow from '@/member/cases/ask/QuestionRow.vue'
 import CaseRow from '@/member/cases/CaseRow.vue'
 import { withKinds } from '@/member/cases/kinds'
-import { useKeptList } from '@/member/cases/useKeptList'
 import { readCorrections } from '@/member/registry/data/api'
 import CorrectionCard from '@/member/registry/data/CorrectionCard.vue'
 import CardRow from '@/member/registry/transfer/CardRow.vue'
@@ -17,13 +16,14 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useNotice } from '@/shared/live/useNotice'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Stale from '@/shared/pages/Stale.vue'
+import { useReader } from '@/shared/reading/useReader'
 import { useConsultations } from '@/shared/stores/consultations'
 import { useSession } from '@/shared/stores/session'
 
 /** 我的申请: all that the member has asked for, whichever door it went through. */
 const questions = useConsultations()
 const session = useSession()
-const list = useKeptList(async () => {
+const list = useReader(async () => {
   const [{ items: cases }, { corrections }, { transfers, cards }, dues, articles] = await Promise.all([
     withKinds(get('/api/me/cases')),
     readCorrections(),
@@ -31,10 +31,10 @@ const list = useKeptList(async () => {
     session.has('dues') ? get('/api/me/dues').then((it) => it.requests) : [],
     session.has('study') ? get('/api/study/articles') : [],
   ])
-  return { items: [{ cases, corrections, transfers, cards, dues, articles }] }
+  return { cases, corrections, transfers, cards, dues, articles }
 })
 useNotice(['case', 'correction', 'transfer', 'card', 'dues'], list.load)
-const own = computed(() => list.items.value?.[0])
+const own = list.data
 const asked = computed(() => questions.own?.consultations ?? [])
 const isEmpty = computed(() => [asked.value, ...Object.values(own.value ?? {})].every((it) => !it.length))
 </script>
@@ -42,8 +42,8 @@ const isEmpty = computed(() => [asked.value, ...Object.values(own.value ?? {})].
 <template>
   <div class="page narrow stack">
     <PageTitle />
-    <Stale look="list" :as-of="list.asOf.value" :refusal="list.refusal.value" @retry="list.load" />
-    <Loading v-if="!own && !list.refusal.value" :rows="5" />
+    <Stale look="list" :as-of="list.at.value" :refusal="list.failure.value" @retry="list.load" />
+    <Loading v-if="!own && !list.failure.value" :rows="5" />
     <StateBlock v-else-if="own && isEmpty" class="card" :text="$t('me.requests.none')">
       <RouterLink class="button slim" to="/services">{{ $t('me.requests.begin') }}</RouterLink>
     </StateBlock>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { excuseMyself, withdrawExcuse } from '@/shared/api/gatherings'
-import { refusalOf } from '@/shared/api/refusal'
-import { LIMITS, type Brief, type Presence, type Refusal } from '@/shared/api/wire'
+import { LIMITS, type Brief, type Presence } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 
 const Purpose = defineAsyncComponent(() => import('@/member/registry/data/Purpose.vue'))
 
@@ -15,7 +15,6 @@ const emit = defineEmits<{ changed: [brief: Brief] }>()
 const { t } = useFormat()
 const excused = computed(() => props.brief.mine?.presence === 'excused')
 const asking = ref(false)
-const refusal = ref<Refusal>()
 function answer(presence: Presence) {
   const excusedAhead = Math.max(0, (props.brief.excusedAhead ?? 0) + (presence === 'excused' ? 1 : -1))
   emit('changed', { ...props.brief, excusedAhead, mine: { ...props.brief.mine, presence } })
@@ -25,15 +24,10 @@ async function excuse(reason: string) {
   await excuseMyself(props.brief.id, reason)
   answer('excused')
 }
-async function come() {
-  try {
-    await withdrawExcuse(props.brief.id)
-    refusal.value = undefined
-    answer('absent')
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
+const { refusal, submit: come } = useCommand(async () => {
+  await withdrawExcuse(props.brief.id)
+  answer('absent')
+})
 </script>
 
 <template>

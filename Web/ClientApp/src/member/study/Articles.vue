@@ -4,10 +4,9 @@ import { get, post } from '@/shared/api/http'
 import type { OwnArticle, StudyColumn } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { studyId } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
 import { keepFields } from '@/shared/pages/useKeptText'
 import { COLUMNS } from './columns'
@@ -16,10 +15,9 @@ import ArticleRows from './ArticleRows.vue'
 /** What the member has sent in, and what became of it. */
 const { t } = useFormat()
 const session = useSession()
-const list = useList<OwnArticle>(async () => ({ items: await get('/api/study/articles') }))
+const list = usePaged<OwnArticle>(async () => ({ items: await get('/api/study/articles') }))
 useNotice(['study'], () => void list.load())
 const writing = ref(false)
-const id = ref('')
 const node = ref('')
 const column = ref<StudyColumn>('society')
 const title = ref('')
@@ -30,14 +28,11 @@ const nodes = computed(() => [...(session.me?.nodePath ?? [])].reverse())
 const columns = COLUMNS.filter((it) => it !== 'links')
 
 function begin() {
-  id.value = studyId()
   node.value = nodes.value[0]?.id ?? ''
   writing.value = true
 }
-async function send(requestId: string) {
+async function send() {
   await post('/api/study/articles', {
-    requestId,
-    id: id.value,
     node: node.value,
     column: column.value,
     title: title.value,

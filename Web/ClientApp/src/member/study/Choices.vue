@@ -1,14 +1,13 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
-import { get, post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { StudyChoices, StudyTopic } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
+import { ref, watch } from 'vue'
+import { post } from '@/shared/api/http'
+import type { StudyTopic } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useForm } from '@/shared/forms/useForm'
+import { useGet } from '@/shared/reading/useGet'
 import { useStudy } from '@/shared/stores/study'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { TOPICS } from './columns'
@@ -16,24 +15,20 @@ import { TOPICS } from './columns'
 /** What the member wants to see first, and which organisations beyond their own. */
 const { t } = useFormat()
 const study = useStudy()
-const choices = shallowRef<StudyChoices>()
-const refusal = ref<Refusal>()
 const topics = ref<StudyTopic[]>([])
 const follows = ref<string[]>([])
 const saved = ref(false)
 
-async function load() {
-  try {
-    choices.value = await get('/api/study/choices')
-    topics.value = choices.value.topics
-    follows.value = choices.value.nodes.filter((it) => it.follows).map((it) => it.id)
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
-const save = useSubmit(async () => {
+const { data: choices, refusal, load } = useGet('/api/study/choices')
+watch(
+  choices,
+  (read) => {
+    topics.value = read!.topics
+    follows.value = read!.nodes.filter((it) => it.follows).map((it) => it.id)
+  },
+  { once: true },
+)
+const save = useForm(async () => {
   await post('/api/study/choices', { topics: topics.value, follows: follows.value })
   saved.value = true
   await study.load()
@@ -45,7 +40,7 @@ const save = useSubmit(async () => {
     <PageTitle />
     <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load" />
     <Loading v-else-if="!choices" :rows="6" />
-    <form v-else class="stack" @submit.prevent="save.submit" @change="saved = false">
+    <form v-else :ref="save.attach" class="stack" @submit.prevent="save.submit" @change="saved = false">
       <fieldset class="field">
         <legend class="legend">{{ t('study.topicsLabel') }}</legend>
         <p class="small quiet">{{ t('study.topicsLine') }}</p>

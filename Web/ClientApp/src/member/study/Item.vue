@@ -1,10 +1,6 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
+import { computed, ref, watch } from 'vue'
 import VoiceOffer from '@/member/study/lessons/VoiceOffer.vue'
-import { get } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { StudyPage } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
 import BarHeader from '@/shared/components/BarHeader.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -12,6 +8,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useEvent } from '@/shared/live/useEvent'
 import { useNotice } from '@/shared/live/useNotice'
 import { useRead } from '@/shared/live/useRead'
+import { useGet } from '@/shared/reading/useGet'
 import { deviceStorage } from '@/shared/storage'
 import Offer from './Offer.vue'
 import Reflections from './Reflections.vue'
@@ -26,8 +23,6 @@ const SIZES = ['1.0625rem', '1.25rem', '1.5rem'] as const
 const KEY = 'hub.reading'
 const props = defineProps<{ id: string; at?: string }>()
 const { t, dayClock } = useFormat()
-const page = shallowRef<StudyPage>()
-const refusal = ref<Refusal>()
 const size = ref(Number(deviceStorage.getItem(KEY)) % SIZES.length || 0)
 const voice = useVoice()
 const open = usePlace(props.id)
@@ -36,19 +31,13 @@ useRead(props.id, 'never')
 const title = computed(() => page.value?.item.title || t('study.columns.news'))
 const host = computed(() => (page.value?.text?.link ? new URL(page.value.text.link).hostname : ''))
 
-async function load() {
-  try {
-    const before = page.value?.item.version
-    page.value = await get('/api/study/items/{id}', { id: props.id })
-    refusal.value = undefined
-    const { item, text } = page.value
-    if (!text) voice.stop()
-    else if (before !== text.version) await open(text.version, item.read === text.version ? item.place : 0)
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
+const { data: page, refusal, load } = useGet('/api/study/items/{id}', () => ({ id: props.id }))
+watch(page, (read, before) => {
+  if (!read?.text) return voice.stop()
+  const { item, text } = read
+  if (before?.item.version !== text.version)
+    void open(text.version, item.read === text.version ? item.place : 0)
+})
 // It may have been withdrawn while the device was offline.
 useNotice([], () => page.value && void load())
 useEvent('study', ({ id }) => id === props.id && void load())

@@ -3,8 +3,8 @@ import { computed, ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
 import type { StudyBrief } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { serverNow } from '@/shared/live/clock'
 import { useSession } from '@/shared/stores/session'
 import { publishes } from './columns'
@@ -19,22 +19,16 @@ const done = ref('')
 /** The day as the hub counts it. */
 const today = () => new Date(serverNow() + 8 * 3_600_000).toISOString().slice(0, 10)
 
-const pick = useSubmit(async (requestId) => {
-  await post(
-    '/api/nodes/{id}/study/pick',
-    { requestId, item: props.item.id, day: today() },
-    { id: node.value },
-  )
+const pick = useCommand(async () => {
+  await post('/api/nodes/{id}/study/pick', { item: props.item.id, day: today() }, { id: node.value })
   done.value = t('study.picked')
 })
-const take = useSubmit(async (requestId) => {
-  await post('/api/nodes/{id}/study/take', { requestId, item: props.item.id }, { id: node.value })
+const take = useCommand(async () => {
+  await post('/api/nodes/{id}/study/take', { item: props.item.id }, { id: node.value })
   done.value = t('study.taken')
 })
 watch(node, () => {
   done.value = ''
-  pick.renew()
-  take.renew()
 })
 </script>
 

@@ -1,38 +1,27 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
+import { computed, onMounted, shallowRef } from 'vue'
 import { post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
 import type { QuizView } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 
 /** Five questions a day, one after the other. Each answer is stored as it is tapped, and nobody else sees it. */
 const { t, day } = useFormat()
 const view = shallowRef<QuizView>()
-const refusal = ref<Refusal>()
-const busy = ref(false)
 const cards = computed(() => view.value?.cards ?? [])
 const open = computed(() => cards.value.findIndex((it) => it.choice == null))
 const shown = computed(() => (open.value < 0 ? cards.value : cards.value.slice(0, open.value + 1)))
 const right = computed(() => cards.value.filter((it) => it.correct).length)
 
-async function run(work: () => Promise<QuizView>) {
-  if (busy.value) return
-  busy.value = true
-  try {
-    view.value = await work()
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
+const { busy, refusal, submit } = useCommand(
+  async (work: () => Promise<QuizView>) => (view.value = await work()),
+)
+const run = (work: () => Promise<QuizView>) => busy.value || submit(work)
 const deal = (again = false) => run(() => post('/api/study/quiz', { again }))
 const answer = (nth: number, choice: number) =>
   run(() => post('/api/study/quiz/answer', { day: view.value!.day, nth, choice }))

@@ -5,8 +5,8 @@ import { LIMITS, type Clip } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import TooLong from '@/shared/components/TooLong.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { isTopic } from '@/shared/live/ids'
 import { TEXT_MOST } from '@/member/cases/api'
 import { canRecord } from '@/member/gatherings/room/recorder'
@@ -25,27 +25,27 @@ useDraft(props.to ? `${props.thread.id}-${props.to.seq}` : props.thread.id, text
 onMounted(() => props.to && field.value?.focus())
 const filled = computed(() => !!text.value.trim())
 
-async function post(clientId: string, said: { text: string; clip?: Clip }) {
-  await props.thread.run('Post', { clientId, replyTo: props.to?.seq, ...said })
+async function post(said: { text: string; clip?: Clip }) {
+  await props.thread.run('Post', { replyTo: props.to?.seq, ...said })
   emit('done')
 }
-const write = useSubmit(async (requestId) => {
+const write = useCommand(async () => {
   if (!filled.value) return field.value?.focus()
-  await post(requestId, { text: text.value.trim() })
-  text.value = ''
+  const sent = text.value
+  await post({ text: sent.trim() })
+  if (text.value === sent) text.value = ''
 })
 const clip = ref<Clip>()
-const speak = useSubmit((requestId) => post(requestId, { text: '', clip: clip.value }))
+const speak = useCommand(() => post({ text: '', clip: clip.value }))
 function recorded(made: Clip) {
   recording.value = false
   clip.value = made
-  speak.renew()
   void speak.submit()
 }
 </script>
 
 <template>
-  <form class="stack" data-testid="reflection-form" @submit.prevent="write.submit" @input="write.renew">
+  <form class="stack" data-testid="reflection-form" @submit.prevent="write.submit">
     <textarea
       ref="field"
       v-model="text"

@@ -1,27 +1,13 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
-import { get } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { StudioPage } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useGet } from '@/shared/reading/useGet'
 
 /** A studio and what it has published. */
 const props = defineProps<{ id: string }>()
 const { t, day } = useFormat()
-const page = shallowRef<StudioPage>()
-const refusal = ref<Refusal>()
-async function load() {
-  try {
-    page.value = await get('/api/study/studios/{id}', { id: props.id })
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
+const { data: page, refusal, load } = useGet('/api/study/studios/{id}', () => ({ id: props.id }))
 </script>
 
 <template>

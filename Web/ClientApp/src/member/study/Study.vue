@@ -1,13 +1,12 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef, watch } from 'vue'
+import { computed, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import { get } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
 import type { StudyWeek } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import { useStudy } from '@/shared/stores/study'
 import LessonsCard from '@/member/study/lessons/LessonsCard.vue'
@@ -22,23 +21,20 @@ const { t, day, dayOnly, clock } = useFormat()
 const route = useRoute()
 const session = useSession()
 const study = useStudy()
-const earlier = shallowRef<StudyWeek>()
-const fault = ref<Refusal>()
 const asked = computed(() => (typeof route.query.week === 'string' ? route.query.week : undefined))
 const week = computed(() => (asked.value ? earlier.value : study.week))
 const refusal = computed(() => (asked.value ? fault.value : study.refusal))
 
-async function load() {
-  if (!asked.value) return study.load()
-  earlier.value = fault.value = undefined
-  try {
-    earlier.value = await get('/api/study', { week: asked.value })
-  } catch (error) {
-    fault.value = refusalOf(error)
-  }
-}
-onMounted(load)
-watch(asked, load)
+const {
+  data: earlier,
+  refusal: fault,
+  load: loadEarlier,
+} = useReader(() => get('/api/study', { week: asked.value }), {
+  key: () => asked.value,
+  when: () => asked.value,
+})
+const load = () => (asked.value ? loadEarlier() : study.load())
+watch(asked, (week) => week || study.load(), { immediate: true })
 
 const columns = computed(() => (week.value ? columnsOf(week.value).filter((it) => it.items.length) : []))
 const mayPublish = computed(() => publishes(session.me?.offices ?? []).length > 0)

@@ -6,8 +6,8 @@ import type { StudyGroup } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 
 /** Opens a gathering about the item in one of the member's groups. */
 const props = defineProps<{ id: string }>()
@@ -15,16 +15,12 @@ const { t } = useFormat()
 const router = useRouter()
 const groups = shallowRef<StudyGroup[]>()
 const node = ref('')
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit } = useCommand(async () => {
   groups.value = await get('/api/study/groups')
   node.value = groups.value[0]?.id ?? ''
 })
-async function start(requestId: string) {
-  const { gathering } = await post(
-    '/api/study/items/{id}/together',
-    { requestId, node: node.value },
-    { id: props.id },
-  )
+async function start() {
+  const { gathering } = await post('/api/study/items/{id}/together', { node: node.value }, { id: props.id })
   await router.push(`/room/${gathering}`)
 }
 </script>

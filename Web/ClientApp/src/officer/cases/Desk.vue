@@ -1,10 +1,9 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import Case from '@/member/cases/Case.vue'
 import CaseRow from '@/member/cases/CaseRow.vue'
 import { withKinds } from '@/member/cases/kinds'
 import Stale from '@/shared/pages/Stale.vue'
-import { useKeptList } from '@/member/cases/useKeptList'
 import { get } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -12,6 +11,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import Either from '@/shared/pages/Either.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
 import AgencyClocks from '@/officer/services/agencies/AgencyClocks.vue'
 import Pools from '@/officer/services/agencies/Pools.vue'
@@ -20,16 +20,11 @@ import Pools from '@/officer/services/agencies/Pools.vue'
 defineProps<{ id?: string }>()
 const { t, count } = useFormat()
 const done = ref(false)
-const lateBelow = ref(0)
 const shown = ref<InstanceType<typeof Case>>()
-const list = useKeptList(
-  async (after) => {
-    const page = await withKinds(get('/api/cases', { done: done.value, after }))
-    lateBelow.value = page.lateBelow
-    return page
-  },
-  [done],
-)
+const list = usePaged((_, after) => withKinds(get('/api/cases', { done: done.value, after })), {
+  key: () => done.value,
+})
+const lateBelow = computed(() => list.first.value?.lateBelow ?? 0)
 const { items, next, refusal } = list
 useNotice(['desk'], () => Promise.all([list.load(), shown.value?.load()]))
 const session = useSession()
@@ -50,7 +45,12 @@ const session = useSession()
       </p>
       <Pools v-if="session.has('services')" />
       <AgencyClocks v-if="session.has('services')" :cases="items ?? []" />
-      <Stale look="list" :as-of="list.asOf.value" :refusal="list.refusal.value" @retry="list.load" />
+      <Stale
+        look="list"
+        :as-of="items?.length ? list.at.value : undefined"
+        :refusal="list.failure.value"
+        @retry="list.load"
+      />
       <Loading v-if="!items && !refusal" :rows="5" />
       <StateBlock
         v-else-if="items && !items.length"

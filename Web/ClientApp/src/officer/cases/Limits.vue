@@ -5,7 +5,7 @@ import type { CaseLimit, CaseLimitView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
 
 /** The time limits that are policy, each with its versions. */
@@ -13,7 +13,7 @@ const { t, date } = useFormat()
 const OF_SERVICES: CaseLimit[] = ['service', 'servicePart']
 const session = useSession()
 const maySet = ref(false)
-const list = useList(async () => {
+const list = usePaged(async () => {
   const view = await get('/api/case-limits')
   maySet.value = view.maySet
   return { items: view.limits.filter((it) => session.has('services') || !OF_SERVICES.includes(it.name)) }
@@ -21,8 +21,8 @@ const list = useList(async () => {
 const form = ref<{ name: CaseLimit; days: number; starts: string; source: string }>()
 const limit = (of: CaseLimitView, n: number) => t(`cases.limits.units.${of.today.unit}`, { n })
 
-async function save(requestId: string) {
-  await post('/api/case-limits', { requestId, ...form.value! })
+async function save() {
+  await post('/api/case-limits', form.value!)
   form.value = undefined
   await list.load()
 }

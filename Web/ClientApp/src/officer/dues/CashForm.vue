@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { DuesView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useForm } from '@/shared/forms/useForm'
 import { useSession } from '@/shared/stores/session'
 import BigAmount from '@/member/dues/BigAmount.vue'
 import BillFields from '@/member/dues/BillFields.vue'
@@ -16,24 +16,20 @@ const { choice, bill, asked } = useBill(() => props.view)
 const taken = ref(false)
 /** One's own cash is booked only when a second officer confirms it. */
 const isOwn = useSession().me?.member === props.member
-const { busy, refusal, submit, renew } = useSubmit(
-  async (requestId) => {
-    if (isOwn)
-      await post('/api/me/dues/requests', {
-        requestId,
-        kind: 'ownCash',
-        since: asked.value.upTo,
-        fen: asked.value.fen,
-      })
-    else await post('/api/members/{id}/dues/cash', { requestId, ...asked.value }, { id: props.member })
-    taken.value = true
-  },
-  { staysFilled: true },
-)
+const { busy, refusal, submit, attach } = useForm(async () => {
+  if (isOwn)
+    await post('/api/me/dues/requests', {
+      kind: 'ownCash',
+      since: asked.value.upTo,
+      fen: asked.value.fen,
+    })
+  else await post('/api/members/{id}/dues/cash', asked.value, { id: props.member })
+  taken.value = true
+})
 </script>
 
 <template>
-  <form class="stack" @submit.prevent="submit" @input="renew">
+  <form :ref="attach" class="stack" @submit.prevent="submit">
     <div>
       <p class="quiet">
         {{ monthsOf(bill?.lines ?? []) }}

@@ -23,8 +23,8 @@ const all = computed({
   set: (on) => (ticked.value = on ? checks.value.map((it) => it.id) : []),
 })
 
-async function confirm(requestId: string) {
-  await post('/api/identity-checks', { requestId, ids: ids.value })
+async function confirm() {
+  await post('/api/identity-checks', { ids: ids.value })
   open.value = false
   emit('done')
 }

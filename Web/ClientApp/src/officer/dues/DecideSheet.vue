@@ -16,8 +16,8 @@ const topic = topicOf(props.request)
 const isFinding = kind === 'case' || kind === 'dispute'
 const hasGuidance = isFinding || kind === 'identity' || kind === 'ownBase' || kind === 'ownCash'
 
-async function decide(requestId: string) {
-  await post('/api/dues/requests/{id}', { requestId, ...form }, { id: props.request.id })
+async function decide() {
+  await post('/api/dues/requests/{id}', form, { id: props.request.id })
   emit('close')
 }
 </script>

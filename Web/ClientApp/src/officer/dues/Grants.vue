@@ -15,13 +15,9 @@ const { t, span } = useMoney()
 const form = ref<{ grant: DuesRequest; whole: boolean; from: string; reason: string }>()
 const titleOf = (it: DuesRequest) => `${it.name} · ${t(`dues.requests.${it.kind}`)}`
 
-async function end(requestId: string) {
+async function end() {
   const { grant, whole, from, reason } = form.value!
-  await post(
-    '/api/dues/requests/{id}/end',
-    { requestId, reason, from: whole ? undefined : from },
-    { id: grant.id },
-  )
+  await post('/api/dues/requests/{id}/end', { reason, from: whole ? undefined : from }, { id: grant.id })
   form.value = undefined
   emit('ended')
 }

@@ -5,13 +5,13 @@ import { get } from '@/shared/api/http'
 import type { DuesRequest } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import ConfirmMany from './ConfirmMany.vue'
 import DecideSheet from './DecideSheet.vue'
 
 /** Members whose account an officer has reset, to be confirmed in person. The dues worklist has them while dues are on. */
 const { t, date } = useFormat()
-const list = useList(async () => ({ items: await get('/api/identity-checks') }))
+const list = usePaged(async () => ({ items: await get('/api/identity-checks') }))
 const chosen = shallowRef<DuesRequest>()
 
 function close() {

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { readOffices } from '@/member/organisation/rights/api'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 
 /** The first step towards dues in a new hub: only a finance officer sets the bases. */
 const props = defineProps<{ id: string }>()
-const { data } = useLoaded(() => readOffices(props.id))
+const { data } = useReader(() => readOffices(props.id), { key: () => props.id })
 </script>
 
 <template>

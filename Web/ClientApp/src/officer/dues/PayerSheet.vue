@@ -19,7 +19,6 @@ const props = defineProps<{ member: string; name: string }>()
 const emit = defineEmits<{ close: [] }>()
 const { t, month, monthsOf, amount, baseText } = useMoney()
 const payer = figuresOf(() => post('/api/members/{id}/dues/look', {}, { id: props.member }))
-void payer.load()
 const next = ref<'base' | 'proposal'>()
 const voiding = ref<Draft>()
 /** One's own base is only proposed. */

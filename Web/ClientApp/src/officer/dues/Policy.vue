@@ -30,15 +30,14 @@ const all = useFigures(() => get('/api/dues/policies'))
 const policy = ref<DuesPolicy>()
 const rate = ref<{ currency: string; month: string; millionths?: number }>()
 
-async function save(requestId: string) {
+async function save() {
   if (rate.value)
     await post('/api/dues/rates', {
-      requestId,
       month: rate.value.month,
       currency: rate.value.currency.toUpperCase(),
       millionths: rate.value.millionths!,
     })
-  else await post('/api/dues/policies', { requestId, policy: policy.value! })
+  else await post('/api/dues/policies', { policy: policy.value! })
   policy.value = rate.value = undefined
   await all.load()
 }

@@ -3,9 +3,9 @@ import { computed } from 'vue'
 import { post } from '@/shared/api/http'
 import type { DuesRefund } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useMoney } from '@/member/dues/money'
 import ConcernRow from '@/member/now/ConcernRow.vue'
+import { useCommand } from '@/shared/forms/useCommand'
 
 /** A refund that has not gone through. Only one that Hub has given up can be acted on. */
 const props = defineProps<{ refund: DuesRefund; line: string }>()
@@ -15,7 +15,7 @@ const word = computed(() => {
   if (props.refund.state === 'failed') return 'funds.refundFailed'
   return props.refund.state === 'processing' ? 'funds.refundSlow' : 'funds.refundStuck'
 })
-const { busy, refusal, submit } = useSubmit(() =>
+const { busy, refusal, submit } = useCommand(() =>
   post('/api/dues/refunds/{id}/retry', {}, { id: props.refund.id }),
 )
 </script>

@@ -10,7 +10,9 @@ import FigureTable from '@/officer/dues/funds/FigureTable.vue'
 
 const props = defineProps<{ id: string }>()
 const month = ref(monthFromNow())
-const desk = useFigures(() => get('/api/nodes/{id}/dues', { id: props.id, month: month.value }), [month])
+const desk = useFigures(() => get('/api/nodes/{id}/dues', { id: props.id, month: month.value }), {
+  key: () => [month.value, props.id],
+})
 const sumOf = ({ fen, rounded }: DuesSum) => (fen === undefined ? '—' : figure(fen, rounded))
 
 /** Only the signs that the table shows are explained. */

@@ -20,7 +20,9 @@ import RefundRow from './RefundRow.vue'
 const props = defineProps<{ desk: MoneyDesk }>()
 const { t, date, amount } = useMoney()
 const session = useSession()
-const work = useFigures(() => get('/api/nodes/{id}/dues', { id: props.desk.id }))
+const work = useFigures(() => get('/api/nodes/{id}/dues', { id: props.desk.id }), {
+  key: () => props.desk.id,
+})
 const request = ref<DuesRequest>()
 const wrong = ref<WrongReceipt>()
 const draft = ref<Draft>()

@@ -3,11 +3,11 @@ import { watch } from 'vue'
 import Matter from '@/officer/org/Matter.vue'
 import { get } from '@/shared/api/http'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import { useDesk } from '@/shared/stores/desk'
 
 /** What the organisations below are waiting for, oldest first. */
-const list = useList(async () => ({ items: await get('/api/approvals') }))
+const list = usePaged(async () => ({ items: await get('/api/approvals') }))
 const desk = useDesk()
 watch(() => desk.matters, list.load)
 </script>

@@ -3,8 +3,8 @@ import { computed } from 'vue'
 import { decideCorrection } from '@/member/registry/data/api'
 import type { DeskName, MatterView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { useNow } from '@/shared/live/clock'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import { useDesk } from '@/shared/stores/desk'
@@ -28,8 +28,8 @@ const limit = computed(() => {
 const isNewPhone = computed(
   () => props.matter.kind === 'correction' && props.matter.variant === 'phone' && props.who,
 )
-const { busy, refusal, submit } = useSubmit(async (requestId) => {
-  await decideCorrection(props.who!.id, requestId, true, '')
+const { busy, refusal, submit } = useCommand(async () => {
+  await decideCorrection(props.who!.id, true, '')
   await desk.load()
 })
 </script>

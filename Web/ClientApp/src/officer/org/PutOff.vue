@@ -35,9 +35,9 @@ const choices = computed(() => {
     }))
 })
 const begin = (back: boolean, first: MatterView) => (form.value = { back, key: keyOf(first), days: 1 })
-async function send(requestId: string) {
+async function send() {
   const [{ kind, node }, { back, days }] = [line.value!, form.value!]
-  await post('/api/desk/put-off', { requestId, kind, node, days: back ? 0 : days })
+  await post('/api/desk/put-off', { kind, node, days: back ? 0 : days })
   form.value = undefined
   await desk.load()
 }

@@ -4,8 +4,8 @@ import { post } from '@/shared/api/http'
 import type { DroppedCount } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import TooLong from '@/shared/components/TooLong.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 
 /** An item's text. Files, pictures and formatted pastes are converted by the hub and inserted at the cursor. */
 const props = defineProps<{
@@ -38,7 +38,7 @@ function insert(lines: string) {
   const after = body.value.slice(selectionEnd).replace(/^\n/, '')
   body.value = [before, lines, after].filter(Boolean).join('\n')
 }
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit } = useCommand(async () => {
   let lines = source.plain
   dropped.value = undefined
   try {

@@ -1,16 +1,15 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { get, post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { DeskItemView, StudyColumn, StudyDeskView } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
+import type { DeskItemView, StudyColumn } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { studyId } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { COLUMNS, publishes } from '@/member/study/columns'
@@ -28,26 +27,20 @@ const session = useSession()
 const nodes = computed(() => publishes(session.me?.offices ?? []))
 const node = ref(String(route.query.node ?? nodes.value[0]?.node ?? ''))
 const week = ref(typeof route.query.week === 'string' ? route.query.week : undefined)
-const view = shallowRef<StudyDeskView>()
-const refusal = ref<Refusal>()
 const isBelow = computed(() => !!node.value && nodes.value.every((it) => it.node !== node.value))
-let asked = 0
 
-async function load() {
-  if (!node.value) return
-  const turn = ++asked
-  try {
-    const read = await get('/api/nodes/{id}/study', { id: node.value, week: week.value })
-    if (turn === asked) [view.value, refusal.value] = [read, undefined]
-  } catch (error) {
-    if (turn === asked) refusal.value = refusalOf(error)
-  }
-}
+const {
+  data: view,
+  refusal,
+  load,
+} = useReader(
+  async () => (node.value ? get('/api/nodes/{id}/study', { id: node.value, week: week.value }) : undefined),
+  { key: () => [node.value, week.value] },
+)
 watch(
   [node, week],
   () => {
     void router.replace({ query: { node: node.value, week: week.value } })
-    void load()
   },
   { immediate: true },
 )
@@ -96,17 +89,13 @@ function set() {
   reviewers.value = view.value?.reviewers ?? 1
   settings.value = true
 }
-async function keep(requestId: string) {
+async function keep() {
   if (reviewers.value !== view.value?.reviewers)
-    await post(
-      '/api/nodes/{id}/study/reviewers',
-      { requestId, reviewers: reviewers.value },
-      { id: node.value },
-    )
+    await post('/api/nodes/{id}/study/reviewers', { reviewers: reviewers.value }, { id: node.value })
   if (studio.value.trim())
     await post(
       '/api/nodes/{id}/study/studios',
-      { requestId: `${requestId}-s`, id: studyId(), name: studio.value, about: about.value },
+      { name: studio.value, about: about.value },
       { id: node.value },
     )
   studio.value = about.value = ''
@@ -210,10 +199,7 @@ async function keep(requestId: string) {
             <ActButton
               :label="t('study.desk.giveBack')"
               testid="study-give-back"
-              :run="
-                (requestId) =>
-                  post('/api/nodes/{id}/study/give-back', { requestId, item: it.id }, { id: node })
-              "
+              :run="() => post('/api/nodes/{id}/study/give-back', { item: it.id }, { id: node })"
               @done="load"
             >
               <p>{{ it.title }}</p>

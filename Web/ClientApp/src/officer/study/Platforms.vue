@@ -1,14 +1,12 @@
 <script setup lang="ts">
 import { computed, shallowRef } from 'vue'
-import { get, post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { PlatformPost, PlatformsView } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
+import { post } from '@/shared/api/http'
+import type { PlatformPost } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { requestId } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
+import { useGet } from '@/shared/reading/useGet'
 
 /** An item's copies on other platforms, and what is left to do by hand. */
 const props = defineProps<{ id: string }>()
@@ -19,18 +17,8 @@ const ROUTES = {
   removed: '/api/study/items/{id}/platforms/removed',
 } as const
 const { t } = useFormat()
-const view = shallowRef<PlatformsView>()
-const refusal = shallowRef<Refusal>()
+const { data: view, refusal, load } = useGet(ROUTES.post, () => ({ id: props.id }))
 const asking = shallowRef<{ platform: PlatformPost['platform']; act: keyof typeof ROUTES }>()
-
-async function load() {
-  try {
-    view.value = await get(ROUTES.post, { id: props.id })
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
 useNotice(['study'], load, () => props.id)
 
 const rows = computed(() =>
@@ -47,7 +35,7 @@ const hrefOf = (url: string) => (url.startsWith('https:') ? `/leave?to=${encodeU
 
 async function send() {
   const { act, platform } = asking.value!
-  await post(ROUTES[act], { requestId: requestId(), platform }, { id: props.id })
+  await post(ROUTES[act], { platform }, { id: props.id })
   await load()
 }
 </script>

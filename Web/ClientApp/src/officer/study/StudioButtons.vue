@@ -18,7 +18,7 @@ const form = ref(seen(props.studio))
       :label="$t('study.desk.editStudio')"
       :confirm="$t('act.save')"
       testid="studio-correct"
-      :run="(requestId) => post('/api/study/studios/{id}/correct', { requestId, ...form }, { id: studio.id })"
+      :run="() => post('/api/study/studios/{id}/correct', form, { id: studio.id })"
       @open="form = seen(studio)"
       @done="emit('done')"
     >
@@ -28,7 +28,7 @@ const form = ref(seen(props.studio))
     <ActButton
       :label="$t('study.desk.removeStudio')"
       testid="studio-remove"
-      :run="(requestId) => post('/api/study/studios/{id}/remove', { requestId }, { id: studio.id })"
+      :run="() => post('/api/study/studios/{id}/remove', {}, { id: studio.id })"
       @done="emit('done')"
     >
       <p>{{ studio.name }}</p>

@@ -6,10 +6,9 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { useNow } from '@/shared/live/clock'
-import { requestId as newRequestId } from '@/shared/live/ids'
 import { ProseText } from '@/member/study/ProseText'
 import { COLUMNS, TOPICS } from '@/member/study/columns'
 import { difference } from './difference'
@@ -43,14 +42,14 @@ const state = computed(() => {
   return t(`study.desk.states.${it.stage === 'review' ? 'review' : it.version ? 'changing' : 'writing'}`)
 })
 
-async function step(name: Step, requestId: string) {
+async function step(name: Step) {
   if (!(await work.save())) return
-  await post(`/api/study/items/{id}/${name}`, { requestId, revision: work.seen.value }, { id: props.id })
+  await post(`/api/study/items/{id}/${name}`, { revision: work.seen.value }, { id: props.id })
   await work.load()
 }
-const submit = useSubmit((requestId) => step('submit', requestId))
-const release = useSubmit((requestId) => step('release', requestId))
-const sign = useSubmit((requestId) => step('sign', requestId))
+const submit = useCommand(() => step('submit'))
+const release = useCommand(() => step('release'))
+const sign = useCommand(() => step('sign'))
 const refusal = computed(
   () => work.refusal.value ?? submit.refusal.value ?? release.refusal.value ?? sign.refusal.value,
 )
@@ -67,7 +66,7 @@ async function ask(what: Why) {
 async function why(reason: string) {
   await post(
     `/api/study/items/{id}/${asking.value!}`,
-    { requestId: newRequestId(), revision: work.seen.value, why: reason },
+    { revision: work.seen.value, why: reason },
     { id: props.id },
   )
   await work.load()

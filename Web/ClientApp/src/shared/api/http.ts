@@ -1,6 +1,6 @@
 import type { Reply } from './commands/command'
 import { deliver } from './commands/deliver'
-import { commandOf } from './commands/overHttp'
+import { describeFile, sendJson, type MakingRoute } from './commands/overHttp'
 import {
   INTERCEPTED,
   RefusedError,
@@ -32,6 +32,14 @@ type Body<O> = O extends { requestBody?: { content: { 'application/json': infer 
 export type Asked<P extends Route<'post'>> = Body<paths[P]['post']>
 type Json<R> = R extends { content: { 'application/json': infer A } } ? A : undefined
 type Answer<O> = O extends { responses: infer R } ? Json<R[keyof R & (200 | 201 | 204)]> : never
+
+export type GetRoute = Route<'get'>
+export type GetParts<P extends GetRoute> = Rest<paths[P]['get']>
+export type GetAnswer<P extends GetRoute> = Answer<paths[P]['get']>
+type PostAnswer<P extends Route<'post'>> = P extends MakingRoute
+  ? Made<Answer<paths[P]['post']>>
+  : Answer<paths[P]['post']>
+type Made<A> = (A extends object ? A : unknown) & { id: string }
 
 type Listener = (error: RefusedError) => void
 const listeners = new Set<Listener>()
@@ -103,18 +111,16 @@ function read(path: string): Promise<unknown> {
 }
 
 const ATTEMPTS_WHEN_BUSY = 4
+const isFile = (body: unknown) => body instanceof Blob || body instanceof FormData
 
-/** Without the types, for the few routes that take headers of their own. */
+/** Without types and ids, for the few routes that take headers of their own. */
 export async function call(
   method: string,
   path: string,
   body?: unknown,
   own?: Record<string, string>,
 ): Promise<unknown> {
-  const strictly = (path: string, body: unknown) =>
-    exchange(method, path, body, { ...own, 'X-Hub-Strict': '1' })
-  const command = method === 'POST' && commandOf(path, body, strictly)
-  return command ? deliver(command) : (await exchange(method, path, body, own)).answer
+  return (await exchange(method, path, body, own)).answer
 }
 
 async function exchange(
@@ -126,8 +132,7 @@ async function exchange(
 ): Promise<Reply> {
   const headers: Record<string, string> = { Accept: 'application/json', ...own }
   if (method !== 'GET') headers['X-Hub-Client'] = '1'
-  const isFile = body instanceof Blob || body instanceof FormData
-  if (body !== undefined && !isFile) headers['Content-Type'] = 'application/json'
+  if (body !== undefined && !isFile(body)) headers['Content-Type'] = 'application/json'
   let response: Response
   let text: string
   try {
@@ -136,7 +141,7 @@ async function exchange(
       headers,
       credentials: 'same-origin',
       cache: 'no-store',
-      body: isFile ? body : toJson(body),
+      body: isFile(body) ? body : toJson(body),
     })
     text = await response.text()
   } catch {
@@ -187,10 +192,32 @@ export const link = <P extends Route<'get'> | Route<'post'>>(
 ) => fill(route, parts)
 export const get = <P extends Route<'get'>>(route: P, ...[parts]: Rest<paths[P]['get']>) =>
   read(fill(route, parts)) as Promise<Answer<paths[P]['get']>>
-export const post = <P extends Route<'post'>>(
+
+const STRICT = { 'X-Hub-Strict': '1' }
+
+/** Adds the command's id, and the `id` of what it makes. A file is sent as it is: `storeFile` makes it a command. */
+export function post<P extends Route<'post'>>(
   route: P,
   body: Body<paths[P]['post']>,
   ...[parts]: Rest<paths[P]['post']>
-) => call('POST', fill(route, parts), body) as Promise<Answer<paths[P]['post']>>
+): Promise<PostAnswer<P>> {
+  const path = fill(route, parts)
+  const send = (it: object, isStrict = false) => exchange('POST', path, it, isStrict ? STRICT : {})
+  return (isFile(body) ? call('POST', path, body) : sendJson(route, path, body as object, send)) as Promise<
+    PostAnswer<P>
+  >
+}
+
+export function storeFile<P extends Route<'post'>>(
+  route: P,
+  file: Blob | FormData,
+  ...[parts]: Rest<paths[P]['post']>
+): Promise<PostAnswer<P>> {
+  const send = (requestId: string) => exchange('POST', fill(route, { ...parts, requestId }), file, STRICT)
+  return deliver({ place: fill(route, parts), content: describeFile(file), isFile: true, send }) as Promise<
+    PostAnswer<P>
+  >
+}
+
 export const del = <P extends Route<'delete'>>(route: P, ...[parts]: Rest<paths[P]['delete']>) =>
   call('DELETE', fill(route, parts)) as Promise<Answer<paths[P]['delete']>>

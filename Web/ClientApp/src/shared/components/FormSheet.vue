@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { Refusal } from '@/shared/api/wire'
+import DraftNote from '@/shared/forms/DraftNote.vue'
+import { useForm } from '@/shared/forms/useForm'
 import RefusalNote from './RefusalNote.vue'
 import Sheet from './Sheet.vue'
-import { useSubmit } from './useSubmit'
 
 /** A sheet with one form: its fields in the slot, why it was refused, what it does, and the way out. */
 const props = defineProps<{
@@ -19,33 +20,60 @@ const props = defineProps<{
   foot?: 'wide'
   /** What the fields themselves were refused, such as a search. */
   fault?: Refusal
-  run: (requestId: string) => Promise<unknown>
+  /** Keeps a draft (`FormOptions`). A text says what the form is about, where its page has several. */
+  draft?: boolean | string
+  run: () => Promise<unknown>
 }>()
 const emit = defineEmits<{ close: [] }>()
-const { busy, refusal, submit, renew } = useSubmit((requestId) => props.run(requestId), { staysFilled: true })
-const form = ref<HTMLFormElement>()
+const {
+  busy,
+  refusal,
+  submit,
+  attach,
+  element,
+  draft: kept,
+  wouldLoseText,
+} = useForm(() => props.run(), {
+  draft: props.draft ? `${props.testid}.${props.draft}` : undefined,
+})
+const isAsking = ref(false)
+const close = () => (wouldLoseText() ? (isAsking.value = true) : emit('close'))
+function discard() {
+  isAsking.value = false
+  emit('close')
+}
 /** For a second button, which does something else with what is filled in. */
-const press = (send: () => unknown) => form.value!.reportValidity() && send()
+const press = (send: () => unknown) => element.value!.reportValidity() && send()
 </script>
 
 <template>
-  <Sheet :title="title" @close="emit('close')">
-    <form ref="form" class="stack" @submit.prevent="blocked || submit()" @input="renew">
+  <Sheet :title="title" @close="close">
+    <form :ref="attach" class="stack" @submit.prevent="blocked || submit()">
+      <DraftNote :draft="kept" />
       <slot />
       <RefusalNote :refusal="refusal ?? fault" />
       <div class="foot" :class="foot ? 'stack' : 'pair'">
-        <button v-if="!foot" type="button" class="button" @click="emit('close')">
+        <button v-if="!foot" type="button" class="button" @click="close">
           {{ cancel ?? $t('act.cancel') }}
         </button>
         <button class="button primary" :aria-busy="busy" :disabled="blocked" :data-testid="testid">
           {{ confirm }}
         </button>
         <slot name="also" :press="press" />
-        <button v-if="foot" type="button" class="button" @click="emit('close')">
+        <button v-if="foot" type="button" class="button" @click="close">
           {{ cancel ?? $t('act.cancel') }}
         </button>
       </div>
     </form>
+    <Sheet v-if="isAsking" :title="$t('saving.unsent')" data-testid="unsent" @close="isAsking = false">
+      <p>{{ $t('saving.leave') }}</p>
+      <button type="button" class="button primary" data-testid="unsent-stay" @click="isAsking = false">
+        {{ $t('saving.stay') }}
+      </button>
+      <button type="button" class="button" data-testid="unsent-discard" @click="discard">
+        {{ $t('saving.discard') }}
+      </button>
+    </Sheet>
   </Sheet>
 </template>
 

@@ -4,12 +4,14 @@ import { UNREACHABLE } from '@/shared/api/refusal'
 import { unreachable } from '@/shared/api/unreachable'
 import type { Refusal } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
+import { useSaid } from '@/shared/reading/readings'
 
 /** Why something was refused, in the language in use; each wrong field on a line of its own. */
 const props = defineProps<{ refusal?: Refusal }>()
 const { say } = useFormat()
 const lost = computed(() => props.refusal?.rule === UNREACHABLE.rule)
 const passed = computed(() => lost.value && toRaw(props.refusal) !== unreachable.value)
+useSaid(() => (passed.value && !unreachable.value ? undefined : props.refusal))
 watch(
   () => props.refusal,
   (it) => lost.value && (unreachable.value = toRaw(it)),

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-import { onBeforeUnmount, onMounted, ref, useId } from 'vue'
+import { onBeforeUnmount, onMounted, ref, useId, watch } from 'vue'
+import { isHeld } from '@/shared/forms/unsent'
+import UnreadLine from '@/shared/reading/UnreadLine.vue'
 
 /**
  * A sheet from the bottom on phones, a dialog on wide screens. The native element keeps focus inside, closes on
@@ -9,9 +11,26 @@ defineProps<{ title: string; wide?: boolean }>()
 const emit = defineEmits<{ close: [] }>()
 const dialog = ref<HTMLDialogElement>()
 const heading = useId()
-onMounted(() => dialog.value?.showModal())
+let isLeaving = false
+function show() {
+  if (isHeld.value) return
+  // One that has been out of the document is open, but no longer modal.
+  dialog.value?.removeAttribute('open')
+  dialog.value?.showModal()
+}
+onMounted(show)
+watch(isHeld, show, { flush: 'post' })
+/** The browser may close it without asking. If its owner keeps it, to ask about typed text, it comes back. */
+function closed() {
+  if (isLeaving || isHeld.value || dialog.value?.open) return
+  show()
+  emit('close')
+}
 // Only one that is closed hands the focus back to what opened it.
-onBeforeUnmount(() => dialog.value?.close())
+onBeforeUnmount(() => {
+  isLeaving = true
+  dialog.value?.close()
+})
 
 // Escape closes it at once: the browser's own `close` comes later and could hit a sheet that was opened since.
 // A tap beside the sheet closes it. One that began inside, as selecting text does, leaves it open, and so does anything typed.
@@ -25,13 +44,14 @@ const leave = () => tap.beside && !tap.typed && emit('close')
     :class="{ roomy: wide }"
     :aria-labelledby="heading"
     @cancel.self.prevent="emit('close')"
-    @close="emit('close')"
+    @close="closed"
     @pointerdown="tap.beside = $event.target === dialog"
     @input="tap.typed = true"
     @click.self="leave"
   >
     <div class="body stack">
       <h2 :id="heading">{{ title }}</h2>
+      <UnreadLine />
       <slot />
     </div>
   </dialog>

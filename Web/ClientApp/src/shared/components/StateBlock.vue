@@ -4,11 +4,13 @@ import { isLasting, isOutage, UNREACHABLE } from '@/shared/api/refusal'
 import { reconnects } from '@/shared/api/unreachable'
 import type { Refusal } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
+import { useSaid } from '@/shared/reading/readings'
 
 /** What a screen shows when it has nothing to show: why, and what to do. */
 const props = defineProps<{ title?: string; text?: string; refusal?: Refusal; retry?: boolean }>()
 const emit = defineEmits<{ retry: [] }>()
 const { t, say } = useFormat()
+useSaid(() => props.refusal)
 watch(reconnects, () => props.retry && isOutage(props.refusal) && emit('retry'))
 </script>
 

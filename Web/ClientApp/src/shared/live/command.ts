@@ -4,23 +4,19 @@ import { unreachable } from '@/shared/api/unreachable'
 import type { Ack } from '@/shared/api/wire'
 import type { LiveConnection } from './connection'
 
-/** The methods that store what somebody typed, and which of their arguments holds the client id. */
+/** The methods that store what somebody typed, and where their client id is put in. */
 const ID_AT: Record<string, number> = { Post: 1, Ask: 1, Decide: 1, Edit: 2 }
 
 /** A hub method that answers an acknowledgement: resolves once it is committed, throws the refusal otherwise. */
 export function command(connection: LiveConnection, method: string, ...args: unknown[]): Promise<Ack> {
   const at = ID_AT[method]
   if (at === undefined) return invoke(connection, method, args)
-  const holder = args[at] as string | { clientId: string }
-  const under = (clientId: string) => [
-    ...args.slice(0, at),
-    typeof holder === 'string' ? clientId : { ...holder, clientId },
-    ...args.slice(at + 1),
-  ]
+  const [before, rest] = [args.slice(0, at), args.slice(at)]
+  const under = (clientId: string) =>
+    method === 'Post' ? [...before, { ...(rest[0] as object), clientId }] : [...before, clientId, ...rest]
   return deliver({
-    place: [method, ...args.slice(0, at)].join(' '),
-    id: typeof holder === 'string' ? holder : holder.clientId,
-    content: { ...under('') },
+    place: [method, ...before].join(' '),
+    content: rest,
     send: (id) => invoke(connection, method, under(id)).then((answer) => ({ answer, repeat: answer.repeat })),
   }) as Promise<Ack>
 }

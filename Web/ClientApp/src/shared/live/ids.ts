@@ -22,18 +22,7 @@ export const isChat = (id: string) => id.startsWith('chat-')
 export const hallOf = (id: string): string | undefined => /^grp-(.+)-\d+-\d+$/.exec(id)?.[1]
 /** Drafts for a gathering's groups are kept in one place, where the hall finds them afterwards. */
 export const groupPlace = (hall: string): string => `grp-${hall}`
-
-/** Chosen by the device, so that a transfer sent twice opens one case. */
-export const transferId = () => `t-${randomId()}`
 export const isTransfer = (id: string) => id.startsWith('t-')
-export const cardId = () => `c-${randomId()}`
-
-/** Chosen by the device, so that a summons sent twice opens one gathering. */
-export const gatheringId = () => `g-${randomId()}`
-
-/** Chosen by the device, so that founding twice founds one. */
-export const virtualId = () => `v-${randomId()}`
-export const groupId = () => `l-${randomId()}`
 
 /** Chosen by the device, so that an item saved twice is one item. */
 export const studyId = () => `s-${randomId()}`

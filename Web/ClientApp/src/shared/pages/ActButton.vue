@@ -11,7 +11,8 @@ const props = defineProps<{
   confirm?: string
   primary?: boolean
   blocked?: boolean
-  run: (requestId: string) => Promise<unknown>
+  draft?: boolean | string
+  run: () => Promise<unknown>
 }>()
 const emit = defineEmits<{ open: []; done: [] }>()
 const open = ref(false)
@@ -20,9 +21,9 @@ function show() {
   emit('open')
   open.value = true
 }
-async function send(requestId: string) {
+async function send() {
   // After a refusal too, so that the page shows who was first.
-  await props.run(requestId).finally(() => emit('done'))
+  await props.run().finally(() => emit('done'))
   open.value = false
 }
 </script>
@@ -37,6 +38,7 @@ async function send(requestId: string) {
     :confirm="confirm ?? label"
     :testid="`${testid}-send`"
     :blocked="blocked"
+    :draft="draft"
     :run="send"
     @close="open = false"
   >

@@ -9,7 +9,7 @@ import TextField from './TextField.vue'
 /** Corrects something or takes it back, with a reason. The slot holds the corrected fields, or what is taken back. */
 defineProps<{
   kind: AmendmentKind
-  run: (asked: { requestId: string; reason: string }) => Promise<unknown>
+  run: (asked: { reason: string }) => Promise<unknown>
 }>()
 const emit = defineEmits<{ open: []; done: [] }>()
 const { say } = useFormat()
@@ -25,7 +25,7 @@ function open() {
   <ActButton
     :label="say(AMENDMENTS[kind])"
     :testid="`amend-${kind}`"
-    :run="(requestId) => run({ requestId, reason })"
+    :run="() => run({ reason })"
     @open="open"
     @done="emit('done')"
   >

@@ -2,7 +2,7 @@
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
-import type { List } from './useList'
+import type { List } from '@/shared/reading/usePaged'
 
 /** A page with one list: what it is, filters, and the rows, or why there are none. */
 const props = defineProps<{

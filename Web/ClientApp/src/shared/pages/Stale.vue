@@ -4,6 +4,7 @@ import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useSaid } from '@/shared/reading/readings'
 
 /** Says why a page could not be read again, and how old the things on it are. */
 const {
@@ -18,6 +19,7 @@ const {
 }>()
 const emit = defineEmits<{ retry: [] }>()
 const { say, clock, dayClock } = useFormat()
+useSaid(() => refusal)
 
 function age(at: number): string {
   const time = look === 'list' ? clock(at) : dayClock(at)

@@ -1,4 +1,5 @@
-import { ref, watch, type Ref } from 'vue'
+import { onScopeDispose, ref, watch, type Ref } from 'vue'
+import { keptTexts } from '@/shared/forms/unsent'
 import { draftKey } from '@/shared/live/outboxStore'
 import { deviceStorage } from '@/shared/storage'
 import { useSession } from '@/shared/stores/session'
@@ -9,6 +10,8 @@ export function useKeptText(place: string, initial = ''): { text: Ref<string>; f
   const text = ref(deviceStorage.getItem(key) ?? initial)
   const forget = () => deviceStorage.removeItem(key)
   watch(text, (now) => (now === initial ? forget() : deviceStorage.setItem(key, now)), { flush: 'sync' })
+  keptTexts.add(text)
+  onScopeDispose(() => keptTexts.delete(text), true)
   return { text, forget }
 }
 

@@ -7,7 +7,10 @@ import Loading from '@/shared/components/Loading.vue'
 import ConnectionLine from '@/shared/components/ConnectionLine.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import WaitingToEnter from '@/shared/components/WaitingToEnter.vue'
+import HeldPage from '@/shared/forms/HeldPage.vue'
+import { isHeld } from '@/shared/forms/unsent'
 import { linkedRoom } from '@/shared/live/entrance'
+import UnreadLine from '@/shared/reading/UnreadLine.vue'
 import { deviceStorage } from '@/shared/storage'
 import { useLive } from '@/shared/stores/live'
 import { OFFLINE_WEEK, useSession } from '@/shared/stores/session'
@@ -25,6 +28,7 @@ const router = useRouter()
 const session = useSession()
 const SwitchedOff = defineAsyncComponent(() => import('@/shared/places/SwitchedOff.vue'))
 const UnsentLine = defineAsyncComponent(() => import('./UnsentLine.vue'))
+const SignInAgain = defineAsyncComponent(() => import('@/public/organisation/sign-in/SignInAgain.vue'))
 const live = useLive()
 // The room's page has to be there first, so that the greeting takes its seat too.
 if (linkedRoom) live.connection.notBefore = Promise.allSettled([router.isReady()]).then(() => nextTick())
@@ -34,6 +38,8 @@ const reload = () => location.reload()
 const nav = computed(() => session.state === 'in' && !session.me?.mustChange && !route.meta.bare)
 /** A device that was signed in last time keeps the side bar's place free, so that the page does not move. */
 const expectsNav = computed(() => session.state === 'unknown' && deviceStorage.getItem(OFFLINE_WEEK) !== null)
+/** Operators have a sign-in of their own. */
+const waitsForMember = computed(() => isHeld.value && !route.meta.admin)
 const here = computed(() => sitemap.value?.locate(sitemap.value.places, session, route.path))
 provide(HERE, here)
 
@@ -49,10 +55,10 @@ watch(
   (governs) => governs && loadSitemap(true).catch(() => undefined),
 )
 watch(
-  () => [session.state, session.first] as const,
-  ([state, first]) => {
+  () => [session.state, session.first, isHeld.value] as const,
+  ([state, first, held]) => {
     // Until the first screen is known the router itself decides where to.
-    if (!route.matched.length) return
+    if (!route.matched.length || held) return
     if (state === 'out' && !route.meta.open)
       void router.replace({ name: 'sign-in', query: route.fullPath === '/' ? {} : { to: route.fullPath } })
     else if (first && route.name !== first) void router.replace({ name: first })
@@ -63,7 +69,10 @@ watch(
 <template>
   <a class="skip" href="#main">{{ $t('app.skip') }}</a>
   <p class="sr-only" aria-live="polite">{{ arrival }}</p>
-  <div class="frame" :class="{ nav: nav || expectsNav, full: route.meta.full, rail: route.meta.full }">
+  <div
+    class="frame"
+    :class="{ nav: nav || expectsNav, full: route.meta.full && !isHeld, rail: route.meta.full }"
+  >
     <NavBar v-if="nav" />
     <div class="content">
       <UpdatePrompt v-if="!route.meta.bare" />
@@ -74,6 +83,7 @@ watch(
         <ConnectionLine v-if="!route.meta.full" />
         <UnsentLine v-if="!route.meta.full && live.queued && live.status === 'live'" />
       </template>
+      <UnreadLine v-if="!isHeld && live.hasNetwork" />
       <StateBlock v-if="pageFault" :refusal="pageFault" retry data-testid="page-fault" @retry="reload" />
       <component
         :is="sitemap!.PlaceHeader"
@@ -90,14 +100,16 @@ watch(
           <Loading v-else :rows="6" />
         </div>
         <SwitchedOff v-else-if="here?.isOff" />
-        <RouterView v-else v-slot="{ Component }">
-          <component
-            :is="Component"
-            v-if="Component"
-            :key="route.meta.split ? route.matched[0]?.path : route.path"
-          />
-          <div v-else class="page"><Loading :rows="6" /></div>
-        </RouterView>
+        <HeldPage v-else :held="waitsForMember"
+          ><RouterView v-slot="{ Component }">
+            <component
+              :is="Component"
+              v-if="Component"
+              :key="route.meta.split ? route.matched[0]?.path : route.path"
+            />
+            <div v-else class="page"><Loading :rows="6" /></div> </RouterView
+        ></HeldPage>
+        <SignInAgain v-if="waitsForMember" />
       </main>
       <component :is="call.bar" v-if="call" :key="call.room.id" :hall="call.room" :page="call.page" />
     </div>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, shallowReactive } from 'vue'
 import { prompts, type Earlier } from '@/shared/api/commands/command'
-import { differences } from '@/shared/api/commands/differences'
 import Sheet from '@/shared/components/Sheet.vue'
 
 /** What a person is told after a lost answer, above whichever form sent the command. */
@@ -26,8 +25,8 @@ const answer = (takes: boolean) => questions.shift()?.answer(takes)
 const versions = computed(() => {
   const { stored, present } = earlier.value!
   return [
-    { name: 'stored', texts: differences(stored, present) },
-    { name: 'present', texts: stored ? differences(present, stored) : [] },
+    { name: 'stored', texts: stored },
+    { name: 'present', texts: present },
   ].filter((it) => it.texts.length)
 })
 </script>

@@ -1,10 +1,12 @@
 import { defineStore } from 'pinia'
 import { computed, shallowRef } from 'vue'
 import * as api from '@/shared/api/own'
+import { isOutage, refusalOf } from '@/shared/api/refusal'
 import { afterCrowd } from '@/shared/live/crowd'
 
 /** When a gathering ends, thousands see their points in one moment: what was seen is told within half a minute. */
 const TELL_MS = 30_000
+const RETRY_MS = 10_000
 
 /** Drafts, what is muted and what was seen, as all devices of the member know it. */
 export const useOwn = defineStore('own', () => {
@@ -16,10 +18,14 @@ export const useOwn = defineStore('own', () => {
   /** Grows with each write that begins or ends: what was read beside one may be older than it. */
   let writes = 0
 
-  /** What cannot be read now is read with the next connection. */
+  let again: ReturnType<typeof setTimeout> | undefined
+
   async function load(): Promise<void> {
     const before = writes
-    const read = await api.readOwnState().catch(() => undefined)
+    const read = await api.readOwnState().catch((error: unknown) => {
+      clearTimeout(again)
+      if (isOutage(refusalOf(error))) again = setTimeout(load, (1 + Math.random()) * RETRY_MS)
+    })
     if (read && before === writes) state.value = read
   }
   async function write(work: Promise<void>): Promise<void> {
@@ -27,6 +33,7 @@ export const useOwn = defineStore('own', () => {
     await work.finally(() => writes++)
   }
   function end(): void {
+    clearTimeout(again)
     clearTimeout(timer)
     state.value = timer = undefined
     seen = 0

@@ -1,11 +1,12 @@
 import { defineStore } from 'pinia'
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { listenForRefusals } from '@/shared/api/http'
 import { RefusedError, refusalOf } from '@/shared/api/refusal'
 import type { OptionalPart } from '@/shared/api/schema'
 import { forgetUnsettled } from '@/shared/api/commands/unsettled'
 import * as api from '@/shared/api/session'
 import type { Me, Refusal } from '@/shared/api/wire'
+import { isHeld, hasUnsentText, startAnew } from '@/shared/forms/unsent'
 import { draftKey, outboxKey } from '@/shared/live/outboxStore'
 import { deviceStorage, tabStorage } from '@/shared/storage'
 
@@ -61,18 +62,21 @@ export const useSession = defineStore('session', () => {
 
   let last: string | undefined
   function began(answer: Me): void {
-    // Pages and stores still hold what the last person saw. Only a new start is sure to forget all of it.
-    if (last && last !== answer.member) return location.reload()
+    if (last && last !== answer.member) return startAnew()
     last = answer.member
     me.value = answer
+    if (state.value === 'out') isHeld.value = false
     state.value = 'in'
   }
   function ended(): void {
     deviceStorage.removeItem(OFFLINE_WEEK)
     deviceStorage.removeItem(OFFLINE_TODAY)
-    me.value = undefined
+    if (state.value === 'in') isHeld.value = hasUnsentText() && !location.pathname.startsWith('/admin')
+    // A page that is held stays as it is, so it goes on seeing its member.
+    if (!isHeld.value) me.value = undefined
     state.value = 'out'
   }
+  watch(isHeld, (held) => !held && state.value === 'out' && (me.value = undefined))
 
   /** Throws only where the hub cannot be reached: being signed out is an answer. */
   async function load(): Promise<void> {
@@ -97,6 +101,7 @@ export const useSession = defineStore('session', () => {
     deviceStorage.removeAll(draftKey(last!))
     forgetUnsettled()
     ended()
+    isHeld.value = false
   }
 
   async function changePassword(current: string, next: string): Promise<void> {

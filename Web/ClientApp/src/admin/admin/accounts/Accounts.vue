@@ -4,8 +4,8 @@ import { post } from '@/shared/api/http'
 import type { AccountState, AccountStep } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useForm } from '@/shared/forms/useForm'
 
 /** Shuts out whoever has taken over an account. There is no list and no name: the operator types the exact number. */
 const { t, dayClock } = useFormat()
@@ -17,7 +17,7 @@ async function take(step: AccountStep) {
   const answer = await post('/api/admin/accounts', { number: typed, step })
   if (typed === number.value) state.value = answer
 }
-const { busy, refusal, submit } = useSubmit(() => take('look'))
+const { busy, refusal, submit, attach } = useForm(() => take('look'))
 watch(number, () => (state.value = undefined))
 </script>
 
@@ -27,7 +27,7 @@ watch(number, () => (state.value = undefined))
       <h1>{{ t('accounts.title') }}</h1>
       <p class="quiet">{{ t('accounts.lead') }}</p>
     </header>
-    <form class="card stack" @submit.prevent="submit">
+    <form :ref="attach" class="card stack" @submit.prevent="submit">
       <div class="field">
         <label for="account-number">{{ t('accounts.number') }}</label>
         <input

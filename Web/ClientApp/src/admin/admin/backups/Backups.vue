@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import AdminPage from '@/admin/admin/AdminPage.vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useI18n } from '@/shared/i18n'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import DailyBackups from './DailyBackups.vue'
 
 /** Backups and upgrades are done on the server. Here they are seen, and a restored hub is let loose. */
 const { t, count, date, clock } = useFormat()
 const { te } = useI18n()
-const { data, refusal, load } = useLoaded(() => get('/api/admin/backups'))
+const { data, refusal, load } = useGet('/api/admin/backups')
 const confirming = ref(false)
 const confirm = () => post('/api/admin/backups/confirm', {}).then(load)
 const moment = (at: number) => `${date(at)} ${clock(at)}`

@@ -4,8 +4,8 @@ import { canPush, subscribe } from '@/member/notifications/notices/push'
 import { get, post } from '@/shared/api/http'
 import type { ChannelFigures, Trial } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useForm } from '@/shared/forms/useForm'
 
 /** How one channel does, and a message to oneself to see it. The address is kept for alarms. */
 const props = defineProps<{ figures: ChannelFigures; address: string }>()
@@ -16,7 +16,7 @@ const channel = computed(() => props.figures.channel)
 const typed = ref(props.address)
 const removes = computed(() => props.address !== '' && typed.value === '')
 const trial = shallowRef<Trial>()
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit, attach } = useForm(async () => {
   trial.value = undefined
   if (channel.value === 'webPush') return tryHere()
   if (typed.value !== props.address)
@@ -47,7 +47,7 @@ function plain(why: string | null | undefined) {
       {{ t('channels.failed', { n: count(figures.failed), at: dayClock(figures.failedAt) }) }}
       {{ plain(figures.why) }}
     </p>
-    <form @submit.prevent="submit">
+    <form :ref="attach" @submit.prevent="submit">
       <p v-if="channel === 'webPush'" class="field small quiet" aria-live="polite">
         {{ t(declined ? 'channels.declined' : 'channels.push') }}
       </p>

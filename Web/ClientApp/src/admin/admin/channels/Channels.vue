@@ -1,16 +1,15 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import AdminPage from '@/admin/admin/AdminPage.vue'
-import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import Channel from './Channel.vue'
 import ProviderErrors from './ProviderErrors.vue'
 
 /** How messages get out. */
 const { t } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/admin/channels'))
+const { data, refusal, load } = useGet('/api/admin/channels')
 const needsAction = computed(() => data.value?.errors.some((it) => it.kind === 'lasting' && !it.endedAt))
 </script>
 

@@ -2,24 +2,24 @@
 import { computed, onUnmounted, ref, watch } from 'vue'
 import AdminPage from '@/admin/admin/AdminPage.vue'
 import TablePreview from '@/member/core/tables/TablePreview.vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { DirectoryRun } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useCommand } from '@/shared/forms/useCommand'
+import { useGet } from '@/shared/reading/useGet'
 
 /** What is connected for signing in, and what the directory's runs came to: counts, never names. */
 const LOOK_MS = 2_000
 /** Each look keeps the session alive, so they come to an end. */
 const LOOKS_MOST = 90
 const { t, count, dayClock } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/admin/directory'))
+const { data, refusal, load } = useGet('/api/admin/directory')
 const latest = computed(() => data.value?.runs[0])
 const busy = computed(() => latest.value?.state === 'waiting' || latest.value?.state === 'running')
 const deciding = ref<'accept' | 'dismiss'>()
-const start = useSubmit(() => post('/api/admin/directory/runs', {}).then(() => load()))
+const start = useCommand(() => post('/api/admin/directory/runs', {}).then(() => load()))
 const decide = () =>
   post(
     '/api/admin/directory/runs/{id}',

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 import AdminPage from '@/admin/admin/AdminPage.vue'
 import Quarters from '@/officer/cases/sealed/Quarters.vue'
-import { get } from '@/shared/api/http'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** All that operators learn of confidential reports. */
-const { data, refusal, load } = useLoaded(() => get('/api/admin/disclosures'))
+const { data, refusal, load } = useGet('/api/admin/disclosures')
 </script>
 
 <template>

@@ -2,13 +2,13 @@
 import AdminPage from '@/admin/admin/AdminPage.vue'
 import { del } from '@/shared/api/http'
 import ActButton from '@/shared/pages/ActButton.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { certificateApi, reopenAt } from './api'
 import CertificateDetails from './CertificateDetails.vue'
 import SpeakersCard from './SpeakersCard.vue'
 
 const api = certificateApi('admin')
-const { data, refusal, load } = useLoaded(api.state)
+const { data, refusal, load } = useReader(api.state)
 const withdraw = async () => reopenAt((await del('/api/admin/certificate')).https.sharedOrigin)
 </script>
 

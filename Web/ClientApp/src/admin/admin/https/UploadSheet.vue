@@ -3,7 +3,7 @@ import { ref, shallowRef, watch } from 'vue'
 import type { CertificateFacts, CertificateUpload } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useForm } from '@/shared/forms/useForm'
 import { base64Of, reopenAt, type CertificateApi } from './api'
 import CertificateDetails from './CertificateDetails.vue'
 
@@ -35,7 +35,7 @@ async function check() {
   checked.value = { upload, facts: await props.api.check(upload) }
 }
 
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit, attach } = useForm(async () => {
   if (!checked.value) return check()
   const { https } = await props.api.install(checked.value.upload)
   reopenAt(https.secureOrigin ?? location.origin)
@@ -45,7 +45,7 @@ watch(files, () => (fault.value = refusal.value = undefined))
 
 <template>
   <Sheet :title="$t('https.upload')" @close="emit('close')">
-    <form class="stack" @submit.prevent="submit">
+    <form :ref="attach" class="stack" @submit.prevent="submit">
       <template v-if="checked">
         <p role="status">{{ $t('https.checked') }}</p>
         <CertificateDetails :facts="checked.facts" />

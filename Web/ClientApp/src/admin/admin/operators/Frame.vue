@@ -4,6 +4,8 @@ import { useRoute, useRouter } from 'vue-router'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import HeldPage from '@/shared/forms/HeldPage.vue'
+import { isHeld } from '@/shared/forms/unsent'
 import { usePrefs } from '@/shared/stores/prefs'
 import PasswordSheet from './PasswordSheet.vue'
 import SignIn from './SignIn.vue'
@@ -14,7 +16,7 @@ const { t, say } = useFormat()
 const route = useRoute()
 const router = useRouter()
 const prefs = usePrefs()
-const { operator, refusal, expired, load, signOut } = useOperator()
+const { operator, refusal, expired, load, signedIn, signOut } = useOperator()
 const changing = ref(false)
 const isMine = (page = route.meta.admin) => !page?.duty || operator.value?.duties.includes(page.duty)
 const pages = computed(() =>
@@ -31,38 +33,41 @@ watchPostEffect(() =>
 </script>
 
 <template>
-  <div v-if="operator" class="admin">
-    <aside>
-      <p class="brand">
-        <img src="/icons/hub.svg" alt="" width="32" height="32" /><strong>{{ t('operators.title') }}</strong>
-      </p>
-      <nav ref="menu" :aria-label="t('operators.title')">
-        <RouterLink
-          v-for="page in pages"
-          :key="page.path"
-          :to="page.path"
-          :data-testid="`admin-nav-${page.path.split('/')[2] ?? 'overview'}`"
-        >
-          {{ say(page.meta.admin!) }}
-        </RouterLink>
-      </nav>
-    </aside>
-    <RouterView v-if="isMine()" />
-    <div v-else class="page"><StateBlock class="card" :text="t('operators.notMine')" /></div>
-    <footer class="small">
-      <b data-testid="admin-name">{{ operator.name }}</b>
-      <button type="button" class="link" @click="changing = true">{{ t('operators.change') }}</button>
-      <button type="button" class="link" @click="prefs.speak(prefs.locale === 'zh' ? 'en' : 'zh')">
-        {{ prefs.locale === 'zh' ? 'English' : '中文' }}
-      </button>
-      <button type="button" class="link" data-testid="admin-sign-out" @click="signOut">
-        {{ t('operators.signOut') }}
-      </button>
-    </footer>
-    <PasswordSheet v-if="changing" :name="operator.name" @close="changing = false" />
-  </div>
-  <SignIn v-else-if="operator === null" :expired="expired" @done="operator = $event" />
-  <div v-else class="page">
+  <HeldPage v-if="operator" :held="isHeld"
+    ><div class="admin">
+      <aside>
+        <p class="brand">
+          <img src="/icons/hub.svg" alt="" width="32" height="32" /><strong>{{
+            t('operators.title')
+          }}</strong>
+        </p>
+        <nav ref="menu" :aria-label="t('operators.title')">
+          <RouterLink
+            v-for="page in pages"
+            :key="page.path"
+            :to="page.path"
+            :data-testid="`admin-nav-${page.path.split('/')[2] ?? 'overview'}`"
+          >
+            {{ say(page.meta.admin!) }}
+          </RouterLink>
+        </nav>
+      </aside>
+      <RouterView v-if="isMine()" />
+      <div v-else class="page"><StateBlock class="card" :text="t('operators.notMine')" /></div>
+      <footer class="small">
+        <b data-testid="admin-name">{{ operator.name }}</b>
+        <button type="button" class="link" @click="changing = true">{{ t('operators.change') }}</button>
+        <button type="button" class="link" @click="prefs.speak(prefs.locale === 'zh' ? 'en' : 'zh')">
+          {{ prefs.locale === 'zh' ? 'English' : '中文' }}
+        </button>
+        <button type="button" class="link" data-testid="admin-sign-out" @click="signOut">
+          {{ t('operators.signOut') }}
+        </button>
+      </footer>
+      <PasswordSheet v-if="changing" :name="operator.name" @close="changing = false" /></div
+  ></HeldPage>
+  <SignIn v-if="operator === null || isHeld" :expired="expired" @done="signedIn" />
+  <div v-else-if="!operator" class="page">
     <StateBlock v-if="refusal" class="card" :refusal="refusal" retry @retry="load" />
     <Loading v-else :rows="5" />
   </div>

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import AdminPage from '@/admin/admin/AdminPage.vue'
-import { get } from '@/shared/api/http'
 import Icon from '@/shared/components/Icon.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** Green, or what to do. It is not read again by itself: that would keep an idle session alive. */
 const { t, say, count } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/admin/overview'))
+const { data, refusal, load } = useGet('/api/admin/overview')
 </script>
 
 <template>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import QrCode from '@/shared/pages/QrCode.vue'
 import { post } from '@/shared/api/http'
 import type { AuthenticatorKey, Operator } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import Field from './Field.vue'
 
@@ -15,7 +15,7 @@ const { t } = useFormat()
 const first = ref(false)
 const key = shallowRef<AuthenticatorKey>()
 const form = ref({ name: '', password: '', code: '', next: '' })
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit } = useCommand(async () => {
   const { name, password, code, next } = form.value
   if (first.value && !key.value) key.value = await post('/api/admin/key', { name, password })
   else emit('done', await post('/api/admin/sign-in', { name, password, code, ...(first.value && { next }) }))

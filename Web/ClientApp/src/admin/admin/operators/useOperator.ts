@@ -1,8 +1,10 @@
-import { onUnmounted, ref, shallowRef } from 'vue'
+import { onUnmounted, ref, shallowRef, watch } from 'vue'
 import { get, listenForRefusals, post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Operator } from '@/shared/api/schema'
+import { reconnects } from '@/shared/api/unreachable'
 import type { Refusal } from '@/shared/api/wire'
+import { isHeld, hasUnsentText, startAnew } from '@/shared/forms/unsent'
 
 const SIGNED_OUT = 'operator.signed-out'
 
@@ -16,7 +18,8 @@ export function useOperator() {
     listenForRefusals((error) => {
       if (error.refusal.rule !== SIGNED_OUT) return
       expired.value ||= Boolean(operator.value)
-      operator.value = null
+      isHeld.value = !!operator.value && hasUnsentText()
+      if (!isHeld.value) operator.value = null
     }),
   )
 
@@ -27,11 +30,19 @@ export function useOperator() {
       refusal.value = refusalOf(error)
     }
   }
+  function signedIn(next: Operator) {
+    if (isHeld.value && next.name !== operator.value?.name) return startAnew()
+    operator.value = next
+    isHeld.value = expired.value = false
+    reconnects.value++
+  }
+  watch(isHeld, (held) => !held && expired.value && (operator.value = null))
+
   async function signOut() {
     await post('/api/admin/sign-out', {})
     operator.value = null
     expired.value = false
   }
   void load()
-  return { operator, refusal, expired, load, signOut }
+  return { operator, refusal, expired, load, signedIn, signOut }
 }

@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import AdminPage from '@/admin/admin/AdminPage.vue'
-import { del, get, post } from '@/shared/api/http'
+import { del, post } from '@/shared/api/http'
 import type { Partner } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import CopyField from '@/shared/components/CopyField.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** Other installations whose signed letters count here. */
 const CARD_MOST = 2_300
 const { t } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/admin/partners'))
+const { data, refusal, load } = useGet('/api/admin/partners')
 const adding = ref(false)
 const leaving = ref<Partner>()
 const add = (card: string) => post('/api/admin/partners', { card }).then(load)

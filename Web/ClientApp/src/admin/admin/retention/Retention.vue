@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import AdminPage from '@/admin/admin/AdminPage.vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { KeptLine } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import HeldData from './HeldData.vue'
 
 /** For each kind of data: how long it is kept, since when there is some, and what the next run deletes. */
 const DAYS = { days: 1, months: 30, years: 365 }
 const { t, count, date, dayClock } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/admin/retention'))
+const { data, refusal, load } = useGet('/api/admin/retention')
 const form = ref<{ line: KeptLine; days: number; reason: string }>()
 const period = ({ kept }: KeptLine) => t(`retention.${kept.unit}`, { n: kept.count })
 const edit = (line: KeptLine) =>

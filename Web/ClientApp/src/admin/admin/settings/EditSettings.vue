@@ -17,13 +17,13 @@ const typed = reactive<Record<string, string>>({})
 const seen = shallowRef(opened)
 const overtaken = computed(() => props.settings.filter((it) => it.version !== opened.get(it.key)?.version))
 
-async function save(requestId: string) {
+async function save() {
   const edits = Object.entries(typed)
     .map(([key, value]) => ({ key, value: value.trim(), was: seen.value.get(key)! }))
     .filter(({ value, was }) => value !== typedOf(was) || (was.secret && was.source === 'console'))
     .map(({ key, value, was }) => ({ key, value, seen: was.version }))
   try {
-    if (edits.length) await post('/api/admin/settings', { requestId, edits })
+    if (edits.length) await post('/api/admin/settings', { edits })
   } catch (error) {
     if (refusalOf(error).rule === 'setting.changed') {
       await props.reload()

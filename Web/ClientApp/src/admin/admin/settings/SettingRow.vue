@@ -3,8 +3,8 @@ import { computed } from 'vue'
 import { post } from '@/shared/api/http'
 import type { SettingView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { about, isLocked, shown } from './settings'
 
 const props = defineProps<{ setting: SettingView }>()
@@ -12,8 +12,8 @@ const emit = defineEmits<{ change: [] }>()
 const { t, dayClock } = useFormat()
 const words = computed(() => about(props.setting.key))
 const past = (value: string) => (value ? shown(props.setting, value) : t('settings.sources.default'))
-const { busy, refusal, submit } = useSubmit(async (requestId) => {
-  await post('/api/admin/settings/undo', { requestId, save: props.setting.history[0]!.save }).finally(() =>
+const { busy, refusal, submit } = useCommand(async () => {
+  await post('/api/admin/settings/undo', { save: props.setting.history[0]!.save }).finally(() =>
     emit('change'),
   )
 })

@@ -1,16 +1,15 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import AdminPage from '@/admin/admin/AdminPage.vue'
-import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import EditSettings from './EditSettings.vue'
 import SettingRow from './SettingRow.vue'
 import { about, isLocked, sectionOf, sectionTitle } from './settings'
 
 /** Every setting by section. Sections that can be changed here come first. */
 const { t } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/admin/settings'))
+const { data, refusal, load } = useGet('/api/admin/settings')
 const sought = ref('')
 const editing = ref<string>()
 const inSection = (name: string) => (data.value ?? []).filter((it) => sectionOf(it.key) === name)

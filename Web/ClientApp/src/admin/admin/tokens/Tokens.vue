@@ -3,12 +3,12 @@ import AdminPage from '@/admin/admin/AdminPage.vue'
 import TokenList from '@/member/organisation/programs/TokenList.vue'
 import { del, get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import Webhooks from './Webhooks.vue'
 
 /** Other programs: those that call the hub, and those that it calls. */
 const { t } = useFormat()
-const { data, refusal, load } = useLoaded(() =>
+const { data, refusal, load } = useReader(() =>
   Promise.all([get('/api/admin/tokens'), get('/api/admin/webhooks')]),
 )
 const revoke = (id: string) => del('/api/admin/tokens/{id}', { id }).then(load)

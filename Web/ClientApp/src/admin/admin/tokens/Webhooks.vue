@@ -4,8 +4,8 @@ import { del, post } from '@/shared/api/http'
 import type { Webhook } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 
 /** Programs that are told what happens. What signs the calls is shown once. */
 defineProps<{ webhooks: Webhook[] }>()
@@ -20,7 +20,7 @@ async function add() {
   emit('change')
 }
 const chosen = ref<() => Promise<unknown>>()
-const { refusal, submit } = useSubmit(async () => {
+const { refusal, submit } = useCommand(async () => {
   await chosen.value!()
   emit('change')
 })

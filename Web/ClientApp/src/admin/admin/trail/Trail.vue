@@ -5,10 +5,10 @@ import { useDataWords } from '@/member/registry/data/dataWords'
 import { get, post } from '@/shared/api/http'
 import type { AuditSink, AuditVerdict } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import Either from '@/shared/pages/Either.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 
 /** The audit without names: whether its chain holds, how far its copies are, and the entries. */
 const PAGE = 50
@@ -16,7 +16,7 @@ const { t, count, dayClock } = useFormat()
 const { action } = useDataWords()
 const operators = ref(false)
 const sinks = shallowRef<AuditSink[]>()
-const { items, next, refusal, load, more } = useList(
+const { items, next, refusal, load, more } = usePaged(
   async (_, from) => {
     const { entries, ...rest } = await get('/api/admin/audit', {
       before: from ? Number(from) : null,
@@ -25,10 +25,10 @@ const { items, next, refusal, load, more } = useList(
     sinks.value = rest.sinks
     return { items: entries, next: entries[PAGE - 1]?.position.toString() }
   },
-  [operators],
+  { key: () => operators.value },
 )
 const verdict = shallowRef<AuditVerdict>()
-const verify = useSubmit(async () => (verdict.value = await post('/api/admin/audit/verify', {})))
+const verify = useCommand(async () => (verdict.value = await post('/api/admin/audit/verify', {})))
 </script>
 
 <template>

@@ -2,10 +2,10 @@
 import { ref, watch } from 'vue'
 import TextField from '@/shared/pages/TextField.vue'
 import { useCaseWords } from '@/member/cases/useCaseWords'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { CaseView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import DecisionText from './DecisionText.vue'
 
 /** The part of an appeal's page that other cases don't have: the decision, and whether it holds. */
@@ -13,13 +13,13 @@ const props = defineProps<{ view: CaseView; code?: string }>()
 const emit = defineEmits<{ changed: [] }>()
 const { id } = props.view.summary
 const { lastDay } = useCaseWords()
-const { data, load } = useLoaded(() => get('/api/appeals/{id}', { id }))
+const { data, load } = useGet('/api/appeals/{id}', () => ({ id }))
 watch(() => props.view, load)
 const form = ref<{ order: 'extend' | 'suspend'; reason: string }>()
 
-async function send(requestId: string) {
+async function send() {
   const { order, reason } = form.value!
-  await post(`/api/appeals/{id}/${order}`, { requestId, reason }, { id })
+  await post(`/api/appeals/{id}/${order}`, { reason }, { id })
   form.value = undefined
   emit('changed')
 }

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { casePath } from '@/member/cases/api'
 import Readership from '@/member/cases/Readership.vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import TextField from '@/shared/pages/TextField.vue'
 import type { AppealableDecision } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useKeptText } from '@/shared/pages/useKeptText'
 import DecisionText from './DecisionText.vue'
 import { titleOf } from './titleOf'
@@ -22,7 +22,7 @@ const { readership, fault, preview, file } = useAppeal(
   }),
   props.item.readership,
 )
-const { busy, refusal, submit } = useSubmit((requestId) => file(requestId).then(forget))
+const { busy, refusal, submit } = useCommand(() => file().then(forget))
 // For the sentence that names the outside body.
 if (!props.item.case && !props.item.readership) void preview()
 </script>

@@ -3,13 +3,13 @@ import { ref } from 'vue'
 import { get } from '@/shared/api/http'
 import type { DecidingBody } from '@/shared/api/schema'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import DecisionRow from './DecisionRow.vue'
 import TypedSheet from './TypedSheet.vue'
 
 /** 申诉: the hub's decisions about the member, and the way to type in another. */
 const bodies = ref<DecidingBody[]>([])
-const list = useList(async () => {
+const list = usePaged(async () => {
   const choices = await get('/api/me/decisions')
   bodies.value = choices.bodies
   return { items: choices.decisions }

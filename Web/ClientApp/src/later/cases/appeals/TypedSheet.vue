@@ -28,7 +28,7 @@ const { readership, fault, file } = useAppeal(() => ({
     :confirm="$t('appeals.file')"
     testid="appeal-send"
     :fault="typed.day ? fault : undefined"
-    :run="(requestId) => file(requestId).then(forget)"
+    :run="() => file().then(forget)"
     @close="emit('close')"
   >
     <div class="choices" role="radiogroup" :aria-label="$t('appeals.kind')">

@@ -8,8 +8,8 @@ import type { CaseReadership, FileAppeal } from '@/shared/api/schema'
 export function useAppeal(written: () => FileAppeal, known?: CaseReadership) {
   const router = useRouter()
 
-  async function file(requestId: string) {
-    const { id } = await post('/api/appeals', { ...written(), requestId })
+  async function file() {
+    const { id } = await post('/api/appeals', { ...written() })
     await router.push(casePath(id))
   }
   return { ...useReadership(written, (it) => post('/api/appeals/preview', it), known), file }

@@ -2,12 +2,11 @@
 import { computed, ref } from 'vue'
 import { useCaseWords } from '@/member/cases/useCaseWords'
 import { newReceipt } from '@/member/organisation/rights/api'
-import { get } from '@/shared/api/http'
 import { sharedOrigin } from '@/shared/pages/https'
 import type { CaseView, TakeMediationStep } from '@/shared/api/schema'
 import CopyField from '@/shared/components/CopyField.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** Lets a side in: by the account of a member with that name, or by a code that only this device has seen. */
 const props = defineProps<{
@@ -17,16 +16,16 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ close: [] }>()
 const { partyName } = useCaseWords()
-const { data, refusal } = useLoaded(() =>
-  get('/api/mediations/{id}/namesakes', { id: props.view.summary.id, side: props.side }),
-)
+const { data, refusal } = useGet('/api/mediations/{id}/namesakes', () => ({
+  id: props.view.summary.id,
+  side: props.side,
+}))
 const code = newReceipt()
 const address = computed(() => `${sharedOrigin()}/services/code`)
 const member = ref('')
 
-async function send(requestId: string) {
+async function send() {
   await props.take({
-    requestId,
     step: 'invite',
     side: props.side,
     ...(member.value ? { member: member.value } : { code }),

@@ -8,7 +8,7 @@ import type { CaseView, MediationStep, TakeMediationStep } from '@/shared/api/sc
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import InviteSheet from './InviteSheet.vue'
 import MediationSheet from './MediationSheet.vue'
 
@@ -19,8 +19,10 @@ const { id } = props.view.summary
 const { t, date } = useFormat()
 const { partyName } = useCaseWords()
 const now = useNow()
-const { data, refusal, load } = useLoaded(() =>
-  props.code ? post('/api/case-code/mediation', { code: props.code }) : get('/api/mediations/{id}', { id }),
+const { data, refusal, load } = useReader(
+  () =>
+    props.code ? post('/api/case-code/mediation', { code: props.code }) : get('/api/mediations/{id}', { id }),
+  { key: () => props.code },
 )
 watch(() => props.view, load)
 const ORDER: MediationStep[] = ['join', 'accept', 'propose', 'visit', 'name', 'extend', 'end']
@@ -37,8 +39,7 @@ async function take(step: TakeMediationStep) {
     emit('changed')
   }
 }
-const press = (step: MediationStep, requestId: string) =>
-  step === 'join' ? take({ requestId, step }) : (sheet.value = step)
+const press = (step: MediationStep) => (step === 'join' ? take({ step }) : (sheet.value = step))
 </script>
 
 <template>

@@ -25,10 +25,9 @@ const form = reactive({
   dates: props.step === 'propose' ? dates.map((it) => ({ ...it })) : [],
 })
 
-async function send(requestId: string) {
+async function send() {
   await props.take({
     ...form,
-    requestId,
     step: props.step,
     day: form.day || undefined,
     version: agreement?.version,

@@ -4,16 +4,16 @@ import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
 import Readership from '@/member/cases/Readership.vue'
 import TextField from '@/shared/pages/TextField.vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Either from '@/shared/pages/Either.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import { keepFields } from '@/shared/pages/useKeptText'
+import { useGet } from '@/shared/reading/useGet'
 
 /** Asks for a mediation, as one of its sides or for others. */
 const emit = defineEmits<{ close: [] }>()
 const router = useRouter()
-const { data, refusal } = useLoaded(() => get('/api/me/mediators'))
+const { data, refusal } = useGet('/api/me/mediators')
 const form = reactive({
   labour: false,
   own: 'first',
@@ -44,11 +44,10 @@ watch([data, sort], () => {
 const { own: side, first, second, aroseOn: day, subject, text } = toRefs(form)
 const forget = keepFields('mediation', { sort, side, first, second, day, subject, text })
 
-async function send(requestId: string) {
+async function send() {
   const { labour, own, aroseOn, ...rest } = form
   const { id } = await post('/api/mediations', {
     ...rest,
-    requestId,
     own: own === 'neither' ? undefined : own,
     aroseOn: labour ? aroseOn : undefined,
   })

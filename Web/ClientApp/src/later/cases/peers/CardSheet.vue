@@ -3,7 +3,7 @@ import { reactive } from 'vue'
 import { post } from '@/shared/api/http'
 import type { PeerCard, PeerLevel, PeersView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 
 /** Fills in the reader's card, or takes it out of the list. */
 const props = defineProps<{ view: PeersView }>()
@@ -17,14 +17,13 @@ const form = reactive({
   needs: card?.needs.join('\n') ?? '',
 })
 
-async function set(requestId: string, card?: PeerCard) {
-  await post('/api/peers/card', { requestId, card })
+async function set(card?: PeerCard) {
+  await post('/api/peers/card', { card })
   emit('saved')
   emit('close')
 }
-const save = (requestId: string) =>
-  set(requestId, { ...form, offers: form.offers.split('\n'), needs: form.needs.split('\n') })
-const leave = useSubmit(set)
+const save = () => set({ ...form, offers: form.offers.split('\n'), needs: form.needs.split('\n') })
+const leave = useCommand(() => set())
 </script>
 
 <template>

@@ -3,30 +3,30 @@ import { ref, watch } from 'vue'
 import AccordText from '@/member/cases/AccordText.vue'
 import OwnSteps from '@/member/cases/OwnSteps.vue'
 import TextField from '@/shared/pages/TextField.vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { CaseView, JointStep } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** The part of a joint case's page that other cases don't have: the yes or no, and the outcome. */
 const props = defineProps<{ view: CaseView; code?: string }>()
 const emit = defineEmits<{ changed: [] }>()
 const { id } = props.view.summary
-const { data, load } = useLoaded(() => get('/api/joint-cases/{id}', { id }))
+const { data, load } = useGet('/api/joint-cases/{id}', () => ({ id }))
 watch(() => props.view, load)
 const text = ref<string>()
 
-async function take(step: JointStep, requestId: string) {
+async function take(step: JointStep) {
   try {
     const version = data.value?.outcome?.version
-    await post('/api/joint-cases/{id}/steps', { requestId, step, text: text.value, version }, { id })
+    await post('/api/joint-cases/{id}/steps', { step, text: text.value, version }, { id })
     text.value = undefined
   } finally {
     emit('changed')
   }
 }
-const press = (step: JointStep, requestId: string) =>
-  step === 'propose' ? (text.value = data.value?.outcome?.text ?? '') : take(step, requestId)
+const press = (step: JointStep) =>
+  step === 'propose' ? (text.value = data.value?.outcome?.text ?? '') : take(step)
 </script>
 
 <template>
@@ -46,7 +46,7 @@ const press = (step: JointStep, requestId: string) =>
       :title="$t('peers.do.propose')"
       :confirm="$t('cases.send')"
       testid="joint-send"
-      :run="(requestId) => take('propose', requestId)"
+      :run="() => take('propose')"
       @close="text = undefined"
     >
       <TextField

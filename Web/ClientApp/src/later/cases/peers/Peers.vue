@@ -7,20 +7,20 @@ import { get, post } from '@/shared/api/http'
 import type { Peer, PeersView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import CardSheet from './CardSheet.vue'
 import CardText from './CardText.vue'
 
 /** 书记找书记: the reader's own card, and the others in the order in which they may help. */
 const router = useRouter()
 const view = shallowRef<PeersView>()
-const list = useList(async (q, after) => (view.value = await get('/api/peers', { q, after })))
+const list = usePaged(async (q, after) => (view.value = await get('/api/peers', { q, after })))
 const editing = ref(false)
 const asking = ref<Peer>()
 const form = reactive({ subject: '', text: '' })
 
-async function ask(requestId: string) {
-  const { id } = await post('/api/joint-cases', { requestId, member: asking.value!.member, ...form })
+async function ask() {
+  const { id } = await post('/api/joint-cases', { member: asking.value!.member, ...form })
   await router.push(casePath(id))
 }
 </script>

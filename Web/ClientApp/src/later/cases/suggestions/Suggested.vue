@@ -3,33 +3,33 @@ import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
 import Similar from '@/member/cases/suggestions/Similar.vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { CaseView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useCommand } from '@/shared/forms/useCommand'
 import ActButton from '@/shared/pages/ActButton.vue'
 import TextField from '@/shared/pages/TextField.vue'
+import { useGet } from '@/shared/reading/useGet'
 
 /** The part of a suggestion's page that other cases don't have: following and merging. */
 const props = defineProps<{ view: CaseView; code?: string }>()
 const emit = defineEmits<{ changed: [] }>()
 const { id } = props.view.summary
 const router = useRouter()
-const { data, load } = useLoaded(() => get('/api/suggestions/{id}', { id }))
+const { data, load } = useGet('/api/suggestions/{id}', () => ({ id }))
 watch(() => props.view, load)
 const follows = computed(() => props.view.parties.some((it) => it.role === 'follower'))
 const reason = ref('')
 const into = ref<string>()
 
-async function merge(requestId: string) {
-  await post('/api/suggestions/{id}/merge', { requestId, into: into.value! }, { id })
+async function merge() {
+  await post('/api/suggestions/{id}/merge', { into: into.value! }, { id })
   into.value = undefined
   emit('changed')
 }
-const unfollow = useSubmit(async (requestId) => {
-  await post('/api/suggestions/{id}/follow', { requestId, follows: false }, { id })
+const unfollow = useCommand(async () => {
+  await post('/api/suggestions/{id}/follow', { follows: false }, { id })
   await router.push('/services/suggest')
 })
 </script>
@@ -52,7 +52,7 @@ const unfollow = useSubmit(async (requestId) => {
       v-if="data.mayUnmerge"
       :label="$t('suggestions.unmerge')"
       testid="suggestion-unmerge"
-      :run="(requestId) => post('/api/suggestions/{id}/unmerge', { requestId, reason }, { id })"
+      :run="() => post('/api/suggestions/{id}/unmerge', { reason }, { id })"
       @done="emit('changed')"
     >
       <TextField v-model="reason" :label="$t('suggestions.unmergeWhy')" :rows="2" />

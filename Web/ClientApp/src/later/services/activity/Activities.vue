@@ -1,17 +1,16 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useGet } from '@/shared/reading/useGet'
 import { useOpenPage } from '../useOpenPage'
 import ActivityRows from './ActivityRows.vue'
 import PlanSheet from './PlanSheet.vue'
 
 const { t, dayClock } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/activities'))
+const { data, refusal, load } = useGet('/api/activities')
 useOpenPage(['activity'], load)
 const proposing = ref(false)
 </script>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useResource } from '@/shared/pages/requests'
 import { get, post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'
 import { useEvent } from '@/shared/live/useEvent'
 import ReasonSheet, { type Reasoned } from '../ReasonSheet.vue'
+import { useGet } from '@/shared/reading/useGet'
 import Roster from '../Roster.vue'
 import { useOpenPage } from '../useOpenPage'
 import Contest from './Contest.vue'
@@ -18,10 +18,7 @@ import { statusOf } from './status'
 const props = defineProps<{ id: string }>()
 const { t, dayClock } = useFormat()
 const now = useNow()
-const { data, refusal, load } = useResource(
-  () => get('/api/activities/{id}', { id: props.id }),
-  [() => props.id],
-)
+const { data, refusal, load } = useGet('/api/activities/{id}', () => ({ id: props.id }))
 useOpenPage(['activity'], load, () => props.id)
 // Its live part has opened or closed.
 useEvent('news', () => void load())
@@ -36,7 +33,7 @@ function cancel() {
   step.value = {
     title: cancelWord.value,
     hint: t('activity.cancelHint'),
-    send: (requestId, reason) => post('/api/activities/{id}/cancel', { requestId, reason }, { id: props.id }),
+    send: (reason) => post('/api/activities/{id}/cancel', { reason }, { id: props.id }),
   }
 }
 </script>

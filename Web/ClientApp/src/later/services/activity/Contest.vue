@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useAction } from '@/shared/pages/requests'
 import { post } from '@/shared/api/http'
 import type { ActivityPage, BidView, ContestView, HostUnit } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 import { useNow } from '@/shared/live/clock'
 import ReasonSheet, { type Reasoned } from '../ReasonSheet.vue'
 import BidCard from './BidCard.vue'
@@ -20,7 +20,7 @@ const props = defineProps<{
 }>()
 const { t, dayClock } = useFormat()
 const now = useNow()
-const { act, fault } = useAction(props.reload)
+const { act, fault } = useCommands(props.reload)
 const at = () => ({ id: props.activity.brief.id })
 const [step, naming, marking] = [ref<Reasoned>(), ref(false), ref<BidView>()]
 const state = computed(() => (props.runs ? props.activity.brief.state : undefined))
@@ -34,16 +34,15 @@ const jurors = computed(() =>
   ),
 )
 
-const withdraw = (unit: string) =>
-  act((requestId) => post('/api/activities/{id}/bid', { requestId, unit }, at()))
-const count = () => act((requestId) => post('/api/activities/{id}/count', { requestId }, at()))
+const withdraw = (unit: string) => act(() => post('/api/activities/{id}/bid', { unit }, at()))
+const count = () => act(() => post('/api/activities/{id}/count', {}, at()))
 function bid(unit: HostUnit) {
   step.value = {
     title: t('activity.bid.as', { name: unit.name }),
     label: t('activity.bid.text'),
     hint: t('activity.bid.sealed'),
     text: bidOf(unit)?.text,
-    send: (requestId, text) => post('/api/activities/{id}/bid', { requestId, unit: unit.id, text }, at()),
+    send: (text) => post('/api/activities/{id}/bid', { unit: unit.id, text }, at()),
   }
 }
 function award({ unit, name, standing }: BidView) {
@@ -51,7 +50,7 @@ function award({ unit, name, standing }: BidView) {
     title: t('activity.bid.awardTo', { name }),
     hint: t(standing === 1 ? 'activity.bid.isFirst' : 'activity.bid.notFirst'),
     optional: standing === 1,
-    send: (requestId, reason) => post('/api/activities/{id}/award', { requestId, unit, reason }, at()),
+    send: (reason) => post('/api/activities/{id}/award', { unit, reason }, at()),
   }
 }
 </script>

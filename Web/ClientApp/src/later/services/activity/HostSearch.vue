@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useAction } from '@/shared/pages/requests'
 import { post } from '@/shared/api/http'
 import type { ActivityHost, ActivityPage } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import ReasonSheet, { type Reasoned } from '../ReasonSheet.vue'
+import { useCommands } from '@/shared/forms/useCommand'
 import SeekSheet from './SeekSheet.vue'
 
 /** Who is asked to host, and what organisers and units can do about it. Bids are in `Contest`. */
 const props = defineProps<{ activity: ActivityPage; reload: () => Promise<unknown> }>()
 const { t } = useFormat()
-const { act, fault } = useAction(props.reload)
+const { act, fault } = useCommands(props.reload)
 const at = () => ({ id: props.activity.brief.id })
 const [seeking, step] = [ref(false), ref<Reasoned>()]
 const state = computed(() => props.activity.brief.state)
@@ -21,14 +21,13 @@ const declines = (host: ActivityHost) =>
   host.state !== 'declined' && (isOurs(host) || (host.state === 'asked' && props.activity.may.organises))
 const hosts = computed(() => props.activity.hosts.filter((it) => state.value !== 'open' || declines(it)))
 
-const accept = (unit: string) =>
-  act((requestId) => post('/api/activities/{id}/host', { requestId, unit }, at()))
-const rethink = () => act((requestId) => post('/api/activities/{id}/rethink', { requestId }, at()))
+const accept = (unit: string) => act(() => post('/api/activities/{id}/host', { unit }, at()))
+const rethink = () => act(() => post('/api/activities/{id}/rethink', {}, at()))
 function decline({ node: unit, name }: ActivityHost) {
   step.value = {
     title: t('activity.declineAs', { name }),
     hint: t(props.activity.brief.way === 'rota' ? 'activity.staysFirst' : 'activity.declineHint'),
-    send: (requestId, reason) => post('/api/activities/{id}/decline', { requestId, unit, reason }, at()),
+    send: (reason) => post('/api/activities/{id}/decline', { unit, reason }, at()),
   }
 }
 </script>

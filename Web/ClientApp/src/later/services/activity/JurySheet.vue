@@ -16,8 +16,8 @@ const find = async (q?: string) =>
     (it) => !contest?.jurors.some((juror) => juror.member === it.id),
   )
 
-async function send(requestId: string) {
-  const jury = { requestId, jurors: jurors.value.map((it) => it.id), until: fromField(until.value) }
+async function send() {
+  const jury = { jurors: jurors.value.map((it) => it.id), until: fromField(until.value) }
   await post('/api/activities/{id}/jury', jury, { id: brief.id }).finally(props.reload)
   emit('close')
 }

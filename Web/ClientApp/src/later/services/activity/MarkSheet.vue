@@ -13,12 +13,10 @@ const props = defineProps<{
 const emit = defineEmits<{ close: [] }>()
 const marks = reactive<number[]>([])
 
-async function send(requestId: string) {
-  await post(
-    '/api/activities/{id}/marks',
-    { requestId, unit: props.bid.unit, marks },
-    { id: props.id },
-  ).finally(props.reload)
+async function send() {
+  await post('/api/activities/{id}/marks', { unit: props.bid.unit, marks }, { id: props.id }).finally(
+    props.reload,
+  )
   emit('close')
 }
 </script>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
-import { useAction } from '@/shared/pages/requests'
 import { post } from '@/shared/api/http'
 import type { ActivityPage, OptionView } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 import { useNow } from '@/shared/live/clock'
 
 /** The tasks or times of an activity with their places, and the way into its live part. */
@@ -14,7 +14,7 @@ const EARLY_MS = 30 * 60_000
 const props = defineProps<{ activity: ActivityPage; reload: () => Promise<unknown> }>()
 const { t, clock, day, dayClock } = useFormat()
 const [router, now] = [useRouter(), useNow()]
-const { act, busy, fault } = useAction(props.reload)
+const { act, busy, fault } = useCommands(props.reload)
 const at = () => ({ id: props.activity.brief.id })
 const isOpen = computed(() => props.activity.brief.state === 'open')
 const isOn = computed(() =>
@@ -26,12 +26,11 @@ const giving = ref<number | 'leave'>()
 
 const when = ({ startsAt, endsAt }: OptionView) =>
   `${dayClock(startsAt)}–${day(startsAt) === day(endsAt) ? clock(endsAt) : dayClock(endsAt)}`
-const join = (option: number) =>
-  act((requestId) => post('/api/activities/{id}/join', { requestId, option }, at()))
+const join = (option: number) => act(() => post('/api/activities/{id}/join', { option }, at()))
 const giveUp = () =>
   typeof giving.value === 'number'
     ? join(giving.value)
-    : act((requestId) => post('/api/activities/{id}/leave', { requestId }, at()))
+    : act(() => post('/api/activities/{id}/leave', {}, at()))
 const openRoom = () =>
   act(async () => router.push(`/room/${(await post('/api/activities/{id}/room', {}, at())).id}`))
 </script>

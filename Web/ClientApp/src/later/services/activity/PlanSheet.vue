@@ -33,7 +33,7 @@ const options = reactive(
   })) ?? [{ title: '', from: '', to: '', places: 30 }],
 )
 
-async function save(requestId: string) {
+async function save() {
   const plan = {
     ...form,
     options: options.map(({ from, to, ...it }) => ({
@@ -42,9 +42,8 @@ async function save(requestId: string) {
       endsAt: fromField(to),
     })),
   }
-  if (was)
-    await post('/api/activities/{id}', { requestId, revision: was.revision, plan }, { id: was.brief.id })
-  emit('saved', was?.brief.id ?? (await post('/api/activities', { requestId, node: node.value, plan })).id)
+  if (was) await post('/api/activities/{id}', { revision: was.revision, plan }, { id: was.brief.id })
+  emit('saved', was?.brief.id ?? (await post('/api/activities', { node: node.value, plan })).id)
   emit('close')
 }
 </script>
@@ -54,6 +53,7 @@ async function save(requestId: string) {
     :title="t(was ? 'activity.change' : 'activity.propose')"
     :confirm="t(was ? 'act.save' : 'activity.send')"
     testid="plan-save"
+    :draft="!activity"
     :run="save"
     @close="emit('close')"
   >

@@ -19,14 +19,14 @@ const criteria = reactive(
 const weights = computed(() => criteria.reduce((sum, it) => sum + Number(it.weight), 0))
 const find = async (q?: string) => (await get('/api/activities/units', { q })).units
 
-async function send(requestId: string) {
+async function send() {
   const terms =
     way.value === 'bid'
       ? { criteria, deadline: fromField(deadline.value) }
       : { hosts: hosts.value.map((it) => it.id) }
   await post(
     '/api/activities/{id}/seek',
-    { requestId, way: way.value, ...terms },
+    { way: way.value, ...terms },
     { id: props.activity.brief.id },
   ).finally(props.reload)
   emit('close')
@@ -38,6 +38,7 @@ async function send(requestId: string) {
     :title="t('activity.seek')"
     :confirm="t('act.confirm')"
     testid="seek-send"
+    draft
     :run="send"
     @close="emit('close')"
   >

@@ -1,16 +1,15 @@
 <script setup lang="ts">
 import { useOpenPage } from '@/later/services/useOpenPage'
 import Pending from '@/shared/pages/Pending.vue'
-import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useGet } from '@/shared/reading/useGet'
 import Own from './Own.vue'
 import RowLink from '@/later/services/RowLink.vue'
 
 const { t, day, clock } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/appointments'))
+const { data, refusal, load } = useGet('/api/appointments')
 useOpenPage(['slots', 'activity', 'case'], load)
 </script>
 

@@ -1,36 +1,31 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useOpenPage } from '@/later/services/useOpenPage'
+import { useCommands } from '@/shared/forms/useCommand'
 import Pending from '@/shared/pages/Pending.vue'
-import { useAction, useResource } from '@/shared/pages/requests'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
+import { useGet } from '@/shared/reading/useGet'
 import Own from './Own.vue'
 
 /** The slots of one day. A tap books one. */
 const props = defineProps<{ id: string }>()
 const { t, day, clock } = useFormat()
-const { data, refusal, load } = useResource(
-  () => get('/api/duty-days/{id}', { id: props.id }),
-  [() => props.id],
-)
+const { data, refusal, load } = useGet('/api/duty-days/{id}', () => ({ id: props.id }))
 useOpenPage(['slots'], load, () => props.id)
 useNotice(['activity'], load, () => props.id)
-const { act, fault } = useAction(load)
+const { act, fault } = useCommands(load)
 const chosen = ref<string>()
 const service = computed(
   () => data.value?.services.find((it) => it.id === chosen.value) ?? data.value?.services[0],
 )
 
 const book = (at: number) =>
-  act((requestId) =>
-    post('/api/duty-days/{id}/book', { requestId, at, service: service.value?.id }, { id: props.id }),
-  )
-const wait = (waits: boolean) =>
-  act((requestId) => post('/api/duty-days/{id}/wait', { requestId, waits }, { id: props.id }))
+  act(() => post('/api/duty-days/{id}/book', { at, service: service.value?.id }, { id: props.id }))
+const wait = (waits: boolean) => act(() => post('/api/duty-days/{id}/wait', { waits }, { id: props.id }))
 </script>
 
 <template>

@@ -1,29 +1,25 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { useCommands } from '@/shared/forms/useCommand'
 import TextField from '@/shared/pages/TextField.vue'
-import { useAction } from '@/shared/pages/requests'
 import { post } from '@/shared/api/http'
 import type { OwnAppointment } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
-import { requestId } from '@/shared/live/ids'
 
 /** One of the reader's appointments, with the papers to bring. */
 const props = defineProps<{ appointment: OwnAppointment; reload: () => Promise<unknown> }>()
 const { t, day, clock } = useFormat()
-const { act, fault } = useAction(props.reload)
+const { act, fault } = useCommands(props.reload)
 const { id } = props.appointment
 const [ticked, disputing, reason] = [ref([...props.appointment.ticked]), ref(false), ref('')]
 
-const tick = () =>
-  act((requestId) => post('/api/appointments/{id}/papers', { requestId, papers: ticked.value }, { id }))
-const cancel = () => act((requestId) => post('/api/appointments/{id}/cancel', { requestId }, { id }))
+const tick = () => act(() => post('/api/appointments/{id}/papers', { papers: ticked.value }, { id }))
+const cancel = () => act(() => post('/api/appointments/{id}/cancel', {}, { id }))
 const dispute = () =>
-  post('/api/appointments/{id}/dispute', { requestId: requestId(), reason: reason.value }, { id }).finally(
-    props.reload,
-  )
+  post('/api/appointments/{id}/dispute', { reason: reason.value }, { id }).finally(props.reload)
 </script>
 
 <template>

@@ -22,8 +22,8 @@ const plan = reactive({
   steps: [] as ProjectStep[],
 })
 
-async function send(requestId: string) {
-  const { id } = await post('/api/projects', { requestId, node: node.value, plan })
+async function send() {
+  const { id } = await post('/api/projects', { node: node.value, plan })
   await router.push(`/activities/projects/${id}`)
 }
 </script>
@@ -33,6 +33,7 @@ async function send(requestId: string) {
     :title="t('projects.offer')"
     :confirm="t('projects.publish')"
     testid="offer-send"
+    draft
     :run="send"
     @close="emit('close')"
   >

@@ -1,13 +1,14 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { useCommands } from '@/shared/forms/useCommand'
 import Pending from '@/shared/pages/Pending.vue'
-import { useAction, useResource } from '@/shared/pages/requests'
 import { get, post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import AmendButton from '@/shared/pages/AmendButton.vue'
 import AmendmentList from '@/shared/pages/AmendmentList.vue'
 import ReasonSheet, { type Reasoned } from '../ReasonSheet.vue'
+import { useReader } from '@/shared/reading/useReader'
 import Roster from '../Roster.vue'
 import { useOpenPage } from '../useOpenPage'
 import CorrectProject from './CorrectProject.vue'
@@ -18,8 +19,8 @@ import ReportSheet from './ReportSheet.vue'
 const props = defineProps<{ id: string }>()
 const { t, date } = useFormat()
 const at = () => ({ id: props.id })
-const { data, refusal, load } = useResource(() => get('/api/projects/{id}', at()), [() => props.id])
-const { act, fault } = useAction(load)
+const { data, refusal, load } = useReader(() => get('/api/projects/{id}', at()), { key: () => props.id })
+const { act, fault } = useCommands(load)
 useOpenPage(['project'], load, () => props.id)
 const [reporting, step] = [ref(false), ref<Reasoned>()]
 const isHeld = computed(() => ['running', 'asked', 'overdue'].includes(data.value?.brief.state ?? ''))
@@ -34,22 +35,20 @@ const next = computed(() => {
   return t('projects.next', { day: date(day ?? dueAt - 1) })
 })
 
-const claim = (unit: string) =>
-  act((requestId) => post('/api/projects/{id}/claim', { requestId, unit }, at()))
-const join = (joins: boolean) =>
-  act((requestId) => post('/api/projects/{id}/join', { requestId, joins }, at()))
+const claim = (unit: string) => act(() => post('/api/projects/{id}/claim', { unit }, at()))
+const join = (joins: boolean) => act(() => post('/api/projects/{id}/join', { joins }, at()))
 function end(way: 'return' | 'withdraw') {
   step.value = {
     title: t(`projects.${way}`),
     hint: t('projects.reasonShown'),
-    send: (requestId, reason) => post(`/api/projects/{id}/${way}`, { requestId, reason }, at()),
+    send: (reason) => post(`/api/projects/{id}/${way}`, { reason }, at()),
   }
 }
 function decide(free: boolean) {
   step.value = {
     title: t(free ? 'projects.free' : 'projects.keep'),
     hint: t('projects.reasonShown'),
-    send: (requestId, reason) => post('/api/projects/{id}/decide', { requestId, free, reason }, at()),
+    send: (reason) => post('/api/projects/{id}/decide', { free, reason }, at()),
   }
 }
 </script>

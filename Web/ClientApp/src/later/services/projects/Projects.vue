@@ -1,18 +1,17 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useGet } from '@/shared/reading/useGet'
 import { useOpenPage } from '../useOpenPage'
 import OfferSheet from './OfferSheet.vue'
 import ProjectTag from './ProjectTag.vue'
 import RowLink from '../RowLink.vue'
 
 const { t } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/projects'))
+const { data, refusal, load } = useGet('/api/projects')
 useOpenPage(['project'], load)
 const offering = ref(false)
 </script>

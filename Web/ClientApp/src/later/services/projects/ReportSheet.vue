@@ -16,7 +16,7 @@ const files = shallowRef<File[]>([])
 const sent = new Map<File, string>()
 const choose = (event: Event) => (files.value = [...((event.target as HTMLInputElement).files ?? [])])
 
-async function send(requestId: string) {
+async function send() {
   const at = { id: props.id }
   for (const file of files.value.filter((it) => !sent.has(it))) {
     // What the browser cannot draw goes as it is, and the hub says what is wrong with it.
@@ -25,7 +25,7 @@ async function send(requestId: string) {
   }
   await post(
     '/api/projects/{id}/report',
-    { ...form, requestId, pictures: files.value.map((it) => sent.get(it)!) },
+    { ...form, pictures: files.value.map((it) => sent.get(it)!) },
     at,
   ).finally(props.reload)
   emit('close')
@@ -37,6 +37,7 @@ async function send(requestId: string) {
     :title="t('projects.report')"
     :confirm="t('activity.send')"
     testid="report-send"
+    :draft="step ?? true"
     :run="send"
     @close="emit('close')"
   >

@@ -1,19 +1,21 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { useRoute } from 'vue-router'
 import { post } from '@/shared/api/http'
 import { isLasting } from '@/shared/api/refusal'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { usePolledByCode } from '@/shared/pages/usePolled'
+import { usePolledByCode } from '@/shared/reading/usePolled'
 import OwnCode from '@/later/cases/OwnCode.vue'
 import AgencyPart from './AgencyPart.vue'
 
 /** What a personal link opens. Its code stands behind the `#`, which a browser sends to nobody. */
 const route = useRoute()
 const code = computed(() => route.hash.slice(1))
-const { data, refusal, load } = usePolledByCode(() => post('/api/agency-link/parts', { code: code.value }))
-watch(code, (next) => next && load())
+const { data, refusal, load } = usePolledByCode(
+  () => post('/api/agency-link/parts', { code: code.value }),
+  () => code.value,
+)
 </script>
 
 <template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import TextField from '@/shared/pages/TextField.vue'
 import { useCaseWords } from '@/member/cases/useCaseWords'
 import { post } from '@/shared/api/http'
 import type { AgencyPart, PartAnswer } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'
 import { ANSWERS } from './answers'
@@ -19,19 +19,19 @@ const { lastDay } = useCaseWords()
 const now = useNow()
 const form = ref<{ answer?: PartAnswer; text: string }>()
 
-async function send(requestId: string) {
+async function send() {
   const said = form.value ?? { answer: 'yes' as const }
   try {
     await post('/api/agency-link/answers', {
       code: props.code,
-      part: { requestId, case: props.part.case, ...said },
+      part: { case: props.part.case, ...said },
     })
     form.value = undefined
   } finally {
     emit('changed')
   }
 }
-const { refusal, submit } = useSubmit(send)
+const { refusal, submit } = useCommand(send)
 const press = (answer: PartAnswer) => (answer === 'yes' ? submit() : (form.value = { answer, text: '' }))
 </script>
 

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { reactive, watch } from 'vue'
 import { takeStep } from '@/member/cases/api'
+import { useForm } from '@/shared/forms/useForm'
 import TextField from '@/shared/pages/TextField.vue'
 import type { CaseView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 
 /** The answer 同意, drafted from the parts. The hub adds the agencies' conditions in their own words. */
@@ -26,17 +26,14 @@ const answer = reactive({
 })
 watch(names, () => (answer.findings = draft('findings')))
 
-const { busy, refusal, submit, renew } = useSubmit(
-  async (requestId) => {
-    await takeStep({ id }, { requestId, step: 'answer', answer: { ...answer, outcome: 'approved' } })
-    emit('done')
-  },
-  { staysFilled: true },
-)
+const { busy, refusal, submit, attach } = useForm(async () => {
+  await takeStep({ id }, { step: 'answer', answer: { ...answer, outcome: 'approved' } })
+  emit('done')
+})
 </script>
 
 <template>
-  <form class="card stack" data-testid="approval" @submit.prevent="submit" @input="renew">
+  <form :ref="attach" class="card stack" data-testid="approval" @submit.prevent="submit">
     <h2>{{ t('requests.approval.title') }}</h2>
     <p class="text">{{ Object.values(answer).join('\n') }}</p>
     <details class="fold">

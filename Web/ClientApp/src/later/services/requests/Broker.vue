@@ -25,9 +25,9 @@ function done() {
   calling.value = dropping.value = undefined
   emit('changed')
 }
-async function drop(requestId: string) {
+async function drop() {
   const { part, reason } = dropping.value!
-  await post('/api/service-requests/{id}/drop', { requestId, agency: part.side, reason }, { id })
+  await post('/api/service-requests/{id}/drop', { agency: part.side, reason }, { id })
   done()
 }
 </script>

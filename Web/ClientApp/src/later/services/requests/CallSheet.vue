@@ -16,7 +16,7 @@ const text = ref('')
 const who = ref(props.contacts.length === 1 ? props.contacts[0]!.name : '')
 const at = ref(toField(serverNow()))
 
-async function send(requestId: string) {
+async function send() {
   const call = {
     agency: props.part.side,
     answer: answer.value!,
@@ -24,7 +24,7 @@ async function send(requestId: string) {
     who: who.value,
     at: fromField(at.value),
   }
-  await post('/api/service-requests/{id}/calls', { requestId, ...call }, { id: props.id })
+  await post('/api/service-requests/{id}/calls', call, { id: props.id })
   emit('done')
 }
 </script>

@@ -7,7 +7,7 @@ import type { AgencyView, OfferedService } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import Contacts from './Contacts.vue'
 import CounterSlip from './CounterSlip.vue'
 import RequestSheet, { type Question } from './RequestSheet.vue'
@@ -16,7 +16,7 @@ import RequestSheet, { type Question } from './RequestSheet.vue'
 const { t } = useFormat()
 const { query } = useRoute()
 const question = shallowRef<Question>()
-const { data, refusal, load } = useLoaded(async () => {
+const { data, refusal, load } = useReader(async () => {
   if (typeof query.question === 'string') {
     const { consultation, entries } = await readConsultation(query.question)
     const text = entries.find((it) => it.by === consultation.member && it.text)?.text ?? ''

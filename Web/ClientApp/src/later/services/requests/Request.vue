@@ -3,8 +3,8 @@ import { computed, watch } from 'vue'
 import { get, post } from '@/shared/api/http'
 import type { CaseView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useCommand } from '@/shared/forms/useCommand'
+import { useReader } from '@/shared/reading/useReader'
 import Broker from './Broker.vue'
 import Papers from './Papers.vue'
 
@@ -13,14 +13,14 @@ const props = defineProps<{ view: CaseView; code?: string }>()
 const emit = defineEmits<{ changed: [] }>()
 const { id } = props.view.summary
 const { code } = props
-const { data, refusal, load } = useLoaded(() =>
+const { data, refusal, load } = useReader(() =>
   code ? post('/api/case-code/service', { code }) : get('/api/service-requests/{id}', { id }),
 )
 watch(() => props.view, load)
 const mayName = computed(() => !!props.view.side && ['filed', 'accepted'].includes(props.view.summary.state))
 
-const naming = useSubmit(async (requestId) => {
-  const asked = { requestId, named: !data.value!.named }
+const naming = useCommand(async () => {
+  const asked = { named: !data.value!.named }
   await (code
     ? post('/api/case-code/service/name', { ...asked, code })
     : post('/api/service-requests/{id}/name', asked, { id }))

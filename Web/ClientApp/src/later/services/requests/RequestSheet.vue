@@ -62,8 +62,8 @@ const { readership, fault, preview } = useReadership(written, (it) =>
 )
 onMounted(preview)
 
-async function send(requestId: string) {
-  const { id } = await post('/api/service-requests', { ...written(), requestId })
+async function send() {
+  const { id } = await post('/api/service-requests', { ...written() })
   forget()
   if (props.atCounter) emit('filed', visitor.code)
   else await router.push(casePath(id))

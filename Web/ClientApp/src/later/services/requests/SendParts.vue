@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { useForm } from '@/shared/forms/useForm'
 import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import type { BrokerView, CaseView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import AgencyChoice from './AgencyChoice.vue'
 
@@ -24,21 +24,14 @@ const filer = props.view.parties.find((it) => it.role === 'owner')!.name
 const request = `${subject}\n${props.view.entries[0]!.text}`
 const text = ref(props.named ? request : request.replaceAll(filer, t('requests.broker.filer')))
 
-const { busy, refusal, submit, renew } = useSubmit(
-  async (requestId) => {
-    await post(
-      '/api/service-requests/{id}/parts',
-      { requestId, agencies: chosen.value, text: text.value },
-      { id },
-    )
-    emit('done')
-  },
-  { staysFilled: true },
-)
+const { busy, refusal, submit, attach } = useForm(async () => {
+  await post('/api/service-requests/{id}/parts', { agencies: chosen.value, text: text.value }, { id })
+  emit('done')
+})
 </script>
 
 <template>
-  <form class="stack" @submit.prevent="submit" @input="renew">
+  <form :ref="attach" class="stack" @submit.prevent="submit">
     <AgencyChoice
       v-model="chosen"
       :label="t('requests.broker.to')"

@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import Pending from '@/shared/pages/Pending.vue'
 import { post } from '@/shared/api/http'
-import { usePolledByCode } from '@/shared/pages/usePolled'
+import { usePolledByCode } from '@/shared/reading/usePolled'
 import Board from './Board.vue'
 import { byLink } from './door'
 

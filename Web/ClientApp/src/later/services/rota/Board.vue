@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useAction } from '@/shared/pages/requests'
 import type { BoardDay, DutyBoard } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 import { serverNow } from '@/shared/live/clock'
-import { requestId } from '@/shared/live/ids'
 import DaySheet from './DaySheet.vue'
 import type { Door } from './door'
 import SwapSheet from './SwapSheet.vue'
@@ -16,7 +15,7 @@ import Visitors from './Visitors.vue'
 /** The days of the agencies for which the reader speaks. */
 const props = defineProps<{ board: DutyBoard; door: Door; reload: () => Promise<unknown> }>()
 const { t, day, clock } = useFormat()
-const { act, fault } = useAction(props.reload)
+const { act, fault } = useCommands(props.reload)
 const [adding, shown, cancelling] = [ref(false), ref<string>(), ref<BoardDay>()]
 const swapping = ref<{ own: BoardDay; others: BoardDay[] }>()
 
@@ -31,9 +30,8 @@ const days = computed(() =>
     }),
 )
 const decline = (own: BoardDay, other: BoardDay) =>
-  act((requestId) => props.door.swap(own.id, { requestId, with: other.id, agrees: false }))
-const cancel = (reason: string) =>
-  props.door.cancel(cancelling.value!.id, { requestId: requestId(), reason }).finally(props.reload)
+  act(() => props.door.swap(own.id, { with: other.id, agrees: false }))
+const cancel = (reason: string) => props.door.cancel(cancelling.value!.id, { reason }).finally(props.reload)
 </script>
 
 <template>

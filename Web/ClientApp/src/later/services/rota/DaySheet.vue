@@ -13,8 +13,8 @@ const props = defineProps<{ board: DutyBoard; door: Door; reload: () => Promise<
 const emit = defineEmits<{ close: [] }>()
 const form = reactive({ agency: props.board.agencies[0]!.id, day: dayIn(1), hours: usualHours(props.board) })
 
-async function send(requestId: string) {
-  await props.door.add({ requestId, ...form }).finally(props.reload)
+async function send() {
+  await props.door.add(form).finally(props.reload)
   emit('close')
 }
 </script>

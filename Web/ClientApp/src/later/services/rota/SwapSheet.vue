@@ -14,8 +14,8 @@ const { t, day } = useFormat()
 const nameOf = (it: BoardDay) => `${day(it.startsAt)} ${it.agencyName}`
 const [other, who] = [ref(props.others[0]?.id ?? ''), ref('')]
 
-async function send(requestId: string) {
-  const asked = { requestId, with: other.value, agrees: true, who: who.value }
+async function send() {
+  const asked = { with: other.value, agrees: true, who: who.value }
   await props.door.swap(props.own.id, asked).finally(props.reload)
   emit('close')
 }

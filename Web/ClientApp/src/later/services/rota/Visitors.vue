@@ -1,24 +1,26 @@
 <script setup lang="ts">
 import { reactive, watch } from 'vue'
-import { useAction } from '@/shared/pages/requests'
 import type { BoardDay, Visitor } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useCommands } from '@/shared/forms/useCommand'
+import { useReader } from '@/shared/reading/useReader'
 import type { Door } from './door'
 
 /** Who comes on a day. Every reading is on record, so it is read again only when their number changes. */
 const props = defineProps<{ day: BoardDay; door: Door }>()
 const { t, clock } = useFormat()
-const { data, refusal, load } = useLoaded(() => props.door.visitors(props.day.id))
+const { data, refusal, load } = useReader(() => props.door.visitors(props.day.id), {
+  key: () => props.day.id,
+})
 watch(() => props.day.booked, load)
-const { act, fault } = useAction(load)
+const { act, fault } = useCommands(load)
 /** Of a booking without a name the hub does not tell what was entered, so only this page knows. */
 const entered = reactive(new Map<string, Visitor['state']>())
 const stateOf = (it: Visitor) => (!it.name && entered.get(it.id)) || it.state
 const enter = (id: string, missed: boolean) =>
-  act(async (requestId) => {
-    await props.door.noShow(id, { requestId, missed })
+  act(async () => {
+    await props.door.noShow(id, { missed })
     entered.set(id, missed ? 'noShow' : 'lifted')
   })
 </script>

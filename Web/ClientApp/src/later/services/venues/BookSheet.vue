@@ -30,10 +30,10 @@ const taken = computed(() =>
     .map(hours),
 )
 
-async function send(requestId: string) {
+async function send() {
   const { unit, purpose, day, from, to, every, times } = form
   const series = { times: every ? times : 1, everyDays: every || 1 }
-  const asked = { requestId, unit, purpose, from: momentOf(day, from), to: momentOf(day, to), ...series }
+  const asked = { unit, purpose, from: momentOf(day, from), to: momentOf(day, to), ...series }
   await post('/api/venues/{id}/book', asked, { id }).finally(props.reload)
   emit('close')
 }
@@ -44,6 +44,7 @@ async function send(requestId: string) {
     :title="plan.name"
     :confirm="t('venues.book')"
     testid="book-send"
+    draft
     :run="send"
     @close="emit('close')"
   >

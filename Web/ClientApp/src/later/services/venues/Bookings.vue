@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useAction } from '@/shared/pages/requests'
 import { post } from '@/shared/api/http'
 import type { BookingView, TimeRange } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 import { serverNow } from '@/shared/live/clock'
 import ReasonSheet, { type Reasoned } from '../ReasonSheet.vue'
 import { useVenueWords } from './useVenueWords'
@@ -13,18 +13,17 @@ import { useVenueWords } from './useVenueWords'
 const props = defineProps<{ bookings: BookingView[]; reload: () => Promise<unknown>; linked?: boolean }>()
 const { t, day } = useFormat()
 const { when } = useVenueWords()
-const { act, fault } = useAction(props.reload)
+const { act, fault } = useCommands(props.reload)
 const step = ref<Reasoned>()
 const isAhead = (it: BookingView, time: TimeRange) =>
   ['held', 'booked'].includes(it.state) && time.from > serverNow()
 
 const approve = ({ id }: BookingView) =>
-  act((requestId) => post('/api/venue-bookings/{id}/decide', { requestId, approve: true }, { id }))
+  act(() => post('/api/venue-bookings/{id}/decide', { approve: true }, { id }))
 function decline({ id, purpose }: BookingView) {
   step.value = {
     title: `${t('venues.decline')} · ${purpose}`,
-    send: (requestId, reason) =>
-      post('/api/venue-bookings/{id}/decide', { requestId, approve: false, reason }, { id }),
+    send: (reason) => post('/api/venue-bookings/{id}/decide', { approve: false, reason }, { id }),
   }
 }
 function cancel({ id, purpose, isOurs }: BookingView, time?: TimeRange) {
@@ -32,8 +31,7 @@ function cancel({ id, purpose, isOurs }: BookingView, time?: TimeRange) {
     title: `${t('venues.cancel')} · ${time ? when(time) : purpose}`,
     optional: isOurs,
     hint: t(isOurs ? 'venues.cancelOwn' : 'venues.cancelTheirs'),
-    send: (requestId, reason) =>
-      post('/api/venue-bookings/{id}/cancel', { requestId, from: time?.from, reason }, { id }),
+    send: (reason) => post('/api/venue-bookings/{id}/cancel', { from: time?.from, reason }, { id }),
   }
 }
 </script>

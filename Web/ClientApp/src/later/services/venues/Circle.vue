@@ -5,8 +5,8 @@ import { get, post } from '@/shared/api/http'
 import type { CircleUnit, Coordinates } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useList } from '@/shared/pages/useList'
 import TextField from '@/shared/pages/TextField.vue'
+import { usePaged } from '@/shared/reading/usePaged'
 import PositionFields from './PositionFields.vue'
 import { useVenueWords } from './useVenueWords'
 
@@ -14,9 +14,9 @@ import { useVenueWords } from './useVenueWords'
 const props = defineProps<{ node: string }>()
 const { t, count, date } = useFormat()
 const { distance } = useVenueWords()
-const { word, items, refusal, load } = useList(
+const { word, items, refusal, load } = usePaged(
   async (q) => ({ items: [await get('/api/nodes/{id}/circle', { id: props.node, q })] }),
-  [() => props.node],
+  { key: () => props.node },
 )
 const data = computed(() => items.value?.[0])
 const place = ref<{ id: string; name: string; address: string; position: Partial<Coordinates> }>()
@@ -25,20 +25,16 @@ const policy = reactive({ open: false, metres: 1000, source: '' })
 function edit({ id, name, address, position }: CircleUnit) {
   place.value = { id, name, address: address ?? '', position: { ...position } }
 }
-async function savePlace(requestId: string) {
+async function savePlace() {
   const { id, address, position } = place.value!
-  await post(
-    '/api/nodes/{id}/registered-place',
-    { requestId, address, position: position as Coordinates },
-    { id },
-  )
+  await post('/api/nodes/{id}/registered-place', { address, position: position as Coordinates }, { id })
   place.value = undefined
   await load()
 }
-async function savePolicy(requestId: string) {
+async function savePolicy() {
   const { metres, source } = policy
   const version = data.value!.policies.length
-  await post('/api/circle-policy', { requestId, version, metres, source }).finally(load)
+  await post('/api/circle-policy', { version, metres, source }).finally(load)
   policy.open = false
 }
 </script>

@@ -13,12 +13,8 @@ const { t } = useFormat()
 const router = useRouter()
 const form = reactive({ from: dayIn(0), until: '', reason: '', forGood: false })
 
-async function send(requestId: string) {
-  await post(
-    '/api/venues/{id}/close',
-    { requestId, ...form, until: form.until || undefined },
-    { id: props.id },
-  )
+async function send() {
+  await post('/api/venues/{id}/close', { ...form, until: form.until || undefined }, { id: props.id })
   if (form.forGood) await router.push('/activities/venues')
   emit('close')
 }
@@ -29,6 +25,7 @@ async function send(requestId: string) {
     :title="t('venues.close.title')"
     :confirm="t('venues.close.title')"
     testid="close-send"
+    draft
     :run="send"
     @close="emit('close')"
   >

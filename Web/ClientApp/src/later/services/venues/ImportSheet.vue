@@ -2,7 +2,7 @@
 import { ref, shallowRef, watch } from 'vue'
 import TableImport from '@/member/core/tables/TableImport.vue'
 import { useTable } from '@/member/core/tables/useTable'
-import { post } from '@/shared/api/http'
+import { post, storeFile } from '@/shared/api/http'
 import type { CoordinateSystem, HostUnit, VenuesImported } from '@/shared/api/schema'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -21,11 +21,10 @@ const table = useTable((body) =>
 const checked = table.checked
 watch(id, () => table.choose(table.choices.value))
 
-async function write(requestId: string) {
-  done.value = await post('/api/nodes/{id}/venues', table.body(), {
+async function write() {
+  done.value = await storeFile('/api/nodes/{id}/venues', table.body(), {
     id: id.value,
     system: system.value,
-    requestId,
   })
   emit('changed')
 }

@@ -31,13 +31,13 @@ const form = reactive<Omit<VenuePlan, 'position'>>({
   ...venue?.plan,
 })
 
-async function send(requestId: string) {
+async function send() {
   const plan = { ...form, position: position.value as Coordinates }
   if (venue) {
-    await post('/api/venues/{id}', { requestId, version: venue.version, plan }, { id: venue.id })
+    await post('/api/venues/{id}', { version: venue.version, plan }, { id: venue.id })
     return emit('close')
   }
-  const { id } = await post('/api/venues', { requestId, node: node.value, plan })
+  const { id } = await post('/api/venues', { node: node.value, plan })
   await router.push(`/activities/venues/${id}`)
 }
 </script>
@@ -47,6 +47,7 @@ async function send(requestId: string) {
     :title="t(venue ? 'venues.change' : 'venues.add')"
     :confirm="t('act.save')"
     testid="venue-save"
+    :draft="!venue"
     :run="send"
     @close="emit('close')"
   >

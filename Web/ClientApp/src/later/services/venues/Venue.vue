@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { useCommands } from '@/shared/forms/useCommand'
 import Pending from '@/shared/pages/Pending.vue'
-import { useAction, useResource } from '@/shared/pages/requests'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useGet } from '@/shared/reading/useGet'
 import { clockOfMinutes } from '../minutes'
 import { useOpenPage } from '../useOpenPage'
 import Bookings from './Bookings.vue'
@@ -16,12 +17,12 @@ import { useVenueWords } from './useVenueWords'
 const props = defineProps<{ id: string }>()
 const { t, day } = useFormat()
 const { when, distance } = useVenueWords()
-const { data, refusal, load } = useResource(() => get('/api/venues/{id}', { id: props.id }), [() => props.id])
+const { data, refusal, load } = useGet('/api/venues/{id}', () => ({ id: props.id }))
 useOpenPage(['venue'], load, () => props.id)
-const { act, fault } = useAction(load)
+const { act, fault } = useCommands(load)
 const sheet = ref<'book' | 'change' | 'close'>()
 const lift = (lifts: string) =>
-  act((requestId) => post('/api/venues/{id}/close', { requestId, forGood: false, lifts }, { id: props.id }))
+  act(() => post('/api/venues/{id}/close', { forGood: false, lifts }, { id: props.id }))
 
 const facts = computed(() => {
   const { kind, seats, opens, closes, daysOff, approves } = data.value!.plan

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useGet } from '@/shared/reading/useGet'
 import { useOpenPage } from '../useOpenPage'
 import Bookings from './Bookings.vue'
 import ImportSheet from './ImportSheet.vue'
@@ -17,9 +16,9 @@ import RowLink from '../RowLink.vue'
 const PAGE = 20
 const { t } = useFormat()
 const { distance } = useVenueWords()
-const { data, refusal, load } = useLoaded(() => get('/api/venues'))
+const { data, refusal, load } = useGet('/api/venues')
 // The list is too large to be read again at every booking in the hub.
-const { data: own, load: loadOwn } = useLoaded(() => get('/api/venue-bookings'))
+const { data: own, load: loadOwn } = useGet('/api/venue-bookings')
 useOpenPage(['venue'], loadOwn)
 
 /** It stays in this page: no request, address or storage gets it. */

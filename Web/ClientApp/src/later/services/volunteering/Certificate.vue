@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import Pending from '@/shared/pages/Pending.vue'
-import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import { hoursOf } from './hours'
 
 const props = defineProps<{ id: string }>()
 const { t, date } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/volunteering/stints/{id}', { id: props.id }))
+const { data, refusal, load } = useGet('/api/volunteering/stints/{id}', () => ({ id: props.id }))
 const print = () => window.print()
 </script>
 

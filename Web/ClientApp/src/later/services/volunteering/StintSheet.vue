@@ -10,15 +10,15 @@ import TextField from '@/shared/pages/TextField.vue'
 const props = defineProps<{
   title: string
   work?: string
-  send: (requestId: string, facts: StintFacts) => Promise<unknown>
+  send: (facts: StintFacts) => Promise<unknown>
 }>()
 const emit = defineEmits<{ close: [] }>()
 const today = toField(serverNow()).slice(0, 10)
 const facts = reactive({ work: props.work ?? '', day: today, frontLine: true })
 const hours = ref(2)
 
-async function run(requestId: string) {
-  await props.send(requestId, { ...facts, minutes: Math.round(hours.value * 60) })
+async function run() {
+  await props.send({ ...facts, minutes: Math.round(hours.value * 60) })
   emit('close')
 }
 </script>

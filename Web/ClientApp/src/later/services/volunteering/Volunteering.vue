@@ -2,8 +2,8 @@
 import { ref } from 'vue'
 import { readCorrections } from '@/member/registry/data/api'
 import HourDispute from '@/member/study/training/HourDispute.vue'
+import { useCommands } from '@/shared/forms/useCommand'
 import Pending from '@/shared/pages/Pending.vue'
-import { useAction, useResource } from '@/shared/pages/requests'
 import { get, post } from '@/shared/api/http'
 import type { StintFacts } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -15,6 +15,7 @@ import { useNotice } from '@/shared/live/useNotice'
 import AppealLink from '@/shared/pages/AppealLink.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Picker, { type Choice } from '../Picker.vue'
+import { useReader } from '@/shared/reading/useReader'
 import { hoursOf } from './hours'
 import StintLine from './StintLine.vue'
 import StintSheet from './StintSheet.vue'
@@ -23,22 +24,24 @@ import StintSheet from './StintSheet.vue'
 const { t } = useFormat()
 const thisYear = Number(toField(serverNow()).slice(0, 4))
 const year = ref(thisYear)
-const { data, refusal, load } = useResource(async () => {
-  const [own, { corrections }] = await Promise.all([
-    get('/api/volunteering', { year: year.value }),
-    readCorrections(),
-  ])
-  return { ...own, corrections }
-}, [year])
-const { act, fault } = useAction(load)
+const { data, refusal, load } = useReader(
+  async () => {
+    const [own, { corrections }] = await Promise.all([
+      get('/api/volunteering', { year: year.value }),
+      readCorrections(),
+    ])
+    return { ...own, corrections }
+  },
+  { key: () => year.value },
+)
+const { act, fault } = useCommands(load)
 useNotice(['activity', 'correction'], load)
 const [reporting, host] = [ref(false), ref<Choice[]>([])]
 const find = async (q?: string) => (await get('/api/activities/units', { q })).units
 
-const report = (requestId: string, facts: StintFacts) =>
-  post('/api/volunteering/stints', { requestId, host: host.value[0]?.id ?? '', facts }).then(load)
-const withdraw = (id: string) =>
-  act((requestId) => post('/api/volunteering/stints/{id}/withdraw', { requestId }, { id }))
+const report = (facts: StintFacts) =>
+  post('/api/volunteering/stints', { host: host.value[0]?.id ?? '', facts }).then(load)
+const withdraw = (id: string) => act(() => post('/api/volunteering/stints/{id}/withdraw', {}, { id }))
 </script>
 
 <template>

@@ -3,16 +3,15 @@ import { computed, defineAsyncComponent, nextTick, watch } from 'vue'
 import ReflectionForm from '@/member/study/ReflectionForm.vue'
 import ReflectionRow from '@/member/study/ReflectionRow.vue'
 import { useReflections } from '@/member/study/useReflections'
-import { get } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useRead } from '@/shared/live/useRead'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** A topic: its first text, and the replies below what they answer. */
 const props = defineProps<{ id: string; at?: string }>()
 const Flags = defineAsyncComponent(() => import('@/officer/gatherings/console/Flags.vue'))
-const { data: topic, refusal, load } = useLoaded(() => get('/api/topics/{id}', { id: props.id }))
+const { data: topic, refusal, load } = useGet('/api/topics/{id}', () => ({ id: props.id }))
 const thread = useReflections(props.id, () => false)
 const branch = computed(() => thread.list.value?.[0])
 useRead(props.id)

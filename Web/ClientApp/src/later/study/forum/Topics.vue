@@ -1,33 +1,26 @@
 <script setup lang="ts">
-import { ref, shallowRef } from 'vue'
+import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { useOpenPage } from '@/later/services/useOpenPage'
 import TextField from '@/shared/pages/TextField.vue'
 import { get, post } from '@/shared/api/http'
-import type { TopicPlace } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { talkPath } from '@/shared/live/ids'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 
 /** 讨论: the topics of the reader's organisations and of all above them, the latest activity first. */
 const { t, dayClock } = useFormat()
 const router = useRouter()
-const places = shallowRef<TopicPlace[]>([])
-let isPaged = false
-const list = useList(async (_, after) => {
-  isPaged = !!after
-  const page = await get('/api/topics', { after })
-  places.value = page.places
-  return page
-})
+const list = usePaged((_, after) => get('/api/topics', { after }))
+const places = computed(() => list.first.value?.places ?? [])
 // Whoever has read on to older topics would lose their place.
-useOpenPage(['topics'], async () => isPaged || list.load())
+useOpenPage(['topics'], list.load)
 const form = ref<{ node: string; title: string; text: string }>()
 
-async function open(requestId: string) {
-  const { id } = await post('/api/topics', { requestId, ...form.value! })
+async function open() {
+  const { id } = await post('/api/topics', form.value!)
   await router.push(talkPath(id))
 }
 </script>
@@ -64,6 +57,7 @@ async function open(requestId: string) {
         :title="t('forum.open')"
         :confirm="t('forum.send')"
         testid="topic-send"
+        draft
         :run="open"
         @close="form = undefined"
       >

@@ -2,12 +2,13 @@
 import { computed, onMounted, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { TOPICS, ask } from '@/shared/api/consultations'
-import { refusalOf } from '@/shared/api/refusal'
-import { LIMITS, type ConsultationTopic, type Refusal } from '@/shared/api/wire'
+import { SAVED_OTHERWISE, refusalOf } from '@/shared/api/refusal'
+import { LIMITS, type ConsultationTopic } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { consultationId, randomId } from '@/shared/live/ids'
+import { useForm } from '@/shared/forms/useForm'
+import { consultationId } from '@/shared/live/ids'
 import { isTooBig } from '@/member/gatherings/chat/attach'
 import type { Attachment } from '@/member/gatherings/chat/attachment'
 import { Attachments, fetchAttachments } from '@/member/gatherings/room/lazyAttachments'
@@ -22,14 +23,12 @@ import { useSession } from '@/shared/stores/session'
 const { t } = useFormat()
 const router = useRouter()
 const lists = useConsultations()
-// One id for this form: pressing twice, or again after a lost answer, opens one thread.
-const id = consultationId()
-const clientId = randomId()
+// Files go up under this id before the question does. It is kept like the text, so a reload opens no second thread.
+const { text: sentAs, forget: forgetId } = useKeptText('question-id')
+const id = sentAs.value || consultationId()
 const topic = ref<ConsultationTopic>('other')
 const { text: subject, forget: forgetSubject } = useKeptText('question-subject')
 const { text, forget: forgetText } = useKeptText('question-text')
-const busy = ref(false)
-const refusal = ref<Refusal>()
 const upload = useUpload(id)
 const { preview, progress, fault, uploaded } = upload
 const attached = ref<Attachment[]>([])
@@ -40,7 +39,8 @@ watch(
   () => asked.value && !files.value.length,
   (done) => done && void router.push(`/ask/${id}`),
 )
-const waits = computed(() => busy.value || (!!preview.value && !uploaded.value))
+const isUploading = computed(() => !!preview.value && !uploaded.value)
+const waits = computed((): boolean => busy.value || isUploading.value)
 
 /** One picture goes with the question; everything else follows it. */
 function take(handed: File[]) {
@@ -58,39 +58,39 @@ function chosen(event: Event) {
   input.value = ''
 }
 
-async function submit() {
-  // The file's own line says what is wrong with it.
-  if (waits.value || files.value.some((it) => isTooBig(id, it.file))) return
-  busy.value = true
-  refusal.value = undefined
-  try {
-    if (!asked.value)
-      lists.put(
-        await ask({
-          id,
-          topic: topic.value,
-          subject: subject.value.trim(),
-          clientId,
-          // A question without further words opens with its subject.
-          text: text.value.trim() || (uploaded.value ? '' : subject.value.trim()),
-          picture: uploaded.value,
-        }),
-      )
-    asked.value = true
-    forgetSubject()
-    forgetText()
-    for (const it of files.value) it.message ??= {}
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
+/** Once the member knows that an earlier question is stored, the next visit may ask another. */
+function released(error: unknown): never {
+  if (refusalOf(error).rule === SAVED_OTHERWISE.rule) forgetId()
+  throw error
 }
+
+const { busy, refusal, submit, attach } = useForm(async () => {
+  // The file's own line says what is wrong with it.
+  if (isUploading.value || files.value.some((it) => isTooBig(id, it.file))) return
+  if (!asked.value) sentAs.value = id
+  if (!asked.value)
+    lists.put(
+      await ask({
+        id,
+        topic: topic.value,
+        subject: subject.value.trim(),
+        clientId: id,
+        // A question without further words opens with its subject.
+        text: text.value.trim() || (uploaded.value ? '' : subject.value.trim()),
+        picture: uploaded.value,
+      }).catch(released),
+    )
+  asked.value = true
+  forgetId()
+  forgetSubject()
+  forgetText()
+  for (const it of files.value) it.message ??= {}
+})
 const session = useSession()
 </script>
 
 <template>
-  <form class="card stack" :aria-label="t('ask.start')" @submit.prevent="submit">
+  <form :ref="attach" class="card stack" :aria-label="t('ask.start')" @submit.prevent="submit">
     <fieldset class="field" :disabled="asked">
       <legend class="legend">{{ t('ask.topic') }}</legend>
       <div class="choices">

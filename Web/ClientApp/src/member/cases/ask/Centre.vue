@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { clockOfMinutes } from '@/later/services/minutes'
 import { get } from '@/shared/api/http'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 
 /** Where one can also ask in person. */
-const { data } = useLoaded(async () => (await get('/api/me/centre')).centre)
+const { data } = useReader(async () => (await get('/api/me/centre')).centre)
 </script>
 
 <template>

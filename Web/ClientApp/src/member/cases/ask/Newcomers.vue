@@ -11,12 +11,8 @@ const emit = defineEmits<{ shared: [] }>()
 const { t, term } = useFormat()
 const chosen = shallowRef<DeskOfficer>()
 
-async function share(requestId: string) {
-  await post(
-    '/api/consultations/{id}/readers',
-    { requestId, officer: chosen.value!.member },
-    { id: props.id },
-  )
+async function share() {
+  await post('/api/consultations/{id}/readers', { officer: chosen.value!.member }, { id: props.id })
   chosen.value = undefined
   emit('shared')
 }

@@ -3,29 +3,28 @@ import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
 import Readership from '@/member/cases/Readership.vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useWords } from '@/shared/i18n'
-import { requestId } from '@/shared/live/ids'
-import { useList } from '@/shared/pages/useList'
 import { keepFields } from '@/shared/pages/useKeptText'
+import { usePaged } from '@/shared/reading/usePaged'
 import Similar from './Similar.vue'
 
 /** Makes a suggestion: typed in, or from one of the member's chat messages. Similar ones are shown before it is sent. */
 const props = defineProps<{ chat?: string; seq?: number }>()
 const emit = defineEmits<{ close: [] }>()
 const router = useRouter()
-const asked = (text?: string) => ({ requestId: '', chat: props.chat, seq: props.seq, text })
+const asked = (text?: string) => ({ chat: props.chat, seq: props.seq, text })
 const {
   word: text,
   items,
   refusal,
   load,
-} = useList(async (typed) => {
+} = usePaged(async (typed) => {
   const [draft] = await Promise.all([post('/api/suggestions/draft', asked(typed)), useWords(['cases'])])
   return { items: [{ ...draft, typed }] }
 })
@@ -36,21 +35,20 @@ const owner = ref<string>()
 const chosen = computed(() => draft.value?.owners.find((it) => it.member === owner.value))
 watch(draft, (it) => (owner.value = (chosen.value ?? it?.owners[0])?.member))
 
-async function send(requestId: string) {
+async function send() {
   // Who pastes and sends at once has not seen the similar ones yet.
   if (!said.value && draft.value?.typed !== text.value.trim()) {
     await load()
     if (draft.value?.similar.length) return
   }
-  const { id } = await post('/api/suggestions', { ...asked(text.value), requestId, owner: owner.value })
+  const { id } = await post('/api/suggestions', { ...asked(text.value), owner: owner.value })
   forget()
   await router.push(casePath(id))
 }
-const follow = (id: string) =>
-  post('/api/suggestions/{id}/follow', { requestId: requestId(), follows: true }, { id }).then(
-    () => router.push(casePath(id)),
-    (error) => (refusal.value = refusalOf(error)),
-  )
+const { refusal: notFollowed, submit: follow } = useCommand(async (id: string) => {
+  await post('/api/suggestions/{id}/follow', { follows: true }, { id })
+  await router.push(casePath(id))
+})
 </script>
 
 <template>
@@ -64,7 +62,7 @@ const follow = (id: string) =>
     :confirm="$t('suggestions.send')"
     testid="suggestion-send"
     :blocked="!draft"
-    :fault="refusal"
+    :fault="notFollowed ?? refusal"
     :run="send"
     @close="emit('close')"
   >

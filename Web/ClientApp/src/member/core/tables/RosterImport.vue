@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import { idOfPress } from '@/shared/api/commands/press'
 import type { ImportCounts, ImportLine } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import KeepColumns from './KeepColumns.vue'
@@ -64,8 +65,11 @@ const confirm = computed(() => {
   return updated ? t('tables.roster.confirmUpdates', { n: count(updated) }) : t('tables.roster.confirmOther')
 })
 
-async function write(requestId: string) {
-  const query = new URLSearchParams({ requestId, hash: report.value!.hash, tree: report.value!.tree ?? '' })
+async function write() {
+  const checked = { hash: report.value!.hash, tree: report.value!.tree ?? '' }
+  // The answer is a stream, which `post` cannot read.
+  const requestId = idOfPress(props.base, [checked.hash, table.choices.value]).id
+  const query = new URLSearchParams({ requestId, ...checked })
   codes = []
   try {
     const last = await send(`${props.base}?${query}`, table.body())

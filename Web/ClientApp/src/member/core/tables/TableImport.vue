@@ -2,8 +2,8 @@
 import { computed, nextTick, ref } from 'vue'
 import type { TablePreview as Preview } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useForm } from '@/shared/forms/useForm'
 import TablePreview from './TablePreview.vue'
 import TableSource from './TableSource.vue'
 import type { Table } from './useTable'
@@ -18,26 +18,22 @@ const props = defineProps<{
   confirm: string
   /** A list of names may be typed. */
   names?: boolean
-  write: (requestId: string) => Promise<unknown>
+  write: () => Promise<unknown>
 }>()
 const { t, count } = useFormat()
 const insisted = ref(false)
 const problems = computed(() => props.preview?.problems.reduce((sum, it) => sum + it.count, 0) ?? 0)
-const { busy, refusal, submit, renew } = useSubmit(
-  async (requestId) => {
-    // The tap on the button may have ended the correction of a cell.
-    await props.table.settled()
-    await nextTick()
-    insisted.value = problems.value > 0
-    if (!insisted.value && !props.table.refusal.value) await props.write(requestId)
-  },
-  { staysFilled: true },
-)
+const { busy, refusal, submit } = useForm(async () => {
+  // The tap on the button may have ended the correction of a cell.
+  await props.table.settled()
+  await nextTick()
+  insisted.value = problems.value > 0
+  if (!insisted.value && !props.table.refusal.value) await props.write()
+})
 
 function change(step: Promise<void>) {
   insisted.value = false
   refusal.value = undefined
-  renew()
   return step
 }
 </script>

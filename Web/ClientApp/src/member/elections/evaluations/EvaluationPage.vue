@@ -29,15 +29,12 @@ const { data, refusal, load } = useWatched(
 const stage = computed(() => data.value?.evaluation.stage ?? '')
 const grades = ref<Record<string, Grade>>({})
 
-const rate = (requestId: string) =>
-  post('/api/evaluations/{id}/form', { requestId, grades: grades.value }, { id }).then(load)
-const close = ({ requestId }: Proceed) =>
-  post('/api/evaluations/{id}/close', { requestId }, { id }).then(load)
-const release = ({ requestId }: Proceed) =>
-  post('/api/evaluations/{id}/release', { requestId }, { id }).then(load)
+const rate = () => post('/api/evaluations/{id}/form', { grades: grades.value }, { id }).then(load)
+const close = ({}: Proceed) => post('/api/evaluations/{id}/close', {}, { id }).then(load)
+const release = ({}: Proceed) => post('/api/evaluations/{id}/release', {}, { id }).then(load)
 const dispute = (asked: GiveReason) => post('/api/evaluations/{id}/dispute', asked, { id }).then(load)
-const cancel = ({ requestId }: Proceed) =>
-  post('/api/evaluations/{id}/cancel', { requestId }, { id }).then(() => router.replace('/elections'))
+const cancel = ({}: Proceed) =>
+  post('/api/evaluations/{id}/cancel', {}, { id }).then(() => router.replace('/elections'))
 </script>
 
 <template>

@@ -23,10 +23,10 @@ const rows = computed(() =>
     running: it.stage !== 'announced',
   })),
 )
-async function start(requestId: string) {
+async function start() {
   const { id } = await post(
     '/api/nodes/{id}/evaluations',
-    { requestId, ...form.value!, elsewhere: idsOf(form.value!.elsewhere) },
+    { ...form.value!, elsewhere: idsOf(form.value!.elsewhere) },
     { id: node },
   )
   await router.push(`/evaluations/${id}`)

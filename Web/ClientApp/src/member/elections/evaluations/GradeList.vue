@@ -27,11 +27,11 @@ const edit = (line: GradeLine) =>
     reason: line.dispute || line.mayRevise ? '' : (line.reason ?? ''),
   })
 
-async function save(requestId: string) {
+async function save() {
   const { line, grade, reason } = form.value!
   await post(
     line.mayRevise ? '/api/evaluations/{id}/revise' : '/api/evaluations/{id}/grade',
-    { requestId, member: line.member, grade: grade!, reason },
+    { member: line.member, grade: grade!, reason },
     { id: view.evaluation.id },
   )
   await reload()

@@ -22,9 +22,9 @@ const rows = ref(
 const isOver = (cells: string[]) =>
   cells.reduce((sum, it) => sum + Number(it), 0) > Math.min(forms.value!, view.participants - 1)
 
-async function send(requestId: string) {
+async function send() {
   const { id } = view.evaluation
-  const count = { requestId, forms: forms.value!, counts: rows.value.map((it) => it.cells.map(Number)) }
+  const count = { forms: forms.value!, counts: rows.value.map((it) => it.cells.map(Number)) }
   await (again
     ? post('/api/evaluations/{id}/recount', { ...count, reason: reason.value }, { id })
     : post('/api/evaluations/{id}/close', count, { id }))

@@ -41,20 +41,15 @@ function optionsOf(round: number): string[] {
     t('posts.abstain'),
   ]
 }
-const stand = (requestId: string) =>
-  post(
-    '/api/post-elections/{id}/stand',
-    { requestId, stands: !own.value, statement: statement.value },
-    { id },
-  ).then(load)
-const vote = (requestId: string) =>
-  post(
-    '/api/post-elections/{id}/vote',
-    { requestId, round: round.value!.round, choice: choice.value! },
-    { id },
-  ).then(load)
-const answer = (requestId: string, accepts = true) =>
-  post('/api/post-elections/{id}/accept', { requestId, accepts }, { id }).then(load)
+const stand = () =>
+  post('/api/post-elections/{id}/stand', { stands: !own.value, statement: statement.value }, { id }).then(
+    load,
+  )
+const vote = () =>
+  post('/api/post-elections/{id}/vote', { round: round.value!.round, choice: choice.value! }, { id }).then(
+    load,
+  )
+const answer = (accepts = true) => post('/api/post-elections/{id}/accept', { accepts }, { id }).then(load)
 const cancel = (asked: GiveReason) => post('/api/post-elections/{id}/cancel', asked, { id }).then(load)
 </script>
 
@@ -117,7 +112,7 @@ const cancel = (asked: GiveReason) => post('/api/post-elections/{id}/cancel', as
           :label="t('posts.decline')"
           testid="post-decline"
           :text="t('posts.declineLine')"
-          :run="(it) => answer(it.requestId, false)"
+          :run="() => answer(false)"
         />
       </template>
     </section>

@@ -23,8 +23,8 @@ const rows = computed(() =>
     running: !!it.endsAt,
   })),
 )
-async function call(requestId: string) {
-  const { id } = await post('/api/nodes/{id}/post-elections', { requestId, ...form.value! }, { id: node })
+async function call() {
+  const { id } = await post('/api/nodes/{id}/post-elections', form.value!, { id: node })
   await router.push(`/posts/${id}`)
 }
 </script>

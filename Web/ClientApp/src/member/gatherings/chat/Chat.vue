@@ -6,8 +6,6 @@ import Conversation from '@/member/gatherings/room/Conversation.vue'
 import RulesGate from '@/member/gatherings/room/RulesGate.vue'
 import { useRoom } from '@/member/gatherings/room/useRoom'
 import { tellShown } from '@/shared/api/own'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import BarHeader from '@/shared/components/BarHeader.vue'
 import ConnectionLine from '@/shared/components/ConnectionLine.vue'
 import Icon from '@/shared/components/Icon.vue'
@@ -16,6 +14,7 @@ import MuteButton from '@/shared/components/MuteButton.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
+import { useCommand } from '@/shared/forms/useCommand'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import { useRead } from '@/shared/live/useRead'
 import { useSession } from '@/shared/stores/session'
@@ -31,14 +30,13 @@ const wide = useWide(768)
 const room = useRoom(props.id)
 const { phase, brief, seat, meMuted, officer } = room
 const replyTo = shallowRef<RoomMessage>()
-const refusal = ref<Refusal>()
 const files = ref(false)
 const extras = ref<{ good?: boolean; until?: number }>({})
 const home = computed(() => `/branch/${brief.value?.node ?? ''}`)
 
-async function react(seq: number, emoji: string) {
-  refusal.value = await room.react(seq, emoji).then(() => undefined, refusalOf)
-}
+const { refusal, submit: react } = useCommand(async (seq: number, emoji: string) => {
+  await room.react(seq, emoji)
+})
 function sent() {
   replyTo.value = undefined
   extras.value = {}

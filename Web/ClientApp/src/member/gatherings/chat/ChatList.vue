@@ -1,27 +1,21 @@
 <script setup lang="ts">
-import { onMounted, shallowRef } from 'vue'
 import Loading from '@/shared/components/Loading.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
+import { useReader } from '@/shared/reading/useReader'
 import { useOwn } from '@/shared/stores/own'
-import { readChats, saying, type ChatView } from './api'
+import { readChats, saying } from './api'
 
 /** The chats of the member's branch and groups, each with its last words. A dot says that somebody has spoken since. */
 const { t, dayClock } = useFormat()
 const own = useOwn()
-const chats = shallowRef<ChatView[]>()
-const load = async () =>
-  (chats.value = await readChats().then(
-    (it) => it.chats,
-    () => chats.value ?? [],
-  ))
-onMounted(load)
+const { data: chats, refusal, load } = useReader(async () => (await readChats()).chats)
 useNotice(['own'], () => void load())
 </script>
 
 <template>
-  <Loading v-if="!chats" :rows="3" />
-  <section v-else-if="chats.length" class="stack">
+  <Loading v-if="!chats && !refusal" :rows="3" />
+  <section v-else-if="chats?.length" class="stack">
     <h2>{{ t('chat.title') }}</h2>
     <ul class="list">
       <li v-for="it in chats" :key="it.id">

@@ -1,13 +1,12 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
+import { computed } from 'vue'
 import { mediaPath } from '@/shared/api/media'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { readFiles, type ChatFile } from './api'
+import { usePaged } from '@/shared/reading/usePaged'
+import { readFiles } from './api'
 import { sizeOf } from './size'
 
 /** Everything that was sent as a file; it never expires. */
@@ -15,22 +14,24 @@ const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ close: [] }>()
 const { t, date } = useFormat()
 const PAGE = 50
-const files = shallowRef<ChatFile[]>()
-const used = ref('')
-const more = ref(false)
-const refusal = ref<Refusal>()
 
-async function load() {
-  try {
-    const page = await readFiles(props.id, files.value?.at(-1)?.at)
-    files.value = [...(files.value ?? []), ...page.files]
-    more.value = page.files.length === PAGE
-    used.value = t('chat.used', { n: sizeOf(page.bytes), most: sizeOf(page.most) })
-  } catch (error) {
-    refusal.value = refusalOf(error)
+const {
+  items: files,
+  first,
+  next,
+  refusal,
+  more,
+} = usePaged(async (_, from) => {
+  const page = await readFiles(props.id, from ? Number(from) : undefined)
+  return {
+    ...page,
+    items: page.files,
+    next: page.files.length === PAGE ? `${page.files.at(-1)!.at}` : undefined,
   }
-}
-onMounted(load)
+})
+const used = computed(
+  () => first.value && t('chat.used', { n: sizeOf(first.value.bytes), most: sizeOf(first.value.most) }),
+)
 </script>
 
 <template>
@@ -44,7 +45,7 @@ onMounted(load)
         <p class="small quiet">{{ it.by }} · {{ date(it.at) }} · {{ sizeOf(it.bytes) }}</p>
       </li>
     </ul>
-    <button v-if="more" type="button" class="button wide" @click="load">{{ t('act.more') }}</button>
+    <button v-if="next" type="button" class="button wide" @click="more">{{ t('act.more') }}</button>
     <p class="small quiet">{{ used }}</p>
   </Sheet>
 </template>

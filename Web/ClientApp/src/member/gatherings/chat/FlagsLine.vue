@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { onMounted, ref, shallowRef, watch } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
-import { refusalOf } from '@/shared/api/refusal'
-import { LIMITS, type Flagged, type Refusal } from '@/shared/api/wire'
+import { LIMITS, type Flagged } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import { readFlags } from './api'
 
 /** Flagged messages that wait for who leads the chat; of messages by one of them the organisation in charge decides. */
@@ -13,7 +13,6 @@ const props = defineProps<{ room: RoomView }>()
 const flags = shallowRef<Flagged[]>([])
 const open = ref(false)
 const hiding = shallowRef<Flagged>()
-const refusal = ref<Refusal>()
 
 async function load() {
   flags.value = await readFlags(props.room.id).then(
@@ -26,9 +25,9 @@ async function run(method: string, ...args: unknown[]) {
   await props.room.run(method, ...args)
   await load()
 }
-async function dismiss(it: Flagged) {
-  refusal.value = await run('DismissFlags', it.seq).then(() => undefined, refusalOf)
-}
+const { refusal, submit: dismiss } = useCommand(async (it: Flagged) => {
+  await run('DismissFlags', it.seq)
+})
 onMounted(load)
 watch(
   () => props.room.phase.value,

@@ -1,13 +1,19 @@
 <script setup lang="ts">
 import { computed, onMounted, onUnmounted, ref, shallowRef, useId, watch, watchEffect } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
+import { useReader } from '@/shared/reading/useReader'
 import { readMentionable } from './api'
 import { begunName, matching } from './mentions'
 
 /** Offers names after an @: who spoke last, then who lets themselves be seen. The focus stays in the field. */
 const props = defineProps<{ room: RoomView; field: HTMLTextAreaElement }>()
 const id = useId()
-const listed = shallowRef<string[]>([])
+const { group } = props.room.proceedings.value
+// Without the list, a name that is typed in full still counts.
+const { data: listed } = useReader(
+  async () => group?.people.map((it) => it.name) ?? (await readMentionable(props.room.id)).names,
+  { isLive: true },
+)
 const speakers = shallowRef<string[]>([])
 const begun = ref<string>()
 const dismissed = ref(false)
@@ -15,7 +21,7 @@ const active = ref(0)
 const names = computed(() =>
   begun.value === undefined || dismissed.value
     ? []
-    : matching([...speakers.value, ...listed.value], begun.value),
+    : matching([...speakers.value, ...(listed.value ?? [])], begun.value),
 )
 
 // Not with each message that comes: the names would move under the finger.
@@ -62,16 +68,10 @@ function key(event: KeyboardEvent) {
 }
 
 const MOVES = ['input', 'keyup', 'click', 'focus', 'blur']
-onMounted(async () => {
+onMounted(() => {
   for (const type of MOVES) props.field.addEventListener(type, follow)
   document.addEventListener('keydown', key, true)
   follow()
-  const { group } = props.room.proceedings.value
-  // Without the list, a name that is typed in full still counts.
-  listed.value =
-    group?.people.map((it) => it.name) ??
-    (await readMentionable(props.room.id).catch(() => undefined))?.names ??
-    []
 })
 onUnmounted(() => {
   for (const type of MOVES) props.field.removeEventListener(type, follow)

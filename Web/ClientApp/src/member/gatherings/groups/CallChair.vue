@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import type { GroupsApi } from './api'
 
 /** Anybody of a group calls the chair, and takes the call back. */
 const props = defineProps<{ id: string; api: GroupsApi; isCalling: boolean }>()
 const emit = defineEmits<{ changed: [] }>()
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit } = useCommand(async () => {
   await props.api.call(props.id, !props.isCalling)
   emit('changed')
 })

@@ -2,7 +2,7 @@
 import { useRouter } from 'vue-router'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useAction } from '@/shared/pages/requests'
+import { useCommands } from '@/shared/forms/useCommand'
 import { groupsApi } from './api'
 import { calls, useCalls } from './useCalls'
 
@@ -11,7 +11,7 @@ const props = defineProps<{ hall: RoomView }>()
 const { id, ownGroup, visitedGroup } = props.hall
 const router = useRouter()
 const api = groupsApi(id)
-const { act, fault } = useAction(useCalls(id))
+const { act, fault } = useCommands(useCalls(id))
 const dismiss = (group: string) => act(() => api.call(group, false))
 
 async function visit(group: string) {

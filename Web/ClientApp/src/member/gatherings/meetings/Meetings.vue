@@ -6,7 +6,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useEvent } from '@/shared/live/useEvent'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
 import ComingRow from './ComingRow.vue'
 import PastRow from './PastRow.vue'
@@ -16,7 +16,7 @@ import { useComing } from './useComing'
 const { t, yearMonth } = useFormat()
 const session = useSession()
 const { coming, refusal: comingRefusal, load: loadComing } = useComing()
-const { items, next, refusal, load, more } = useList((_, before) => get('/api/meetings', { before }))
+const { items, next, refusal, load, more } = usePaged((_, before) => get('/api/meetings', { before }))
 useEvent('news', ({ gathering }) => ['planned', 'open'].includes(gathering.state) || load())
 
 const ZONE_MS = 8 * 3_600_000

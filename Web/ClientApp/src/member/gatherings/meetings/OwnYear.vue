@@ -1,15 +1,13 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
-import { get } from '@/shared/api/http'
+import { ref } from 'vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import YearMarks from './YearMarks.vue'
 import YearSelect from './YearSelect.vue'
 
 /** The member's own row of the year's attendance. */
 const year = ref<number>()
-const { data, refusal, load } = useLoaded(() => get('/api/me/file', { year: year.value }))
-watch(year, load)
+const { data, refusal, load } = useGet('/api/me/file', () => ({ year: year.value }))
 </script>
 
 <template>

@@ -1,7 +1,7 @@
 import { computed } from 'vue'
 import { readNode } from '@/shared/api/gatherings'
 import { useEvent } from '@/shared/live/useEvent'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { useNowStore } from '@/shared/stores/now'
 import { useSession } from '@/shared/stores/session'
 
@@ -9,7 +9,7 @@ import { useSession } from '@/shared/stores/session'
 export function useComing() {
   const session = useSession()
   const now = useNowStore()
-  const { data: ofPosts, load } = useLoaded(async () => {
+  const { data: ofPosts, load } = useReader(async () => {
     const posts = [...new Set(session.offices.map((it) => it.node))]
     const [nodes] = await Promise.all([Promise.allSettled(posts.map((id) => readNode(id))), now.load()])
     return nodes.flatMap((it) => (it.status === 'fulfilled' ? [...it.value.live, ...it.value.planned] : []))

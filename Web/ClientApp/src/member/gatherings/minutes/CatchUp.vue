@@ -7,8 +7,8 @@ import { post } from '@/shared/api/http'
 import type { CatchUpTask } from '@/shared/api/schema'
 import type { Brief } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useForm } from '@/shared/forms/useForm'
 import { useKeptText } from '@/shared/pages/useKeptText'
 
 /** 补学: open what the meeting had, then write a few lines. */
@@ -17,8 +17,8 @@ const { t, date } = useFormat()
 const { text, forget } = useKeptText(`catch-up.${props.brief.id}`)
 const opened = ref(new Set<string>())
 const different = computed(() => new Set(text.value.toLowerCase().match(/[\p{L}\p{Nd}]/gu)).size)
-const { busy, refusal, submit, renew } = useSubmit((requestId) =>
-  post('/api/gatherings/{id}/catch-up', { requestId, text: text.value }, { id: props.brief.id })
+const { busy, refusal, submit, attach } = useForm(() =>
+  post('/api/gatherings/{id}/catch-up', { text: text.value }, { id: props.brief.id })
     .then(forget)
     .finally(props.reload),
 )
@@ -27,7 +27,7 @@ const { busy, refusal, submit, renew } = useSubmit((requestId) =>
 <template>
   <p class="small quiet">{{ t('minutes.catchUp.how', { t: date(task.until) }) }}</p>
   <p v-if="brief.state !== 'signed'" class="small">{{ t('minutes.catchUp.unsigned') }}</p>
-  <form v-else class="stack" data-testid="catch-up" @submit.prevent="submit" @input="renew">
+  <form v-else :ref="attach" class="stack" data-testid="catch-up" @submit.prevent="submit">
     <ul class="list">
       <li v-if="task.replayed != null" class="spread">
         <ReplayLink :id="brief.id" />

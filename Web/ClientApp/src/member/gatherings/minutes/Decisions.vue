@@ -2,13 +2,13 @@
 import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
 import Published from '@/member/supervision/work/Published.vue'
 
 /** 党务公开: when the committees met, and the decisions they have published. */
 const { t, term, date } = useFormat()
-const list = useList(async (_, from) => {
+const list = usePaged(async (_, from) => {
   const { items, next } = await get('/api/decisions', { after: Number(from ?? 0) })
   return { items, next: next?.toString() }
 })

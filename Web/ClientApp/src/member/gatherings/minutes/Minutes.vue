@@ -6,7 +6,7 @@ import Pending from '@/shared/pages/Pending.vue'
 import { readGathering } from '@/shared/api/gatherings'
 import { useFormat } from '@/shared/format/useFormat'
 import { useEvent } from '@/shared/live/useEvent'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import MinutesPanel from './MinutesPanel.vue'
 import OwnMark from './OwnMark.vue'
 
@@ -15,7 +15,7 @@ const props = defineProps<{ id: string }>()
 const IN_APP = /MicroMessenger|wxwork|DingTalk|Lark|Feishu|AlipayClient|\bQQ\/|; wv\)/i
 const { t } = useFormat()
 const router = useRouter()
-const { data: brief, refusal, load } = useLoaded(() => readGathering(props.id))
+const { data: brief, refusal, load } = useReader(() => readGathering(props.id), { key: () => props.id })
 const cannotPrint = ref(false)
 const hasOwnMark = ref(false)
 

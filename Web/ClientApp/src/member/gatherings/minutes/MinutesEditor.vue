@@ -5,8 +5,8 @@ import { post } from '@/shared/api/http'
 import { LIMITS, type Brief, type Minutes } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import PickMessages from './PickMessages.vue'
 import ServedDuties from './ServedDuties.vue'
 
@@ -47,7 +47,7 @@ async function save(reason: string) {
 // Who took them up from the desk came to sign: they are not asked again, and return there.
 const [route, router] = [useRoute(), useRouter()]
 const atOnce = computed(() => !signed.value && 'sign' in route.query)
-const { busy, refusal, submit } = useSubmit(() => save('').then(() => router.replace('/org')))
+const { busy, refusal, submit } = useCommand(() => save('').then(() => router.replace('/org')))
 </script>
 
 <template>

@@ -4,13 +4,13 @@ import type Editor from '@/member/gatherings/record/RecordEditor.vue'
 import { VOTING_KINDS } from '@/member/gatherings/room/useRoom'
 import Pending from '@/shared/pages/Pending.vue'
 import { readMinutes } from '@/shared/api/gatherings'
-import { get } from '@/shared/api/http'
 import type { Brief, Minutes } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useEvent } from '@/shared/live/useEvent'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
+import { useGet } from '@/shared/reading/useGet'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import BackfillTag from './BackfillTag.vue'
 import MinutesEditor from './MinutesEditor.vue'
@@ -32,10 +32,10 @@ const Remedies = defineAsyncComponent(() => import('./Remedies.vue'))
 
 const { t, term } = useFormat()
 const session = useSession()
-const { data, refusal, load } = useLoaded(() => readMinutes(props.brief.id))
-const { data: remedies, load: loadRemedies } = useLoaded(() =>
-  get('/api/gatherings/{id}/remedies', { id: props.brief.id }),
-)
+const { data, refusal, load } = useReader(() => readMinutes(props.brief.id), { key: () => props.brief.id })
+const { data: remedies, load: loadRemedies } = useGet('/api/gatherings/{id}/remedies', () => ({
+  id: props.brief.id,
+}))
 const shown = ref<number>()
 const chair = computed(() => data.value?.content?.chairs.at(-1) ?? props.brief.summoner)
 const newest = computed(() => data.value?.versions[0])
@@ -65,8 +65,8 @@ function correct() {
   correcting.value = true
 }
 
-async function discard(requestId: string) {
-  await editor.value?.discard(requestId)
+async function discard() {
+  await editor.value?.discard()
   discarding.value = correcting.value = false
 }
 

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { fileCorrection } from '@/member/registry/data/api'
-import { get } from '@/shared/api/http'
 import type { Brief } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import CatchUp from './CatchUp.vue'
 
 /** What the meeting's record says about the reader, with 有误 and 补学. */
@@ -19,14 +18,14 @@ const props = defineProps<{
 const emit = defineEmits<{ shown: [] }>()
 const { t, date } = useFormat()
 const { id } = props
-const { data, load } = useLoaded(() => get('/api/gatherings/{id}/mark', { id }))
+const { data, load } = useGet('/api/gatherings/{id}/mark', () => ({ id }))
 const form = ref<{ wanted: string; reason: string }>()
 const dispute = computed(() => data.value?.dispute)
 const waiting = computed(() => dispute.value?.state === 'open' && dispute.value.dueAt > serverNow())
 const choices = computed(() => data.value?.choices.filter((it) => it !== data.value?.mark))
 
-async function send(requestId: string) {
-  await fileCorrection({ requestId, field: 'attendance', about: id, ...form.value })
+async function send() {
+  await fileCorrection({ field: 'attendance', about: id, ...form.value })
   await load()
   form.value = undefined
 }

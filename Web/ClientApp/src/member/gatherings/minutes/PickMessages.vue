@@ -2,25 +2,28 @@
 import { get } from '@/shared/api/http'
 import { LIMITS } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 
 /** The signer of a 闪聚 picks a few messages for its minutes. */
 const props = defineProps<{ gathering: string }>()
 const picked = defineModel<number[]>({ required: true })
 const MAX_PICKED = 5
 const { t } = useFormat()
-const { items, next, more } = useList(async (_, from) => {
-  const { entries, head } = await get('/api/gatherings/{id}/log', {
-    id: props.gathering,
-    after: Number(from ?? 0),
-    count: LIMITS.page,
-  })
-  const last = entries.at(-1)?.s ?? head
-  return {
-    items: entries.filter((it) => it.k === 'message' && it.text),
-    next: last < head ? `${last}` : undefined,
-  }
-})
+const { items, next, more } = usePaged(
+  async (_, from) => {
+    const { entries, head } = await get('/api/gatherings/{id}/log', {
+      id: props.gathering,
+      after: Number(from ?? 0),
+      count: LIMITS.page,
+    })
+    const last = entries.at(-1)?.s ?? head
+    return {
+      items: entries.filter((it) => it.k === 'message' && it.text),
+      next: last < head ? `${last}` : undefined,
+    }
+  },
+  { key: () => props.gathering },
+)
 </script>
 
 <template>

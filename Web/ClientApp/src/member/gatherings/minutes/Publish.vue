@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useAction } from '@/shared/pages/requests'
 import { post } from '@/shared/api/http'
 import type { MinutesContent } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 
 /** 党务公开: a committee, or the level above, shows single decisions to all members. */
 const props = defineProps<{ id: string; content: MinutesContent; reload: () => Promise<void> }>()
 const { t } = useFormat()
-const { act, fault } = useAction(props.reload)
+const { act, fault } = useCommands(props.reload)
 const decisions = computed(() =>
   props.content.items
     .flatMap((item) => [
@@ -19,9 +19,7 @@ const decisions = computed(() =>
     .map((it) => ({ ...it, published: props.content.published.includes(it.id) })),
 )
 const set = (decision: string, published: boolean) =>
-  act((requestId) =>
-    post('/api/gatherings/{id}/published', { requestId, decision, published }, { id: props.id }),
-  )
+  act(() => post('/api/gatherings/{id}/published', { decision, published }, { id: props.id }))
 </script>
 
 <template>

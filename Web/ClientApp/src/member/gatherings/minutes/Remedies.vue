@@ -19,12 +19,12 @@ const reason = ref('')
 const mayReopen = computed(() => (props.remedies.reopenUntil ?? 0) > now.value)
 const other = computed(() => (props.remedies.voided ? 'restore' : 'void'))
 
-async function run(requestId: string) {
+async function run() {
   const { id } = props
   const action = sheet.value
   if (action === 'reopen') await post('/api/gatherings/{id}/reopen', {}, { id })
-  else if (action === 'restore') await post('/api/gatherings/{id}/restore', { requestId }, { id })
-  else await post('/api/gatherings/{id}/void', { requestId, reason: reason.value }, { id })
+  else if (action === 'restore') await post('/api/gatherings/{id}/restore', {}, { id })
+  else await post('/api/gatherings/{id}/void', { reason: reason.value }, { id })
   sheet.value = undefined
   if (action === 'reopen') await router.push(`/console/${id}`)
   await props.reload()

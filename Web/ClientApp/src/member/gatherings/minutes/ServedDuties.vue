@@ -3,7 +3,7 @@ import { watch } from 'vue'
 import { get } from '@/shared/api/http'
 import type { Brief } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 
 /** The duties that the agenda proposes, for the signer to confirm. An amendment can also correct the kind. */
@@ -11,8 +11,9 @@ const props = defineProps<{ brief: Brief; signed: boolean }>()
 const duties = defineModel<string[]>('duties')
 const kind = defineModel<Brief['type']>('kind', { required: true })
 const { t, say, term } = useFormat()
-const { data: proof } = useLoaded(
+const { data: proof } = useReader(
   async () => (await get('/api/gatherings/{id}/chair', { id: props.brief.id })).proof,
+  { key: () => props.brief.id },
 )
 // Another kind gets the duties that the hub proposes for it.
 watch([proof, kind], ([it]) => {

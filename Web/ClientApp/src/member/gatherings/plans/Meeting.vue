@@ -2,13 +2,13 @@
 import { computed, defineAsyncComponent, ref } from 'vue'
 import Pending from '@/shared/pages/Pending.vue'
 import PlannedVotes from '@/member/gatherings/votes/PlannedVotes.vue'
-import { get, link } from '@/shared/api/http'
+import { link } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import { withWords } from '@/shared/i18n'
 import { useEvent } from '@/shared/live/useEvent'
 import { useNotice } from '@/shared/live/useNotice'
 import { useRead } from '@/shared/live/useRead'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
 import OwnReply from './OwnReply.vue'
 import Papers from './Papers.vue'
@@ -22,7 +22,7 @@ const PreparedDecks = defineAsyncComponent(() =>
 )
 const Arrange = defineAsyncComponent(() => import('@/officer/gatherings/plans/Arrange.vue'))
 const { t, term, day, clock } = useFormat()
-const { data: plan, refusal, load } = useLoaded(() => get('/api/gatherings/{id}/plan', { id: props.id }))
+const { data: plan, refusal, load } = useGet('/api/gatherings/{id}/plan', () => ({ id: props.id }))
 const state = computed(() => plan.value?.brief.state)
 const fullTitle = ref(false)
 

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import Purpose from '@/member/registry/data/Purpose.vue'
-import { useAction } from '@/shared/pages/requests'
 import { excuseMyself } from '@/shared/api/gatherings'
 import { post } from '@/shared/api/http'
 import type { MeetingReply } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 
 /** 参加 or 请假 with one tap. A reason can follow. */
 const props = defineProps<{ id: string; reply?: MeetingReply; reload: () => Promise<void> }>()
 const { t } = useFormat()
-const { act, fault } = useAction(props.reload)
+const { act, fault } = useCommands(props.reload)
 const explaining = ref(false)
 const excused = computed(() => !!props.reply?.reason)
 const answer = (coming: boolean) =>

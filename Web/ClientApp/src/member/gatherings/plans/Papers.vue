@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useAction } from '@/shared/pages/requests'
-import { del, get, post } from '@/shared/api/http'
+import { del, get, storeFile } from '@/shared/api/http'
 import { RefusedError } from '@/shared/api/refusal'
 import type { MeetingPaper } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 import { useWords } from '@/shared/i18n'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import PaperLink from './PaperLink.vue'
 
 /** A meeting's papers with their earlier versions. Officers add, replace and remove them until the minutes are signed. */
@@ -16,11 +16,11 @@ const props = defineProps<{ gathering: string }>()
 const MAX_BYTES = 20 * 1024 * 1024
 const { t, dayClock } = useFormat()
 const id = props.gathering
-const { data, load } = useLoaded(async () => {
+const { data, load } = useReader(async () => {
   await useWords(['plans'])
   return get('/api/gatherings/{id}/papers', { id })
 })
-const { act, busy, fault } = useAction(load)
+const { act, busy, fault } = useCommands(load)
 const picker = ref<HTMLInputElement>()
 const removing = ref<MeetingPaper>()
 const papers = computed(() => {
@@ -38,15 +38,15 @@ function choose(paper?: string) {
   picker.value!.click()
 }
 
-async function send(file: File, requestId: string, paper?: string) {
+async function send(file: File, paper?: string) {
   const tooLarge = t('plans.papers.tooLarge', { name: file.name })
   if (file.size > MAX_BYTES) throw new RefusedError({ rule: 'paper.size', zh: tooLarge, en: tooLarge }, 413)
-  await post('/api/gatherings/{id}/papers', file, { id, requestId, name: file.name, paper })
+  await storeFile('/api/gatherings/{id}/papers', file, { id, name: file.name, paper })
 }
 
 function upload() {
   const paper = replacing
-  for (const file of picker.value!.files ?? []) void act((requestId) => send(file, requestId, paper))
+  for (const file of picker.value!.files ?? []) void act(() => send(file, paper))
   picker.value!.value = ''
 }
 </script>

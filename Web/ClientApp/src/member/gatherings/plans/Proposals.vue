@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useAction } from '@/shared/pages/requests'
 import { post } from '@/shared/api/http'
 import type { MeetingPlanView } from '@/shared/api/schema'
 import { LIMITS } from '@/shared/api/wire'
@@ -9,27 +8,23 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { requestId } from '@/shared/live/ids'
+import { useCommands } from '@/shared/forms/useCommand'
 
 /** Members propose agenda items. Each one is accepted, or declined with a reason. */
 const props = defineProps<{ plan: MeetingPlanView; reload: () => Promise<void> }>()
 const { t } = useFormat()
-const { act, fault } = useAction(props.reload)
+const { act, fault } = useCommands(props.reload)
 const { id } = props.plan.brief
 const title = ref<string>()
 const declining = ref<string>()
 
-async function propose(requestId: string) {
-  await post('/api/gatherings/{id}/proposals', { requestId, title: title.value! }, { id })
+async function propose() {
+  await post('/api/gatherings/{id}/proposals', { title: title.value! }, { id })
   await props.reload()
   title.value = undefined
 }
 const decide = (proposal: string, accept: boolean, answer?: string) =>
-  post(
-    '/api/gatherings/{id}/proposals/{proposal}',
-    { requestId: requestId(), accept, answer },
-    { id, proposal },
-  )
+  post('/api/gatherings/{id}/proposals/{proposal}', { accept, answer }, { id, proposal })
 </script>
 
 <template>

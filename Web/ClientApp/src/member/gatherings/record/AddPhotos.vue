@@ -1,11 +1,10 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { post } from '@/shared/api/http'
+import { storeFile } from '@/shared/api/http'
 import { RefusedError } from '@/shared/api/refusal'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
-import { requestId } from '@/shared/live/ids'
+import { useCommand } from '@/shared/forms/useCommand'
 
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ added: [] }>()
@@ -16,15 +15,14 @@ const picker = ref<HTMLInputElement>()
 async function send(file: File) {
   const tooLarge = t('minutes.record.tooLarge', { name: file.name })
   if (file.size > MAX_BYTES) throw new RefusedError({ rule: 'record.photo', zh: tooLarge, en: tooLarge }, 413)
-  await post('/api/gatherings/{id}/record/photos', file, {
+  await storeFile('/api/gatherings/{id}/record/photos', file, {
     id: props.id,
-    requestId: requestId(),
     name: file.name,
   })
   emit('added')
 }
 
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit } = useCommand(async () => {
   const files = [...(picker.value!.files ?? [])]
   picker.value!.value = ''
   for (const file of files) await send(file)

@@ -67,11 +67,11 @@ async function flush(): Promise<string> {
   return texts.fields.textOf('remarks')
 }
 
-async function discard(requestId: string) {
+async function discard() {
   texts.forget()
   marks.forget()
   await Promise.all([texts.save(), marks.save()])
-  await post('/api/gatherings/{id}/record/discard', { requestId }, { id })
+  await post('/api/gatherings/{id}/record/discard', {}, { id })
 }
 
 defineExpose({ flush, discard, lacks: (key: string) => texts.loaded.value && !texts.fields.textOf(key) })

@@ -3,7 +3,6 @@ import { post } from '@/shared/api/http'
 import { isDoubtful, refusalOf } from '@/shared/api/refusal'
 import type { RecordField } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
-import { requestId } from '@/shared/live/ids'
 import { useKeptText } from '@/shared/pages/useKeptText'
 import type { Fields } from './fields'
 
@@ -62,11 +61,7 @@ export function useFields(
   async function sendOne(key: string, mine: Typed) {
     const { text, was } = mine
     try {
-      const saved = await post(
-        '/api/gatherings/{id}/record',
-        { requestId: requestId(), key, text, was },
-        { id },
-      )
+      const saved = await post('/api/gatherings/{id}/record', { key, text, was }, { id })
       stored.value!.set(key, saved.text)
       Object.assign(mine, { was: saved.text, sent: undefined })
       if (mine.text === text) typed.delete(key)

@@ -1,19 +1,19 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { readGathering } from '@/shared/api/gatherings'
-import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import Pending from '@/shared/pages/Pending.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
+import { useReader } from '@/shared/reading/useReader'
 import ReplayActions from './ReplayActions.vue'
 import ReplayPlayer from './ReplayPlayer.vue'
 
 const props = defineProps<{ id: string }>()
 const { t, say, dayClock } = useFormat()
-const { data: brief } = useLoaded(() => readGathering(props.id))
-const { data: mark } = useLoaded(() => get('/api/gatherings/{id}/mark', { id: props.id }))
-const { data: replay, refusal, load } = useLoaded(() => get('/api/gatherings/{id}/replay', { id: props.id }))
+const { data: brief } = useReader(() => readGathering(props.id), { key: () => props.id })
+const { data: mark } = useGet('/api/gatherings/{id}/mark', () => ({ id: props.id }))
+const { data: replay, refusal, load } = useGet('/api/gatherings/{id}/replay', () => ({ id: props.id }))
 
 const isDeleted = ref(false)
 /** The player starts anew after each, because it holds sound that is gone. */

@@ -4,7 +4,6 @@ import { useRouter } from 'vue-router'
 import { lessonPath } from '@/member/study/lessons/lesson'
 import { del, link, post } from '@/shared/api/http'
 import type { ReplayView } from '@/shared/api/schema'
-import { randomId } from '@/shared/live/ids'
 import ActButton from '@/shared/pages/ActButton.vue'
 import TextField from '@/shared/pages/TextField.vue'
 import { useSession } from '@/shared/stores/session'
@@ -16,15 +15,15 @@ const props = defineProps<{ id: string; replay: ReplayView; topic: string; posit
 const emit = defineEmits<{ changed: []; deleted: [] }>()
 const router = useRouter()
 const session = useSession()
-const lesson = ref({ id: '', title: '', from: 0 })
+const lesson = ref({ title: '', from: 0 })
 
 function beginLesson() {
   const from = props.position < props.replay.length ? props.position : 0
-  lesson.value = { id: `y-${randomId()}`, title: props.topic, from }
+  lesson.value = { title: props.topic, from }
 }
 async function publish() {
-  await post('/api/gatherings/{id}/replay/lesson', lesson.value, { id: props.id })
-  await router.push(lessonPath(lesson.value.id))
+  const { id } = await post('/api/gatherings/{id}/replay/lesson', lesson.value, { id: props.id })
+  await router.push(lessonPath(id))
 }
 const withdraw = () => del('/api/gatherings/{id}/replay/own', { id: props.id }).then(() => emit('changed'))
 </script>

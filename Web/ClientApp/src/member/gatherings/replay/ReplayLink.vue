@@ -1,11 +1,10 @@
 <script setup lang="ts">
-import { get } from '@/shared/api/http'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import { positionText } from './timeline'
 
 /** Shows nothing once the recording has expired or been withdrawn. */
 const props = defineProps<{ id: string }>()
-const { data } = useLoaded(() => get('/api/gatherings/{id}/replay', { id: props.id }))
+const { data } = useGet('/api/gatherings/{id}/replay', () => ({ id: props.id }))
 </script>
 
 <template>

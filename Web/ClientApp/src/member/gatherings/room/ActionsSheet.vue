@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import { EMOJI, LIMITS, type Refusal } from '@/shared/api/wire'
+import { EMOJI, LIMITS } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { copyText } from '@/shared/components/copy'
 import CopyField from '@/shared/components/CopyField.vue'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import { serverNow } from '@/shared/live/clock'
 import { hallOf, isChat } from '@/shared/live/ids'
 import type { RoomMessage } from '@/shared/live/roomItem'
@@ -17,7 +17,6 @@ import type { RoomView } from './useRoom'
 /** What one may do about a message: react, answer, and for officers hide it or mute its author. */
 const props = defineProps<{ room: RoomView; message: RoomMessage; mayReply: boolean }>()
 const emit = defineEmits<{ close: []; reply: [] }>()
-const refusal = ref<Refusal>()
 const EditSheet = defineAsyncComponent(() => import('./EditSheet.vue'))
 const VersionsSheet = defineAsyncComponent(() => import('./VersionsSheet.vue'))
 const SuggestSheet = defineAsyncComponent(() => import('@/member/cases/suggestions/SuggestSheet.vue'))
@@ -40,14 +39,10 @@ const copy = () =>
     () => (byHand.value = true),
   )
 
-async function attempt(work: () => Promise<unknown>) {
-  try {
-    await work()
-    emit('close')
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
+const { refusal, submit: attempt } = useCommand(async (work: () => Promise<unknown>) => {
+  await work()
+  emit('close')
+})
 </script>
 
 <template>

@@ -13,9 +13,9 @@ const text = ref(props.message.text)
 /** Beside a picture or a recording the words may go. */
 const needed = !props.message.picture && !props.message.clip && !props.message.file
 
-async function save(requestId: string) {
+async function save() {
   const clean = text.value.trim()
-  if (clean !== props.message.text) await props.room.run('Edit', props.message.seq, requestId, clean)
+  if (clean !== props.message.text) await props.room.run('Edit', props.message.seq, clean)
   emit('close')
 }
 </script>

@@ -1,13 +1,12 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed } from 'vue'
 import Papers from '@/member/gatherings/plans/Papers.vue'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import Avatar from '@/shared/components/Avatar.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Seats from '@/shared/components/Seats.vue'
 import { wholeMinutes } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { useNow } from '@/shared/live/clock'
 import SpeakerRow from './SpeakerRow.vue'
 import type { RoomView } from './useRoom'
@@ -28,7 +27,6 @@ const minutes = computed(() => {
 const mine = computed(() =>
   isOpen.value ? seat.value?.expected : props.room.brief.value?.mine?.presence === 'present',
 )
-const refusal = ref<Refusal>()
 /** The first of the queue, and oneself wherever one stands. */
 const shown = computed(() =>
   queue.value
@@ -36,9 +34,9 @@ const shown = computed(() =>
     .filter((it) => it.place <= SHOWN || it.hand.member === me),
 )
 
-async function run(method: string, argument: unknown) {
-  refusal.value = await props.room.run(method, argument).then(() => undefined, refusalOf)
-}
+const { refusal, submit: run } = useCommand(async (method: string, argument: unknown) => {
+  await props.room.run(method, argument)
+})
 </script>
 
 <template>

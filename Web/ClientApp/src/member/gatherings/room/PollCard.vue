@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref, useId } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Poll, Refusal } from '@/shared/api/wire'
+import { idOfPress } from '@/shared/api/commands/press'
+import type { Poll } from '@/shared/api/wire'
 import Bar from '@/shared/components/Bar.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
+import { useCommand } from '@/shared/forms/useCommand'
 import { useSession } from '@/shared/stores/session'
 import PollBars from './PollBars.vue'
 import PollFacts from './PollFacts.vue'
@@ -27,11 +27,7 @@ const session = useSession()
 const title = useId()
 const folded = ref(props.folds && props.poll.closed)
 const chosen = ref<number[]>([])
-const busy = ref(false)
 const missing = ref(false)
-const refusal = ref<Refusal>()
-// One id for the ballot being cast: sent again after a lost answer it is still one ballot.
-let ballot = randomId()
 
 const form = computed(() => props.poll.poll)
 const mine = computed(() => props.room.voted.get(form.value.id))
@@ -53,28 +49,19 @@ function change() {
 }
 
 function choose(index: number) {
-  ballot = randomId()
   if (form.value.most === 1) chosen.value = [index]
   else if (chosen.value.includes(index)) chosen.value = chosen.value.filter((it) => it !== index)
   else if (chosen.value.length < form.value.most) chosen.value = [...chosen.value, index]
 }
 
-async function submit() {
+const { busy, refusal, submit } = useCommand(async () => {
   missing.value = !chosen.value.length
-  if (busy.value || missing.value) return
-  busy.value = true
-  refusal.value = undefined
-  try {
-    await props.room.vote(form.value, ballot, chosen.value)
-    changing.value = false
-    // What somebody chose in secret is not left on the screen either.
-    if (form.value.anonymous) chosen.value = []
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
+  if (missing.value) return
+  await props.room.vote(form.value, idOfPress(form.value.id, chosen.value).id, chosen.value)
+  changing.value = false
+  // What somebody chose in secret is not left on the screen either.
+  if (form.value.anonymous) chosen.value = []
+})
 </script>
 
 <template>

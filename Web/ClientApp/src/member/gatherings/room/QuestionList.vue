@@ -1,12 +1,11 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { LIMITS, type Refusal } from '@/shared/api/wire'
+import { computed } from 'vue'
+import { LIMITS } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { codePoints } from '@/shared/format/number'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
+import { useCommand } from '@/shared/forms/useCommand'
 import { mergedInto, standing, UP_VOTE } from '@/shared/live/questions'
 import type { RoomView } from './useRoom'
 import TooLong from '@/shared/components/TooLong.vue'
@@ -16,30 +15,22 @@ import { useKeptText } from '@/shared/pages/useKeptText'
 const props = defineProps<{ room: RoomView; mayAsk: boolean }>()
 const { t, count } = useFormat()
 const { text } = useKeptText(`question.${props.room.id}`)
-const busy = ref(false)
-const refusal = ref<Refusal>()
 const questions = computed(() => standing(props.room.questions.value))
 const over = computed(() => codePoints(text.value.trim()) - LIMITS.question)
-// One id for the question being written: sent again after a lost answer it is still one question.
-let id = randomId()
 
-async function attempt(work: () => Promise<unknown>) {
-  busy.value = true
-  refusal.value = undefined
-  try {
-    await work()
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
+const {
+  busy,
+  refusal,
+  submit: attempt,
+} = useCommand(async (work: () => Promise<unknown>) => {
+  await work()
+})
 function ask() {
   if (busy.value || over.value > 0) return
   void attempt(async () => {
-    await props.room.run('Ask', id, text.value.trim())
-    text.value = ''
-    id = randomId()
+    const sent = text.value
+    await props.room.run('Ask', sent.trim())
+    if (text.value === sent) text.value = ''
   })
 }
 </script>

@@ -1,29 +1,22 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import type { RoomView } from './useRoom'
 
 /** Stands where the composer will be, until the posting rules are read and accepted. */
 const props = defineProps<{ room: RoomView }>()
 const reading = ref(false)
-const busy = ref(false)
-const refusal = ref<Refusal>()
 
-async function accept(version: number) {
-  busy.value = true
-  refusal.value = undefined
-  try {
-    await props.room.accept(version)
-    reading.value = false
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
+const {
+  busy,
+  refusal,
+  submit: accept,
+} = useCommand(async (version: number) => {
+  await props.room.accept(version)
+  reading.value = false
+})
 </script>
 
 <template>

@@ -1,25 +1,18 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
 import { readVersions } from '@/shared/api/gatherings'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useReader } from '@/shared/reading/useReader'
 
 /** What a message said before, for its author and the officers; the newest first. */
 const props = defineProps<{ gathering: string; seq: number }>()
 const emit = defineEmits<{ close: [] }>()
 const { t, clock } = useFormat()
-const versions = shallowRef<{ text: string; at: number }[]>()
-const refusal = ref<Refusal>()
-onMounted(async () => {
-  try {
-    versions.value = (await readVersions(props.gathering, props.seq)).versions.reverse()
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-})
+const { data: versions, refusal } = useReader(
+  async () => (await readVersions(props.gathering, props.seq)).versions.reverse(),
+  { key: () => [props.gathering, props.seq] },
+)
 </script>
 
 <template>

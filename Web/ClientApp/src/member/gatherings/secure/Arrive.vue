@@ -5,7 +5,7 @@ import { refusalOf } from '@/shared/api/refusal'
 import CopyField from '@/shared/components/CopyField.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import { usePrefs } from '@/shared/stores/prefs'
 import { useSession } from '@/shared/stores/session'
 import BrowserWarning from './BrowserWarning.vue'
@@ -31,7 +31,7 @@ async function arrive() {
   }
 }
 
-const { refusal, submit } = useSubmit(async () => {
+const { refusal, submit } = useCommand(async () => {
   if (location.protocol === 'https:') {
     if (handOver.code) await arrive()
     return location.replace(destination)

@@ -4,7 +4,7 @@ import { get } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { usePrefs } from '@/shared/stores/prefs'
 import BrowserWarning from './BrowserWarning.vue'
 import { isInMessenger, linkTo, offerCode } from './handOver'
@@ -16,14 +16,17 @@ const emit = defineEmits<{ close: [] }>()
 const RENEW_MS = 60_000
 const { locale, largeType } = usePrefs()
 const inMessenger = isInMessenger()
-const { data, refusal, load } = useLoaded(async () => {
-  const { secureOrigin } = await get('/api/https')
-  if (!secureOrigin) return {}
-  const { code } = await offerCode(props.guestOf)
-  // A messenger hands the browser the address of the page that it shows, and it can show plain HTTP only.
-  const origin = inMessenger ? location.origin : secureOrigin
-  return { link: linkTo(origin, { code, to: props.to, guestOf: props.guestOf ?? '', locale, largeType }) }
-})
+const { data, refusal, load } = useReader(
+  async () => {
+    const { secureOrigin } = await get('/api/https')
+    if (!secureOrigin) return {}
+    const { code } = await offerCode(props.guestOf)
+    // A messenger hands the browser the address of the page that it shows, and it can show plain HTTP only.
+    const origin = inMessenger ? location.origin : secureOrigin
+    return { link: linkTo(origin, { code, to: props.to, guestOf: props.guestOf ?? '', locale, largeType }) }
+  },
+  { key: () => [props.guestOf, props.to] },
+)
 const renewal = setInterval(load, RENEW_MS)
 onUnmounted(() => clearInterval(renewal))
 </script>

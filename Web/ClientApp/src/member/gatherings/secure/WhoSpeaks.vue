@@ -1,9 +1,8 @@
 <script setup lang="ts">
-import { get } from '@/shared/api/http'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** Says who will be able to speak, before anybody is called. */
-const { data } = useLoaded(() => get('/api/https'))
+const { data } = useGet('/api/https')
 </script>
 
 <template>

@@ -1,17 +1,15 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
-import { reconnects } from '@/shared/api/unreachable'
+import { computed } from 'vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useCommand } from '@/shared/forms/useCommand'
+import { useReader } from '@/shared/reading/useReader'
 import type { StageApi } from './api'
 
 /** The link to the company's video conference. The hub is told of the tap, and keeps the seat meanwhile. */
 const props = defineProps<{ api: StageApi }>()
-const { data, refusal, load } = useLoaded(props.api.read)
-const follow = useSubmit(props.api.followConference)
+const { data, refusal } = useReader(props.api.read)
+const follow = useCommand(props.api.followConference)
 const host = computed(() => data.value?.conference && new URL(data.value.conference).host)
-watch(reconnects, () => refusal.value && load())
 </script>
 
 <template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { get } from '@/shared/api/http'
 import { readGathering } from '@/shared/api/gatherings'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 
 /** What the hub has already: the meeting's papers, and the study items of its agenda and of this week. */
@@ -9,20 +9,26 @@ const props = defineProps<{ gathering: string; disabled: boolean }>()
 const emit = defineEmits<{ choose: [source: { paper?: string; item?: string }] }>()
 const session = useSession()
 
-const { data: papers } = useLoaded(async () => {
-  const all = (await get('/api/gatherings/{id}/papers', { id: props.gathering })).papers
-  // The latest version of each comes first.
-  const latest = all.filter((it) => it === all.find((other) => other.paper === it.paper))
-  return new Map(latest.map((it) => [it.media, it.name]))
-})
-const { data: items } = useLoaded(async () => {
-  const titles = new Map<string, string>()
-  if (!session.has('study')) return titles
-  const [brief, week] = await Promise.all([readGathering(props.gathering), get('/api/study')])
-  for (const it of brief.proceedings?.agenda ?? []) if (it.study) titles.set(it.study, it.title)
-  for (const it of week.items) if (it.title) titles.set(it.id, it.title)
-  return titles
-})
+const { data: papers } = useReader(
+  async () => {
+    const all = (await get('/api/gatherings/{id}/papers', { id: props.gathering })).papers
+    // The latest version of each comes first.
+    const latest = all.filter((it) => it === all.find((other) => other.paper === it.paper))
+    return new Map(latest.map((it) => [it.media, it.name]))
+  },
+  { key: () => props.gathering },
+)
+const { data: items } = useReader(
+  async () => {
+    const titles = new Map<string, string>()
+    if (!session.has('study')) return titles
+    const [brief, week] = await Promise.all([readGathering(props.gathering), get('/api/study')])
+    for (const it of brief.proceedings?.agenda ?? []) if (it.study) titles.set(it.study, it.title)
+    for (const it of week.items) if (it.title) titles.set(it.id, it.title)
+    return titles
+  },
+  { key: () => props.gathering },
+)
 
 function choose(kind: 'paper' | 'item', select: HTMLSelectElement) {
   emit('choose', { [kind]: select.value })

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { stageApi } from './api'
 import DeckSheet from './DeckSheet.vue'
 import ShowButtons from './show/ShowButtons.vue'
@@ -8,7 +8,7 @@ import ShowButtons from './show/ShowButtons.vue'
 /** On the invitation: the chair and the lecturer add their slides before the day. */
 const props = defineProps<{ gathering: string }>()
 const api = stageApi(props.gathering)
-const { data, load } = useLoaded(api.read)
+const { data, load } = useReader(api.read)
 const ready = computed(() => data.value?.decks.filter((it) => it.ready) ?? [])
 const isChoosing = ref(false)
 

@@ -3,7 +3,7 @@ import { refusalOf } from '@/shared/api/refusal'
 import type { DeckSource, DeckView } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
 import { useI18n } from '@/shared/i18n'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { deckId, type StageApi } from './api'
 
 const MAX_FILE_BYTES = 100 * 1024 * 1024
@@ -14,7 +14,7 @@ const isConverting = (deck: DeckView) => !deck.ready && !deck.fault
 /** A gathering's decks, and adding one. The list tells how a conversion goes, also where a proxy has stopped waiting for it. */
 export function useDecks(api: StageApi) {
   const { t } = useI18n()
-  const { data, refusal: readRefusal, load } = useLoaded(api.read)
+  const { data, refusal: readRefusal, load } = useReader(api.read)
   const decks = computed(() => data.value?.decks)
   const adding = ref<string>()
   /** The share of the file that has gone up. */

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { idOfPress } from '@/shared/api/commands/press'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Candidate, Choice, VoteRecord } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import ChoiceRow from './ChoiceRow.vue'
 import WriteInField from './WriteInField.vue'
 import { CHOICES } from './useVotes'
@@ -25,27 +26,24 @@ const writeIns = computed(() =>
 )
 const chosen = computed(() => lines.value.filter((it) => it.choice === 'aye').length + writeIns.value.length)
 
-const { busy, refusal, submit, renew } = useSubmit(
-  async (ballot) => {
-    try {
-      await props.send(
-        ballot,
-        lines.value.map((it) => CHOICES.indexOf(it.choice ?? 'abstain')),
-        writeIns.value,
-      )
-      emit('done', 'counted')
-    } catch (error) {
-      if (refusalOf(error).rule !== 'vote.cast') throw error
-      emit('done', 'earlier')
-    }
-  },
-  { staysFilled: true },
-)
+const { busy, refusal, submit } = useCommand(async () => {
+  try {
+    await props.send(
+      idOfPress(props.vote.id, lines.value).id,
+      lines.value.map((it) => CHOICES.indexOf(it.choice ?? 'abstain')),
+      writeIns.value,
+    )
+    emit('done', 'counted')
+  } catch (error) {
+    if (refusalOf(error).rule !== 'vote.cast') throw error
+    emit('done', 'earlier')
+  }
+})
 const undelivered = computed(() => /^(client|hub)\./.test(refusal.value?.rule ?? ''))
 </script>
 
 <template>
-  <form class="stack" data-testid="vote-ballot" @submit.prevent="submit" @change="renew">
+  <form class="stack" data-testid="vote-ballot" @submit.prevent="submit">
     <fieldset v-for="(line, at) in lines" :key="at" class="stack" :disabled="busy">
       <ChoiceRow v-model="line.choice" :label="line.label" :candidate="election" />
       <WriteInField v-if="electable && line.choice === 'no'" v-model="line.writeIn" :people="electable" />

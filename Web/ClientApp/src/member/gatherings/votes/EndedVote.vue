@@ -3,7 +3,7 @@ import { shallowRef } from 'vue'
 import { get } from '@/shared/api/http'
 import type { VoteNames, VoteRecord } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import VoteResult from './VoteResult.vue'
 import { MARKS, type Votes } from './useVotes'
 
@@ -11,7 +11,7 @@ import { MARKS, type Votes } from './useVotes'
 const props = defineProps<{ votes: Votes; vote: VoteRecord }>()
 const { id, room, view } = props.votes
 const names = shallowRef<VoteNames>()
-const { refusal, submit } = useSubmit(async () => {
+const { refusal, submit } = useCommand(async () => {
   names.value = await get('/api/gatherings/{id}/votes/{vote}/names', { id, vote: props.vote.id })
 })
 </script>

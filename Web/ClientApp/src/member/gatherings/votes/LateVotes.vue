@@ -1,10 +1,9 @@
 <script setup lang="ts">
 import { defineAsyncComponent } from 'vue'
-import { useResource } from '@/shared/pages/requests'
-import { get } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
 
 /** The paper desk of a meeting that was entered later, for its chair and its scrutineers. */
@@ -12,7 +11,7 @@ const VotePanel = defineAsyncComponent(() => import('@/officer/gatherings/votes/
 const MeetingElection = defineAsyncComponent(() => import('@/officer/elections/MeetingElection.vue'))
 const props = defineProps<{ id: string }>()
 const { t, dayClock } = useFormat()
-const { data, refusal, load } = useResource(() => get('/api/gatherings/{id}', { id: props.id }))
+const { data, refusal, load } = useGet('/api/gatherings/{id}', () => ({ id: props.id }))
 const session = useSession()
 </script>
 

@@ -3,8 +3,8 @@ import { computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { VoteRecord } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { useSession } from '@/shared/stores/session'
 import CountSheet from './CountSheet.vue'
 import { MARKS, SUMS, type Votes } from './useVotes'
@@ -20,7 +20,7 @@ const mayCount = computed(() => mine.value?.chair || props.vote.scrutineers.some
 const nameOf = (person: string) => mine.value?.electable?.find((it) => it.member === person)?.name ?? person
 const figures = <Name extends string>(names: readonly Name[], of: Record<Name, number>) =>
   names.map((it) => `${t(`votes.${it}`)} ${of[it]}`).join(' · ')
-const { busy, refusal, submit } = useSubmit(() =>
+const { busy, refusal, submit } = useCommand(() =>
   post(
     '/api/gatherings/{id}/votes/{vote}/confirm',
     { version: entered.value!.version },

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
-import { useAction } from '@/shared/pages/requests'
 import { get, post } from '@/shared/api/http'
 import type { AnnouncedVote, Choice, VoteOffer } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 import ChoiceRow from './ChoiceRow.vue'
 import { useVotes } from './useVotes'
 
@@ -14,7 +14,7 @@ import { useVotes } from './useVotes'
 const props = defineProps<{ gathering: string }>()
 const { t, say } = useFormat()
 const { id, view, load } = useVotes(props.gathering)
-const { act, fault } = useAction(load)
+const { act, fault } = useCommands(load)
 const offers = shallowRef<VoteOffer[]>([])
 const writing = shallowRef<AnnouncedVote>()
 const removing = shallowRef<AnnouncedVote>()

@@ -1,10 +1,9 @@
-import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue'
+import { computed, onUnmounted, watch } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import { get } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { MeetingVotes, VoteRecord } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
+import type { VoteRecord } from '@/shared/api/schema'
 import { useEvent } from '@/shared/live/useEvent'
+import { useReader } from '@/shared/reading/useReader'
 
 export const CHOICES = ['aye', 'no', 'abstain'] as const
 export const MARKS = ['ayes', 'noes', 'abstentions'] as const
@@ -19,22 +18,14 @@ export function newest(votes: VoteRecord[]): VoteRecord[] {
 
 /** A meeting's votes. The room's entries show each change at once; what concerns only the reader is fetched afterwards. */
 export function useVotes(id: string, room?: RoomView) {
-  const view = shallowRef<MeetingVotes>()
-  const refusal = ref<Refusal>()
+  const {
+    data: view,
+    failure: refusal,
+    load,
+  } = useReader(() => get('/api/gatherings/{id}/votes', { id }), { isLive: true })
   const all = computed(() => newest([...(view.value?.votes ?? []), ...(room?.votes.value ?? [])]))
   const open = computed(() => all.value.find((it) => it.state === 'open'))
-  let asked = 0
   let timer: ReturnType<typeof setTimeout> | undefined
-
-  async function load() {
-    const turn = ++asked
-    try {
-      const read = await get('/api/gatherings/{id}/votes', { id })
-      if (turn === asked) [view.value, refusal.value] = [read, undefined]
-    } catch (error) {
-      refusal.value = refusalOf(error)
-    }
-  }
 
   // A full hall must not ask in the same instant: a millisecond for each person inside.
   function loadSoon() {
@@ -44,7 +35,6 @@ export function useVotes(id: string, room?: RoomView) {
 
   if (room) watch([room.votes, room.isOpen, () => room.proceedings.value?.chair?.member], loadSoon)
   useEvent('notice', (notice) => notice.kind === 'me' && void load())
-  onMounted(load)
   onUnmounted(() => clearTimeout(timer))
 
   return {

@@ -1,13 +1,12 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import MuteButton from '@/shared/components/MuteButton.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import { DuesNotices } from '@/member/dues/lazy'
 import { keepQuiet, readPhone, type OwnPhone } from './api'
@@ -16,16 +15,7 @@ import Ways from './Ways.vue'
 
 /** What was told to me, and how my phone is reached while no page is open. */
 const { t, dayClock } = useFormat()
-const phone = shallowRef<OwnPhone>()
-const refusal = ref<Refusal>()
-const load = () =>
-  readPhone()
-    .then((read) => {
-      phone.value = read
-      refusal.value = undefined
-    })
-    .catch((error: unknown) => (refusal.value = refusalOf(error)))
-onMounted(load)
+const { data: phone, refusal: unread, load } = useReader(readPhone)
 
 function outcomeOf({ outcome, times }: OwnPhone['attempts'][number]) {
   const word = t(`notices.outcome.${outcome}`)
@@ -37,17 +27,15 @@ const timeOf = (minutes: number) =>
   [Math.floor(minutes / 60), minutes % 60].map((it) => String(it).padStart(2, '0')).join(':')
 const minutesOf = (time: string) => Number(time.slice(0, 2)) * 60 + Number(time.slice(3, 5))
 
-async function set(which: 'starts' | 'ends', event: Event) {
+const { act, fault: refusal } = useCommands()
+function set(which: 'starts' | 'ends', event: Event) {
   const { value } = event.target as HTMLInputElement
-  if (!phone.value || !value) return
-  const next = { ...phone.value, [which]: minutesOf(value) }
-  try {
+  if (!value) return
+  void act(async () => {
+    const next = { ...phone.value!, [which]: minutesOf(value) }
     await keepQuiet(next.starts, next.ends)
     phone.value = next
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
+  })
 }
 const session = useSession()
 </script>
@@ -57,7 +45,7 @@ const session = useSession()
     <PageTitle />
     <Notices bare />
     <DuesNotices v-if="session.has('dues')" />
-    <StateBlock v-if="refusal && !phone" :refusal="refusal" retry @retry="load" />
+    <StateBlock v-if="unread" :refusal="unread" retry @retry="load" />
     <Loading v-else-if="!phone" />
     <template v-else>
       <section class="card stack">

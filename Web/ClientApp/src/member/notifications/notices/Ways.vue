@@ -3,8 +3,8 @@ import { computed, onMounted, ref, shallowRef } from 'vue'
 import { readChannels } from '@/shared/api/gatherings'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { askCode, chooseWay, confirmCode, stopWay, type OwnPhone, type Way } from './api'
 import { canPush, pushHere } from './push'
 
@@ -39,7 +39,7 @@ const alone = computed(
 )
 
 const denied = ref(false)
-const { refusal, submit: push } = useSubmit(async () => {
+const { refusal, submit: push } = useCommand(async () => {
   denied.value = !(await pushHere())
   emit('change')
 })
@@ -64,7 +64,7 @@ async function send() {
   emit('change')
 }
 const change = shallowRef<() => Promise<unknown>>()
-const { refusal: kept, submit } = useSubmit(async () => {
+const { refusal: kept, submit } = useCommand(async () => {
   await change.value!()
   emit('change')
 })

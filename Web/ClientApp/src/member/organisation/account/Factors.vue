@@ -2,7 +2,7 @@
 import { ref, shallowRef } from 'vue'
 import QrCode from '@/shared/pages/QrCode.vue'
 import { askBrowser } from '@/public/organisation/factor/passkey'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { AuthenticatorKey } from '@/shared/api/schema'
 import { deviceName } from '@/shared/api/session'
@@ -13,14 +13,14 @@ import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
 import RecoveryCodes from './RecoveryCodes.vue'
 
 /** The member's second factors: an authenticator app, passkeys, and recovery codes for when those are lost. */
 const { t, date } = useFormat()
 const session = useSession()
-const { data, refusal: unread, load } = useLoaded(() => get('/api/me/factors'))
+const { data, refusal: unread, load } = useGet('/api/me/factors')
 const refusal = ref<Refusal>()
 const offer = shallowRef<AuthenticatorKey>()
 const code = ref('')

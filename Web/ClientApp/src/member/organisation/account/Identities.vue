@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { IdentityView } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** The company accounts that sign the member in. */
-const { data, refusal, load } = useLoaded(() => get('/api/me/identities'))
+const { data, refusal, load } = useGet('/api/me/identities')
 const leaving = shallowRef<IdentityView>()
 const unlink = () =>
   post('/api/me/identities/unlink', { provider: leaving.value!.provider }).then(() => load())

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
 import { readNode } from '@/shared/api/gatherings'
-import { refusalOf } from '@/shared/api/refusal'
-import type { NodeView, Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -10,6 +7,7 @@ import { useEvent } from '@/shared/live/useEvent'
 import { useNotice } from '@/shared/live/useNotice'
 import ClubCard from '@/member/organisation/club/ClubCard.vue'
 import ChatList from '@/member/gatherings/chat/ChatList.vue'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import QrButton from '@/member/registry/data/QrButton.vue'
 import Facts from './Facts.vue'
@@ -24,20 +22,13 @@ const CHANGES = ['members', 'node', 'transfer', 'standing'] as const
 /** Where those stand who have left. */
 const NO_BRANCH = 'x-outside'
 const { term } = useFormat()
-const node = shallowRef<NodeView>()
-const refusal = ref<Refusal>()
 const session = useSession()
 
-async function load() {
-  if (props.id === NO_BRANCH) return
-  try {
-    node.value = await readNode(props.id)
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
+const {
+  data: node,
+  refusal,
+  load,
+} = useReader(async () => (props.id === NO_BRANCH ? undefined : readNode(props.id)), { key: () => props.id })
 useNotice(
   CHANGES,
   () => void load(),

@@ -1,25 +1,18 @@
 <script setup lang="ts">
-import { ref, shallowRef } from 'vue'
 import { readOnline } from '@/shared/api/gatherings'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { inNameOrder } from '@/shared/pages/people'
+import { useReader } from '@/shared/reading/useReader'
 
 /** Names of those online, for officers, only when asked for: each look is on record. */
 const props = defineProps<{ node: string }>()
 const { t, count } = useFormat()
-const list = shallowRef<{ online: number; members: { member: string; name: string }[] }>()
-const refusal = ref<Refusal>()
-async function look() {
-  try {
-    list.value = await readOnline(props.node)
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
+const {
+  data: list,
+  failure: refusal,
+  load: look,
+} = useReader(() => readOnline(props.node), { key: () => props.node, when: () => false })
 </script>
 
 <template>

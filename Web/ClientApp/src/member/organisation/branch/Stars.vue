@@ -2,12 +2,13 @@
 import { get } from '@/shared/api/http'
 import { useNotice } from '@/shared/live/useNotice'
 import StarRow from '@/shared/pages/StarRow.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 
 /** Everybody sees the stars. For officers they lead to the score. */
 const props = defineProps<{ id: string }>()
-const { data, load } = useLoaded(async () =>
-  props.id.startsWith('b-') ? get('/api/nodes/{id}/stars', { id: props.id }) : undefined,
+const { data, load } = useReader(
+  async () => (props.id.startsWith('b-') ? get('/api/nodes/{id}/stars', { id: props.id }) : undefined),
+  { key: () => props.id },
 )
 useNotice(['organisation'], load, () => props.id)
 </script>

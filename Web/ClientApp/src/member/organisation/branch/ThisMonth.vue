@@ -6,7 +6,7 @@ import { useWords } from '@/shared/i18n'
 import { useNow } from '@/shared/live/clock'
 import { useEvent } from '@/shared/live/useEvent'
 import { useNotice } from '@/shared/live/useNotice'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 
 /** This month's gatherings, held and to come. Nothing here is marked as late, and nobody as absent. */
@@ -16,8 +16,9 @@ const Life = defineAsyncComponent(() =>
 )
 const { t, say, term, dayClock, yearMonth } = useFormat()
 const now = useNow()
-const { data, load } = useLoaded(async () =>
-  useSession().has('records') ? get('/api/nodes/{id}/this-month', { id: props.id }) : undefined,
+const { data, load } = useReader(
+  async () => (useSession().has('records') ? get('/api/nodes/{id}/this-month', { id: props.id }) : undefined),
+  { key: () => props.id },
 )
 useNotice(['duties'], load, () => props.id)
 // Thousands hear of a gathering above in the same moment, so only the branch's own are read at once.

@@ -1,26 +1,20 @@
 <script setup lang="ts">
-import { onMounted, shallowRef } from 'vue'
-import { readClubs, unlinkClub, type ClubBranch, type ClubLinks } from './api'
-import { requestId } from '@/shared/live/ids'
+import { shallowRef } from 'vue'
+import { useReader } from '@/shared/reading/useReader'
+import { readClubs, unlinkClub, type ClubBranch } from './api'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 
 /** The branches that have taken a club on. */
 const props = defineProps<{ id: string; name: string }>()
 const { t, date } = useFormat()
-const links = shallowRef<ClubLinks>()
 const ending = shallowRef<ClubBranch>()
-let request = requestId()
 
-async function load() {
-  links.value = await readClubs(props.id).catch(() => links.value)
-}
-onMounted(load)
+const { data: links, load } = useReader(() => readClubs(props.id), { key: () => props.id })
 
 async function end() {
   if (!ending.value) return
-  await unlinkClub(ending.value.id, props.id, request)
-  request = requestId()
+  await unlinkClub(ending.value.id, props.id)
   await load()
 }
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
-import { readClubs, unlinkClub, type Club, type ClubLinks } from './api'
-import { requestId } from '@/shared/live/ids'
+import { ref, shallowRef } from 'vue'
+import { useReader } from '@/shared/reading/useReader'
+import { readClubs, unlinkClub, type Club } from './api'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
@@ -10,16 +10,10 @@ import LinkSheet from './LinkSheet.vue'
 /** The clubs of a branch, and what they add to its activity. Where there are none, only who may take one on sees it. */
 const props = defineProps<{ id: string; name: string }>()
 const { t, date, count } = useFormat()
-const links = shallowRef<ClubLinks>()
 const linking = ref(false)
 const ending = shallowRef<Club>()
-let request = requestId()
 
-async function load() {
-  // A branch page is whole without its clubs: where they cannot be read it shows none.
-  links.value = await readClubs(props.id).catch(() => links.value)
-}
-onMounted(load)
+const { data: links, load } = useReader(() => readClubs(props.id), { key: () => props.id })
 useNotice(
   ['organisation'],
   () => void load(),
@@ -28,8 +22,7 @@ useNotice(
 
 async function end() {
   if (!ending.value) return
-  await unlinkClub(props.id, ending.value.id, request)
-  request = requestId()
+  await unlinkClub(props.id, ending.value.id)
   await load()
 }
 async function linked() {

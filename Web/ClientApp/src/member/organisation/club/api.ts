@@ -7,7 +7,7 @@ export type {
 } from '@/shared/api/schema'
 
 export const readClubs = (id: string) => get('/api/nodes/{id}/clubs', { id })
-export const linkClub = (branch: string, club: string, requestId: string) =>
-  post('/api/nodes/{id}/clubs', { requestId, club }, { id: branch })
-export const unlinkClub = (branch: string, club: string, requestId: string) =>
-  post('/api/nodes/{id}/clubs/end', { requestId, club }, { id: branch })
+export const linkClub = (branch: string, club: string) =>
+  post('/api/nodes/{id}/clubs', { club }, { id: branch })
+export const unlinkClub = (branch: string, club: string) =>
+  post('/api/nodes/{id}/clubs/end', { club }, { id: branch })

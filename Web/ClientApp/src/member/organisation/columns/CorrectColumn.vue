@@ -12,13 +12,13 @@ const heading = props.value.heading
 const text = ref(props.value.text)
 const renamed = ref(heading)
 
-async function saveValue(requestId: string) {
-  await post('/api/members/{id}/columns', { requestId, heading, text: text.value }, { id: props.member })
+async function saveValue() {
+  await post('/api/members/{id}/columns', { heading, text: text.value }, { id: props.member })
   emit('changed')
 }
-async function saveColumn(requestId: string) {
+async function saveColumn() {
   const newHeading = step.value === 'drop' ? '' : renamed.value.trim() || heading
-  await post('/api/nodes/{id}/columns', { requestId, heading, newHeading }, { id: props.keeper.id })
+  await post('/api/nodes/{id}/columns', { heading, newHeading }, { id: props.keeper.id })
   emit('changed')
 }
 </script>

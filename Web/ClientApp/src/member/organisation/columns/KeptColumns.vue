@@ -1,14 +1,13 @@
 <script setup lang="ts">
 import { defineAsyncComponent, shallowRef } from 'vue'
-import { get } from '@/shared/api/http'
 import type { KeptValue } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** The further columns of the roster that are kept about a member, if any. Its page needs the words of `columns`. */
 const props = defineProps<{ member: string }>()
 const CorrectColumn = defineAsyncComponent(() => import('./CorrectColumn.vue'))
-const { data, refusal, load } = useLoaded(() => get('/api/members/{id}/columns', { id: props.member }))
+const { data, refusal, load } = useGet('/api/members/{id}/columns', () => ({ id: props.member }))
 const correcting = shallowRef<KeptValue>()
 
 function changed() {

@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef, watch } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { find, readCounties, type County, type Found } from '@/member/organisation/rights/api'
-import type { Refusal } from '@/shared/api/wire'
+import { ref, watch } from 'vue'
+import { find, readCounties } from '@/member/organisation/rights/api'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { usePaged } from '@/shared/reading/usePaged'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import { kinds, placePath } from './kinds'
 
@@ -15,35 +15,19 @@ const { t, term } = useFormat()
 const kind = ref<string>(kinds[0])
 const words = ref('')
 const region = ref('')
-const counties = shallowRef<County[]>([])
-const items = shallowRef<Found[]>()
-const next = ref<string>()
-const busy = ref(false)
-const refusal = ref<Refusal>()
-let latest = 0
 
-async function search(more = false) {
-  const mine = ++latest
-  busy.value = true
-  refusal.value = undefined
-  try {
-    const page = await find(kind.value, words.value.trim(), region.value, more ? next.value : undefined)
-    if (mine !== latest) return
-    items.value = more ? [...(items.value ?? []), ...page.items] : page.items
-    next.value = page.next
-  } catch (error) {
-    if (mine === latest) refusal.value = refusalOf(error)
-  } finally {
-    if (mine === latest) busy.value = false
-  }
+const sought = ref('')
+const { items, next, busy, refusal, load, more } = usePaged(
+  (_, from) => find(kind.value, sought.value, region.value, from),
+  { key: () => [kind.value, sought.value, region.value] },
+)
+const { data: counties } = useReader(readCounties)
+
+function search() {
+  sought.value = words.value.trim()
+  return load()
 }
-// What was found of another kind is nothing of this one.
-watch(kind, () => (items.value = undefined))
-watch([kind, region], () => search())
-onMounted(async () => {
-  void search()
-  counties.value = await readCounties().catch(() => [])
-})
+watch([kind, region], search, { flush: 'sync' })
 const session = useSession()
 </script>
 
@@ -75,7 +59,7 @@ const session = useSession()
           <button class="button primary" data-testid="find-go">{{ t('find.go') }}</button>
         </div>
       </div>
-      <div v-if="counties.length" class="field">
+      <div v-if="counties?.length" class="field">
         <label for="find-region">{{ t('find.region') }}</label>
         <select id="find-region" v-model="region" class="input" data-testid="find-region">
           <option value="">{{ t('find.anywhere') }}</option>
@@ -97,14 +81,7 @@ const session = useSession()
           <p v-if="it.line" class="small quiet">{{ it.line }}</p>
         </li>
       </ul>
-      <button
-        v-if="next"
-        type="button"
-        class="button"
-        :disabled="busy"
-        data-testid="find-more"
-        @click="search(true)"
-      >
+      <button v-if="next" type="button" class="button" :disabled="busy" data-testid="find-more" @click="more">
         {{ t('find.more') }}
       </button>
     </template>

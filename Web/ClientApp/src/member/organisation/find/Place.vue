@@ -1,11 +1,10 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { readPlace, type PlaceCard } from '@/member/organisation/rights/api'
-import type { Refusal } from '@/shared/api/wire'
+import { computed } from 'vue'
+import { readPlace } from '@/member/organisation/rights/api'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import { placePath, stepPath } from './kinds'
 
@@ -13,21 +12,10 @@ import { placePath, stepPath } from './kinds'
 const props = defineProps<{ id: string }>()
 const { t, term } = useFormat()
 const session = useSession()
-const place = shallowRef<PlaceCard>()
-const refusal = ref<Refusal>()
+const { data: place, refusal, load } = useReader(() => readPlace(props.id), { key: () => props.id })
 const enterprise = computed(() => place.value?.sort === 'enterprise')
 /** Who is there for those who work in an enterprise. */
 const cover = computed(() => (enterprise.value ? place.value?.line.at(-1) : undefined))
-
-async function load() {
-  try {
-    place.value = await readPlace(props.id)
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
 </script>
 
 <template>

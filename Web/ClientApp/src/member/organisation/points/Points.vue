@@ -1,12 +1,11 @@
 <script setup lang="ts">
-import { defineAsyncComponent, onMounted, ref, shallowRef, watch } from 'vue'
+import { computed, defineAsyncComponent, watch } from 'vue'
 import { readPoints } from '@/shared/api/points'
-import { refusalOf } from '@/shared/api/refusal'
-import type { PointsPage, Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { withWords } from '@/shared/i18n'
+import { usePaged } from '@/shared/reading/usePaged'
 import { usePoints } from '@/shared/stores/points'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useSession } from '@/shared/stores/session'
@@ -19,23 +18,12 @@ const MyTraining = defineAsyncComponent(() =>
 const { t, count } = useFormat()
 const session = useSession()
 const points = usePoints()
-const page = shallowRef<PointsPage>()
-const refusal = ref<Refusal>()
-const busy = ref(false)
 
-async function load(more = false) {
-  busy.value = true
-  try {
-    const next = await readPoints(more ? page.value?.next : undefined)
-    page.value = more && page.value ? { ...next, entries: [...page.value.entries, ...next.entries] } : next
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
-onMounted(load)
+const { first, items, next, refusal, busy, load, more } = usePaged(async (_, from) => {
+  const read = await readPoints(from ? Number(from) : undefined)
+  return { read, items: read.entries, next: read.next?.toString() }
+})
+const page = computed(() => first.value && { ...first.value.read, entries: items.value! })
 watch(
   () => points.seen,
   () => void load(),
@@ -65,7 +53,7 @@ watch(
           <ul class="list">
             <EntryRow v-for="entry in page.entries" :key="entry.seq" :entry="entry" />
           </ul>
-          <button v-if="page.next" type="button" class="button slim" :disabled="busy" @click="load(true)">
+          <button v-if="next" type="button" class="button slim" :disabled="busy" @click="more">
             {{ t('act.more') }}
           </button>
         </section>

@@ -1,21 +1,21 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { del, get, post } from '@/shared/api/http'
+import { del, post } from '@/shared/api/http'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useCommand } from '@/shared/forms/useCommand'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useGet } from '@/shared/reading/useGet'
 import SecretSheet from './SecretSheet.vue'
 import TokenList from './TokenList.vue'
 import TokenSheet from './TokenSheet.vue'
 
 /** Other programs that act for the member: a calendar app, scripts, and the bots of the chats they lead. */
 const { t, date } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/me/tokens'))
+const { data, refusal, load } = useGet('/api/me/tokens')
 const adding = ref<'token' | 'bot'>()
 const stopping = ref(false)
 const shown = ref<{ kind: 'calendar' | 'token' | 'bot'; secret: string; node?: string }>()
@@ -24,7 +24,7 @@ async function show(it: typeof shown.value) {
   shown.value = it
   await load()
 }
-const calendar = useSubmit(async () => show({ kind: 'calendar', ...(await post('/api/me/calendar', {})) }))
+const calendar = useCommand(async () => show({ kind: 'calendar', ...(await post('/api/me/calendar', {})) }))
 const revoke = (id: string) => del('/api/me/tokens/{id}', { id }).then(load)
 const stop = () => del('/api/me/calendar').then(load)
 </script>

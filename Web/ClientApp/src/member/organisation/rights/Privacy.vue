@@ -1,9 +1,8 @@
 <script setup lang="ts">
-import { onMounted, ref, useTemplateRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
+import { ref, useTemplateRef, watch } from 'vue'
+import { useForm } from '@/shared/forms/useForm'
+import { useReader } from '@/shared/reading/useReader'
 import { readPrivacy, savePrivacy, type Audience } from './api'
-import { requestId } from '@/shared/live/ids'
-import type { Refusal } from '@/shared/api/wire'
 import { say } from '@/shared/components/faults'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -19,24 +18,17 @@ const audience = ref<Audience>('members')
 const conflicts = ref<string[]>([])
 const typed = ref('')
 const field = useTemplateRef<HTMLInputElement>('field')
-const ready = ref(false)
-const busy = ref(false)
 const saved = ref(false)
-const failed = ref<Refusal>()
-const refusal = ref<Refusal>()
-let request = requestId()
 
-async function load() {
-  try {
-    const it = await readPrivacy()
-    audience.value = it.audience
-    conflicts.value = [...it.conflicts]
-    ready.value = true
-    failed.value = undefined
-  } catch (error) {
-    failed.value = refusalOf(error)
-  }
-}
+const { data: ready, refusal: failed, load } = useReader(readPrivacy)
+watch(
+  ready,
+  (it) => {
+    audience.value = it!.audience
+    conflicts.value = [...it!.conflicts]
+  },
+  { once: true },
+)
 
 function add() {
   const name = typed.value.trim()
@@ -51,21 +43,16 @@ function drop(name: string) {
   saved.value = false
 }
 
-async function save() {
+const {
+  busy,
+  refusal,
+  submit: save,
+  attach,
+} = useForm(async () => {
   if (typed.value.trim()) add()
-  busy.value = true
-  refusal.value = undefined
-  try {
-    await savePrivacy({ audience: audience.value, conflicts: conflicts.value }, request)
-    request = requestId()
-    saved.value = true
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
-onMounted(load)
+  await savePrivacy({ audience: audience.value, conflicts: conflicts.value })
+  saved.value = true
+})
 </script>
 
 <template>
@@ -73,7 +60,7 @@ onMounted(load)
     <PageTitle />
     <StateBlock v-if="failed && !ready" :refusal="failed" retry @retry="load" />
     <Loading v-else-if="!ready" />
-    <form v-else class="stack" @submit.prevent="save">
+    <form v-else :ref="attach" class="stack" @submit.prevent="save">
       <fieldset class="card stack">
         <legend class="legend">{{ t('rights.privacy.who') }}</legend>
         <label v-for="it in AUDIENCES" :key="it" class="option">

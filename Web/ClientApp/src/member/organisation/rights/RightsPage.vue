@@ -1,8 +1,7 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { readOwnDevelopment, readRights, type DevelopmentFile, type OwnRights } from './api'
-import type { Refusal } from '@/shared/api/wire'
+import { computed } from 'vue'
+import { useReader } from '@/shared/reading/useReader'
+import { readOwnDevelopment, readRights } from './api'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -14,19 +13,10 @@ import Rights from './Rights.vue'
 
 /** What one may do, place by place, and why not: home first. */
 const { t, term, date } = useFormat()
-const own = shallowRef<OwnRights>()
-const file = shallowRef<DevelopmentFile>()
-const refusal = ref<Refusal>()
 
-async function load() {
-  try {
-    ;[own.value, file.value] = await Promise.all([readRights(), readOwnDevelopment()])
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
+const { data, refusal, load } = useReader(() => Promise.all([readRights(), readOwnDevelopment()]))
+const own = computed(() => data.value?.[0])
+const file = computed(() => data.value?.[1])
 useNotice(['me'], load)
 const isSetBack = computed(
   () =>

@@ -38,8 +38,7 @@ export type {
 export const readRights = () => get('/api/me/rights')
 export const readOwnDevelopment = () => get('/api/me/development')
 export const readPrivacy = () => get('/api/me/privacy')
-export const savePrivacy = (it: PrivacyView, requestId: string) =>
-  post('/api/me/privacy', { ...it, requestId })
+export const savePrivacy = (it: PrivacyView) => post('/api/me/privacy', it)
 
 export const readDeskNodes = () => get('/api/desk/nodes')
 export const readOffices = (id: string) => get('/api/nodes/{id}/offices', { id })

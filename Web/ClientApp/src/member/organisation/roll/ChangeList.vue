@@ -18,10 +18,9 @@ const { t } = useFormat()
 const { what, made, fate } = useChangeWords()
 const reason = ref('')
 
-const decide = (id: string, confirm: boolean) => (requestId: string) =>
-  post('/api/roster/changes/{id}/decide', { requestId, confirm, reason: reason.value }, { id })
-const undo = (id: string) => (requestId: string) =>
-  post('/api/roster/changes/{id}/undo', { requestId, reason: reason.value }, { id })
+const decide = (id: string, confirm: boolean) => () =>
+  post('/api/roster/changes/{id}/decide', { confirm, reason: reason.value }, { id })
+const undo = (id: string) => () => post('/api/roster/changes/{id}/undo', { reason: reason.value }, { id })
 const whole = (it: RosterChangeView) =>
   t('roll.whole', { name: it.name || t('roll.withheld'), what: what(it) })
 </script>

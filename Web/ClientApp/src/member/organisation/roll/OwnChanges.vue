@@ -1,15 +1,14 @@
 <script setup lang="ts">
-import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useNotice } from '@/shared/live/useNotice'
 import AppealLink from '@/shared/pages/AppealLink.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import ChangeList from './ChangeList.vue'
 
 /** What officers have changed about the reader, and what waits for the reader's consent. */
-const { data, refusal, load } = useLoaded(() => get('/api/me/roster-changes'))
+const { data, refusal, load } = useGet('/api/me/roster-changes')
 useNotice(['roster-change'], () => void load())
 </script>
 

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { onMounted, ref, watch } from 'vue'
+import { ref, watch } from 'vue'
+import { useReader } from '@/shared/reading/useReader'
 import { readCounties, type County } from './api'
 import { useFormat } from '@/shared/format/useFormat'
 
@@ -10,10 +11,9 @@ const { t } = useFormat()
 const word = ref('')
 const list = ref<County[]>([])
 const suggested = ref<County>()
-let waiting: ReturnType<typeof setTimeout> | undefined
 
-async function load() {
-  const answer = await readCounties(word.value.trim() || undefined).catch(() => undefined)
+const { data } = useReader(() => readCounties(word.value.trim() || undefined), { typed: word })
+watch(data, (answer) => {
   if (!answer) return
   if (props.guess && answer.suggested && !suggested.value && !county.value) {
     suggested.value = answer.suggested
@@ -24,11 +24,6 @@ async function load() {
     chosen && !answer.counties.some((it) => it.node === chosen.node)
       ? [chosen, ...answer.counties]
       : answer.counties
-}
-onMounted(load)
-watch(word, () => {
-  clearTimeout(waiting)
-  waiting = setTimeout(() => void load(), 250)
 })
 </script>
 

@@ -1,14 +1,14 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
+import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
-import { refusalOf } from '@/shared/api/refusal'
-import { found, readTexts, type SignedText } from './api'
-import type { Refusal } from '@/shared/api/wire'
+import DraftNote from '@/shared/forms/DraftNote.vue'
+import { useForm } from '@/shared/forms/useForm'
+import { useReader } from '@/shared/reading/useReader'
+import { found, readTexts } from './api'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { groupId, randomId, virtualId } from '@/shared/live/ids'
 import { useSession } from '@/shared/stores/session'
 import CountyPicker from './CountyPicker.vue'
 import TextCard from './TextCard.vue'
@@ -21,41 +21,20 @@ const { t } = useFormat()
 const router = useRouter()
 const session = useSession()
 const virtual = computed(() => props.kind === 'virtual')
-// One id for this form: pressing twice, or again after a lost answer, founds one.
-const id = virtual.value ? virtualId() : groupId()
-const requestId = randomId()
 const name = ref('')
 const topic = ref('')
 const about = ref('')
 const county = ref('')
 const open = ref(false)
-const texts = shallowRef<SignedText[]>()
 const signed = ref<Record<string, boolean>>({})
-const busy = ref(false)
-const refusal = ref<Refusal>()
-const loadRefusal = ref<Refusal>()
 const versionOf = (document: string) =>
   virtual.value ? (texts.value?.find((it) => it.document === document)?.version ?? 0) : 0
 
-async function load() {
-  if (!virtual.value) return
-  try {
-    texts.value = await readTexts()
-    loadRefusal.value = undefined
-  } catch (error) {
-    loadRefusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
+const { data: texts, refusal: loadRefusal, load } = useReader(readTexts, { when: () => virtual.value })
 
-async function submit() {
-  if (busy.value) return
-  busy.value = true
-  refusal.value = undefined
-  try {
-    await found(virtual.value ? 'virtual' : 'lifeGroup', {
-      id,
-      requestId,
+const { busy, refusal, submit, attach, draft } = useForm(
+  async () => {
+    const { id } = await found(virtual.value ? 'virtual' : 'lifeGroup', {
       name: name.value.trim(),
       topic: topic.value.trim(),
       about: about.value.trim(),
@@ -67,19 +46,17 @@ async function submit() {
     // Who leads something is an officer of it: the menus follow.
     await session.load().catch(() => undefined)
     await router.replace(`/groups/${id}`)
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
+  },
+  { draft: 'found' },
+)
 </script>
 
 <template>
   <div class="page narrow stack">
     <h1>{{ t(virtual ? 'virtual.found' : 'virtual.foundGroup') }}</h1>
     <p class="quiet">{{ t(virtual ? 'virtual.noApproval' : 'virtual.groupLead') }}</p>
-    <form class="stack" @submit.prevent="submit">
+    <form :ref="attach" class="stack" @submit.prevent="submit">
+      <DraftNote :draft="draft" />
       <section class="card stack">
         <label class="field">
           <span>{{ t('virtual.name') }}</span>

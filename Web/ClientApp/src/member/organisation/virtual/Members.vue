@@ -1,16 +1,19 @@
 <script setup lang="ts">
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
 import { useFormat } from '@/shared/format/useFormat'
+import { usePaged } from '@/shared/reading/usePaged'
 import { readMembers } from './api'
 
 /** The roster by pages, for who leads and the officers in charge; each look is on record. */
 const props = defineProps<{ id: string }>()
 const { t, term, date } = useFormat()
-const list = useList(async (word, from) => {
-  const { members, next } = await readMembers(props.id, word, from)
-  return { items: members, next }
-})
+const list = usePaged(
+  async (word, from) => {
+    const { members, next } = await readMembers(props.id, word, from)
+    return { items: members, next }
+  },
+  { key: () => props.id },
+)
 </script>
 
 <template>

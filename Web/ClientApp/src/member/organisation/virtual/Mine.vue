@@ -1,8 +1,6 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { readOwn, type OwnVirtual } from './api'
-import type { Refusal } from '@/shared/api/wire'
+import { useReader } from '@/shared/reading/useReader'
+import { readOwn } from './api'
 import Icon from '@/shared/components/Icon.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -12,17 +10,7 @@ import PageTitle from '@/shared/pages/PageTitle.vue'
 
 /** The virtual branches and life groups one belongs to, and the ways to more. */
 const { t, term, count } = useFormat()
-const own = shallowRef<{ most: number; branches: OwnVirtual[] }>()
-const refusal = ref<Refusal>()
-async function load() {
-  try {
-    own.value = await readOwn()
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
+const { data: own, refusal, load } = useReader(readOwn)
 useNotice(['virtual-branch'], () => void load())
 </script>
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
 import { useFormat } from '@/shared/format/useFormat'
+import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
 import { readGroups, readRegister } from './api'
 import { sizeText } from './words'
@@ -12,10 +12,13 @@ const props = defineProps<{ groups?: boolean }>()
 const { t, date } = useFormat()
 const session = useSession()
 const inside = computed(() => session.state === 'in')
-const list = useList(async (word, from) => {
-  const { branches, next } = await (props.groups ? readGroups : readRegister)(word, from)
-  return { items: branches, next }
-})
+const list = usePaged(
+  async (word, from) => {
+    const { branches, next } = await (props.groups ? readGroups : readRegister)(word, from)
+    return { items: branches, next }
+  },
+  { key: () => props.groups },
+)
 </script>
 
 <template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { ref, shallowRef, watch } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { readRequests, type JoinRequest, type Run } from './api'
-import type { Refusal } from '@/shared/api/wire'
+import { computed, watch } from 'vue'
+import { useCommands } from '@/shared/forms/useCommand'
+import { useReader } from '@/shared/reading/useReader'
+import { readRequests, type Run } from './api'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 
@@ -13,33 +13,12 @@ const props = defineProps<{
   run: Run
 }>()
 const { t, term, dayClock } = useFormat()
-const list = shallowRef<JoinRequest[]>([])
-const busy = ref(false)
-const refusal = ref<Refusal>()
 
-async function load() {
-  try {
-    list.value = (await readRequests(props.id)).requests
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-watch(() => props.waiting, load, { immediate: true })
-
-async function answer(member: string, agree: boolean) {
-  busy.value = true
-  try {
-    await props.run('answer', { member, agree })
-    list.value = list.value.filter((it) => it.member !== member)
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-    await load()
-  } finally {
-    busy.value = false
-  }
-}
+const { data, load } = useReader(() => readRequests(props.id), { key: () => props.id })
+const list = computed(() => data.value?.requests ?? [])
+const { act, busy, fault: refusal } = useCommands(load)
+const answer = (member: string, agree: boolean) => act(() => props.run('answer', { member, agree }))
+watch(() => props.waiting, load)
 </script>
 
 <template>

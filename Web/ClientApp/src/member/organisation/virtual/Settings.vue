@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ref, watch, type Ref } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
+import { useCommand } from '@/shared/forms/useCommand'
+import { useForm } from '@/shared/forms/useForm'
 import { readMembers, type Run, type VirtualMember, type VirtualView } from './api'
-import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
@@ -19,8 +19,6 @@ const about = ref('')
 const open = ref(false)
 const summons = ref(true)
 const county = ref('')
-const busy = ref(false)
-const refusal = ref<Refusal>()
 const word = ref('')
 const found = ref<VirtualMember[]>()
 
@@ -35,30 +33,29 @@ follow(open, () => props.view.openJoining)
 follow(summons, () => props.view.memberSummons)
 follow(county, () => props.view.county?.node ?? '')
 
-async function guarded(work: () => Promise<unknown>) {
-  busy.value = true
-  refusal.value = undefined
-  try {
-    await work()
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
-const save = () =>
-  guarded(async () => {
-    const moved = county.value !== (props.view.county?.node ?? '')
-    const to = county.value || undefined
-    await props.run('settings', {
-      name: name.value,
-      topic: topic.value,
-      about: about.value,
-      openJoining: open.value,
-      memberSummons: summons.value,
-    })
-    if (moved) await props.run('county', { county: to, reason: '' })
+const {
+  busy,
+  refusal,
+  submit: guarded,
+} = useCommand(async (work: () => Promise<unknown>) => {
+  await work()
+})
+const {
+  submit: save,
+  attach,
+  ...saving
+} = useForm(async () => {
+  const moved = county.value !== (props.view.county?.node ?? '')
+  const to = county.value || undefined
+  await props.run('settings', {
+    name: name.value,
+    topic: topic.value,
+    about: about.value,
+    openJoining: open.value,
+    memberSummons: summons.value,
   })
+  if (moved) await props.run('county', { county: to, reason: '' })
+})
 const look = () =>
   guarded(async () => {
     const page = await readMembers(props.view.id, word.value.trim() || undefined)
@@ -74,7 +71,7 @@ const offer = (member?: string) =>
 <template>
   <details class="card fold">
     <summary data-testid="virtual-settings">{{ t('virtual.settings') }}</summary>
-    <form class="stack" @submit.prevent="save">
+    <form :ref="attach" class="stack" @submit.prevent="save">
       <label class="field">
         <span>{{ t('virtual.name') }}</span><input v-model="name" class="input" required />
       </label>
@@ -91,7 +88,7 @@ const offer = (member?: string) =>
         }}</label
       >
       <CountyPicker v-if="view.kind === 'virtual'" v-model="county" />
-      <RefusalNote :refusal="refusal" />
+      <RefusalNote :refusal="saving.refusal.value ?? refusal" />
       <button class="button primary" :disabled="busy" data-testid="settings-save">
         {{ t('virtual.save') }}
       </button>

@@ -1,8 +1,7 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { readTexts, type SignedText } from './api'
-import type { Refusal } from '@/shared/api/wire'
+import { computed, ref, watch } from 'vue'
+import { useReader } from '@/shared/reading/useReader'
+import { readTexts } from './api'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import TextCard from './TextCard.vue'
@@ -15,22 +14,13 @@ const props = defineProps<{
   run: (signed: Record<string, number>) => Promise<unknown>
 }>()
 const emit = defineEmits<{ close: [] }>()
-const texts = shallowRef<SignedText[]>([])
-const loaded = ref(!props.documents.length)
 const signed = ref<Record<string, boolean>>({})
-const fault = ref<Refusal>()
 
-onMounted(async () => {
-  if (loaded.value) return
-  try {
-    texts.value = (await readTexts()).filter((it) => props.documents.includes(it.document))
-    // What was signed in this version is not asked for again.
-    signed.value = Object.fromEntries(texts.value.map((it) => [it.document, it.signed]))
-    loaded.value = true
-  } catch (error) {
-    fault.value = refusalOf(error)
-  }
-})
+const { data, refusal: fault } = useReader(readTexts, { when: () => props.documents.length })
+const texts = computed(() => data.value?.filter((it) => props.documents.includes(it.document)) ?? [])
+const loaded = computed(() => !!data.value || !props.documents.length)
+// What was signed in this version is not asked for again.
+watch(data, () => (signed.value = Object.fromEntries(texts.value.map((it) => [it.document, it.signed]))))
 
 async function submit() {
   await props.run(Object.fromEntries(texts.value.map((it) => [it.document, it.version])))

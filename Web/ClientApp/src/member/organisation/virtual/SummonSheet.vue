@@ -6,7 +6,6 @@ import type { VirtualView } from './api'
 import { LIMITS } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { gatheringId } from '@/shared/live/ids'
 import { useNowStore } from '@/shared/stores/now'
 import TooLong from '@/shared/components/TooLong.vue'
 
@@ -18,14 +17,12 @@ const TYPES = ['flash', 'lesson', 'themeDay'] as const
 const { t, term, count } = useFormat()
 const router = useRouter()
 const now = useNowStore()
-const id = gatheringId()
 const topic = ref(props.view.topic)
 const type = ref<(typeof TYPES)[number]>('flash')
 const minutes = ref(30)
 
 async function submit() {
   const brief = await summon({
-    id,
     node: props.view.id,
     subtree: false,
     type: type.value,
@@ -42,6 +39,7 @@ async function submit() {
     :title="t('virtual.summon')"
     :confirm="t('virtual.summonGo', { n: count(view.members ?? 0) })"
     testid="virtual-summon-go"
+    draft
     :run="submit"
     @close="emit('close')"
   >

@@ -1,6 +1,5 @@
 import { type Asked, get, post } from '@/shared/api/http'
 import type { FoundVirtual, PublishText } from '@/shared/api/schema'
-import { randomId } from '@/shared/live/ids'
 
 /** Virtual branches and groups for organisational life. */
 export type {
@@ -53,13 +52,9 @@ export type VirtualVerb =
   | 'resume'
   | 'dissolve'
 type Command<V extends VirtualVerb> = Asked<`/api/virtual-branches/{id}/${V}`>
-export type Wish<V extends VirtualVerb> = V extends VirtualVerb ? Omit<Command<V>, 'requestId'> : never
+export type Wish<V extends VirtualVerb> = V extends VirtualVerb ? Command<V> : never
 export type Run = <V extends VirtualVerb>(verb: V, wish?: Wish<V>) => Promise<void>
 export const act = <V extends VirtualVerb>(id: string, verb: V, wish?: Wish<V>) =>
-  post(
-    `/api/virtual-branches/{id}/${verb as VirtualVerb}`,
-    { requestId: randomId(), ...wish } as Command<VirtualVerb>,
-    { id },
-  )
+  post(`/api/virtual-branches/{id}/${verb as VirtualVerb}`, { ...wish } as Command<VirtualVerb>, { id })
 
 export const isOutside = (id: string) => id.startsWith('v-') || id.startsWith('l-')

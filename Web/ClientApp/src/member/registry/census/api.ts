@@ -21,5 +21,5 @@ export const readCensusLines = (id: string, list: CensusList, node?: string, aft
 export const answerCensus = (id: string, answer: Relation, evidence?: CensusEvidence, member?: string) =>
   post('/api/censuses/{id}/answer', { answer, evidence, member }, { id })
 export const closeCensus = (id: string) => post('/api/censuses/{id}/close', {}, { id })
-export const applyCensus = (id: string, requestId: string, members: string[]) =>
-  post('/api/censuses/{id}/apply', { requestId, members }, { id })
+export const applyCensus = (id: string, members: string[]) =>
+  post('/api/censuses/{id}/apply', { members }, { id })

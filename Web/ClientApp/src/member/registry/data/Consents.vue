@@ -1,21 +1,19 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { Sensitive } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import Purpose from './Purpose.vue'
 
 /** The sensitive things that the hub holds about the member. Each can be taken back, or says which rule keeps it. */
 const { t } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/me/consents'))
+const { data, refusal, load } = useGet('/api/me/consents')
 const held = computed(() => data.value?.filter((it) => it.count > 0))
 const leaving = ref<Sensitive>()
-const withdraw = () =>
-  post('/api/me/consents/withdraw', { requestId: `r-${randomId()}`, field: leaving.value! }).then(load)
+const withdraw = () => post('/api/me/consents/withdraw', { field: leaving.value! }).then(load)
 </script>
 
 <template>

@@ -30,8 +30,8 @@ const reason = ref('')
 const choices = computed(() => CHOICES[field.value])
 watch(field, () => (wanted.value = ''))
 
-async function submit(requestId: string) {
-  await fileCorrection({ requestId, field: field.value, wanted: wanted.value, reason: reason.value })
+async function submit() {
+  await fileCorrection({ field: field.value, wanted: wanted.value, reason: reason.value })
   emit('filed')
   emit('close')
 }

@@ -1,15 +1,14 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
+import { computed, ref } from 'vue'
+import { usePaged } from '@/shared/reading/usePaged'
+import { useReader } from '@/shared/reading/useReader'
 import { readCorrections, readLooks, withdrawCorrection } from './api'
-import type { Correction, Look } from './api'
+import type { Correction } from './api'
 import { get } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import { useSession } from '@/shared/stores/session'
@@ -22,48 +21,35 @@ import { useDataWords } from './dataWords'
 /** What the hub holds about the member: take it along, see who looked, have it put right. */
 const { t, date, clock } = useFormat()
 const { action, field, change } = useDataWords()
-const looks = shallowRef<Look[]>()
-const next = ref<number>()
-const corrections = shallowRef<Correction[]>()
-const refusal = ref<Refusal>()
-const staffNumber = ref<string>()
-const department = ref<string>()
 const session = useSession()
-/** A former secretary or instructor has no desk that would lead to their file. */
-const hasFile = ref(false)
 const filing = ref(false)
 const leaving = ref<Correction>()
 
-async function load() {
-  refusal.value = undefined
-  try {
-    const [mine, seen, linked, files] = await Promise.all([
-      readCorrections(),
-      readLooks(),
-      get('/api/me/identities'),
-      session.has('assessment') ? get('/api/secretary-files', { name: session.me?.name }) : [],
-    ])
-    hasFile.value = files.some((it) => it.member === session.me?.member)
-    staffNumber.value = linked.staffNumber
-    department.value = linked.department
-    corrections.value = mine.corrections
-    looks.value = seen.looks
-    next.value = seen.next
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-async function more() {
-  try {
-    const page = await readLooks(next.value)
-    looks.value = [...(looks.value ?? []), ...page.looks]
-    next.value = page.next
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-const withdraw = (it: Correction) => withdrawCorrection(it.id, `r-${randomId()}`).then(load)
-onMounted(load)
+const own = useReader(async () => {
+  const [mine, linked, files] = await Promise.all([
+    readCorrections(),
+    get('/api/me/identities'),
+    session.has('assessment') ? get('/api/secretary-files', { name: session.me?.name }) : [],
+  ])
+  return { ...mine, ...linked, files }
+})
+const {
+  items: looks,
+  next,
+  more,
+  ...seen
+} = usePaged(async (_, from) => {
+  const page = await readLooks(from ? Number(from) : undefined)
+  return { items: page.looks, next: page.next?.toString() }
+})
+const corrections = computed(() => own.data.value?.corrections)
+const staffNumber = computed(() => own.data.value?.staffNumber)
+const department = computed(() => own.data.value?.department)
+/** A former secretary or instructor has no desk that would lead to their file. */
+const hasFile = computed(() => own.data.value?.files.some((it) => it.member === session.me?.member))
+const refusal = computed(() => own.refusal.value ?? seen.refusal.value)
+const load = () => Promise.all([own.load(), seen.load()])
+const withdraw = (it: Correction) => withdrawCorrection(it.id).then(load)
 useNotice(['correction'], load)
 </script>
 

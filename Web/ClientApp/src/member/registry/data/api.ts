@@ -23,16 +23,10 @@ export const readRolls = () => get('/api/rolls')
 
 export const readCorrections = () => get('/api/me/corrections')
 export const fileCorrection = (asked: FileCorrection) => post('/api/me/corrections', asked)
-export const withdrawCorrection = (id: string, requestId: string) =>
-  post('/api/me/corrections/{id}/withdraw', { requestId }, { id })
+export const withdrawCorrection = (id: string) => post('/api/me/corrections/{id}/withdraw', {}, { id })
 export const readCorrectionDesk = (closed: boolean) => get('/api/corrections', { closed: closed || '' })
-export const decideCorrection = (
-  id: string,
-  requestId: string,
-  apply: boolean,
-  answer: string,
-  figure?: number,
-) => post('/api/corrections/{id}/decide', { requestId, apply, answer, figure }, { id })
+export const decideCorrection = (id: string, apply: boolean, answer: string, figure?: number) =>
+  post('/api/corrections/{id}/decide', { apply, answer, figure }, { id })
 /** One member's line of a month, for who decides about it; the look is on record. */
 export const readDisputed = (id: string) => get('/api/corrections/{id}/line', { id })
 

@@ -13,7 +13,6 @@ import {
 import { post } from '@/shared/api/http'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
 import AdvanceSheet from './AdvanceSheet.vue'
 import { isRunning, yesOf } from './stages'
 
@@ -37,7 +36,7 @@ async function run(work: Promise<TransferPage>) {
 }
 async function undo(reason: string) {
   const { id } = it.value
-  await post('/api/transfers/{id}/undo', { requestId: randomId(), reason }, { id })
+  await post('/api/transfers/{id}/undo', { reason }, { id })
   await run(readTransfer(id))
 }
 </script>
@@ -88,7 +87,7 @@ async function undo(reason: string) {
       :text="t('transfer.returnText')"
       :ask="t('transfer.reasonAsk')"
       :confirm="t('transfer.return')"
-      :run="(why: string) => run(giveBack(it.id, randomId(), why))"
+      :run="(why: string) => run(giveBack(it.id, why))"
       @close="open = undefined"
     />
     <ConfirmSheet
@@ -96,7 +95,7 @@ async function undo(reason: string) {
       :title="t(it.state === 'draft' ? 'transfer.draftDiscard' : 'transfer.withdraw')"
       :text="t(it.state === 'draft' ? 'transfer.draftDiscardText' : 'transfer.withdrawText')"
       :confirm="t(it.state === 'draft' ? 'transfer.draftDiscard' : 'transfer.withdraw')"
-      :run="() => run(withdraw(it.id, randomId()))"
+      :run="() => run(withdraw(it.id))"
       @close="open = undefined"
     />
     <ConfirmSheet
@@ -104,7 +103,7 @@ async function undo(reason: string) {
       :title="t('transfer.send')"
       :text="`${it.sourceName} → ${it.targetName}`"
       :confirm="t('transfer.send')"
-      :run="() => run(sendTransfer(it.id, randomId()))"
+      :run="() => run(sendTransfer(it.id))"
       @close="open = undefined"
     />
     <ConfirmSheet
@@ -112,7 +111,7 @@ async function undo(reason: string) {
       :title="t('transfer.reach')"
       :ask="t('transfer.reachNote')"
       :confirm="t('act.save')"
-      :run="(note: string) => run(reachOut(it.id, randomId(), way, note))"
+      :run="(note: string) => run(reachOut(it.id, way, note))"
       @close="open = undefined"
     />
     <ConfirmSheet

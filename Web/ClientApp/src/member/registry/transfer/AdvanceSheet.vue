@@ -15,9 +15,8 @@ const issues = computed(() => props.item.state === 'sourceBranchOk')
 const receives = computed(() => props.item.state === 'inTransit' && props.item.kind !== 'out')
 const needed = computed(() => issues.value && props.item.kind === 'out')
 
-async function submit(requestId: string) {
+async function submit() {
   const page = await advance(props.item.id, {
-    requestId,
     from: props.item.state,
     letter: letter.value.trim() || undefined,
     days: days.value,

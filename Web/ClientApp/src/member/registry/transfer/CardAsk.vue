@@ -6,7 +6,6 @@ import { askCard, type Target } from './api'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
-import { cardId } from '@/shared/live/ids'
 import { useNow } from '@/shared/live/clock'
 import TargetPicker from './TargetPicker.vue'
 
@@ -15,7 +14,6 @@ const { t } = useFormat()
 const router = useRouter()
 const asked = useRoute().query.to
 const now = useNow()
-const id = cardId()
 const host = shallowRef<Target>()
 const months = ref(3)
 const until = computed(() => {
@@ -34,8 +32,8 @@ onMounted(async () => {
   if (place?.mayVisit) host.value = { id: place.id, name: place.name, kind: place.sort as Target['kind'] }
 })
 
-async function submit(requestId: string) {
-  await askCard({ requestId, id, host: host.value!.id, until: until.value, note: '' })
+async function submit() {
+  const { id } = await askCard({ host: host.value!.id, until: until.value, note: '' })
   await router.replace(`/card/${id}`)
 }
 </script>

@@ -5,7 +5,6 @@ import type { CardMonth } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
 
 /** The host notes a month's dues on the card, or takes a wrong note off. */
 const props = defineProps<{ id: string; month: CardMonth }>()
@@ -14,19 +13,15 @@ const { t } = useFormat()
 const open = ref<'enter' | 'remove'>()
 const yuan = ref<number>()
 
-async function enter(requestId: string) {
+async function enter() {
   const fen = Math.round(yuan.value! * 100)
-  await post('/api/cards/{id}/dues', { requestId, month: props.month.month, fen }, { id: props.id })
+  await post('/api/cards/{id}/dues', { month: props.month.month, fen }, { id: props.id })
   open.value = undefined
   emit('changed')
 }
 
 async function remove(reason: string) {
-  await post(
-    '/api/cards/{id}/dues/remove',
-    { requestId: randomId(), month: props.month.month, reason },
-    { id: props.id },
-  )
+  await post('/api/cards/{id}/dues/remove', { month: props.month.month, reason }, { id: props.id })
   emit('changed')
 }
 </script>

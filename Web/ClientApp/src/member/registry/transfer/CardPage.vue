@@ -1,44 +1,24 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
-import { endCard, giveCard, readCard, type CardPage } from './api'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
+import { ref } from 'vue'
+import { useCommand } from '@/shared/forms/useCommand'
+import { useReader } from '@/shared/reading/useReader'
+import { endCard, giveCard, readCard } from './api'
 import AppealLink from '@/shared/pages/AppealLink.vue'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
 import CardDues from './CardDues.vue'
 
 /** One card: what the host's records say, month by month. Nobody stamps anything. */
 const props = defineProps<{ id: string }>()
 const { t, date } = useFormat()
-const page = shallowRef<CardPage>()
-const refusal = ref<Refusal>()
-const acting = ref<Refusal>()
+const { data: page, refusal, load } = useReader(() => readCard(props.id), { key: () => props.id })
 const ending = ref(false)
-
-async function load() {
-  try {
-    page.value = await readCard(props.id)
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-async function run(work: Promise<CardPage>) {
-  acting.value = undefined
-  try {
-    page.value = await work
-  } catch (error) {
-    acting.value = refusalOf(error)
-  }
-}
-const end = async (why: string) => (page.value = await endCard(props.id, randomId(), why))
-onMounted(load)
+const { refusal: acting, submit: give } = useCommand(async () => (page.value = await giveCard(props.id)))
+const end = async (why: string) => (page.value = await endCard(props.id, why))
 useNotice(['card', 'transfer'], load)
 </script>
 
@@ -75,7 +55,7 @@ useNotice(['card', 'transfer'], load)
           type="button"
           class="button primary"
           data-testid="card-give"
-          @click="run(giveCard(id, randomId()))"
+          @click="give"
         >
           {{ t('transfer.cardGive') }}
         </button>

@@ -1,10 +1,9 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import Purpose from '@/member/registry/data/Purpose.vue'
-import { readTransfer, SLOTS, type Paper, type TransferPage } from './api'
+import { useReader } from '@/shared/reading/useReader'
+import { readTransfer, SLOTS, type Paper } from './api'
 import { tellRead } from '@/shared/api/own'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import AppealLink from '@/shared/pages/AppealLink.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -24,8 +23,11 @@ import StateTag from './StateTag.vue'
 const props = defineProps<{ id: string }>()
 const { t, dayClock, day } = useFormat()
 const session = useSession()
-const page = shallowRef<TransferPage>()
-const refusal = ref<Refusal>()
+const { data: page, refusal, load } = useReader(() => readTransfer(props.id), { key: () => props.id })
+watch(page, (read) => {
+  if (read?.transfer.as === 'member' && document.visibilityState !== 'hidden')
+    tellRead(props.id).catch(() => undefined)
+})
 const viewing = ref<Paper>()
 const it = computed(() => page.value?.transfer)
 const open = computed(() => !!it.value && isRunning(it.value.state))
@@ -33,17 +35,6 @@ const mayPut = computed(() => open.value && (it.value?.as === 'member' || it.val
 const mayCheck = computed(() => open.value && (it.value?.as === 'source' || it.value?.as === 'target'))
 
 const isPhone = (text: string) => /^\+?\d[\d -]{4,}$/.test(text)
-
-async function load() {
-  try {
-    page.value = await readTransfer(props.id)
-    refusal.value = undefined
-    if (page.value.transfer.as === 'member' && document.visibilityState !== 'hidden')
-      tellRead(props.id).catch(() => undefined)
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
 // With the acceptance my branch and my rights are others.
 watch(
   () => it.value?.acceptedAt,
@@ -51,7 +42,6 @@ watch(
     if (now && !before && it.value?.as === 'member') void session.load().catch(() => undefined)
   },
 )
-onMounted(load)
 useNotice(['transfer'], load, () => props.id)
 </script>
 

@@ -4,8 +4,8 @@ import { useRouter } from 'vue-router'
 import type { Invitation } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { answerInvitation } from './api'
 
 /** The transfer that the branch has filled in for the member. One more tap sends it. */
@@ -16,16 +16,16 @@ const router = useRouter()
 const { transfer } = props.invitation
 const declining = ref(false)
 const place = ref('')
-const accept = useSubmit(async (requestId) => {
-  await answerInvitation(transfer, { requestId, answer: 'accept' })
+const accept = useCommand(async () => {
+  await answerInvitation(transfer, { answer: 'accept' })
   await router.push(`/transfer/${transfer}`)
 })
-const later = useSubmit(async (requestId) => {
-  await answerInvitation(transfer, { requestId, answer: 'later' })
+const later = useCommand(async () => {
+  await answerInvitation(transfer, { answer: 'later' })
   emit('changed')
 })
-async function decline(requestId: string) {
-  await answerInvitation(transfer, { requestId, answer: 'elsewhere', place: place.value })
+async function decline() {
+  await answerInvitation(transfer, { answer: 'elsewhere', place: place.value })
   emit('changed')
 }
 </script>

@@ -1,25 +1,19 @@
 <script setup lang="ts">
-import { ref, shallowRef } from 'vue'
+import { useReader } from '@/shared/reading/useReader'
 import { readMoved } from './api'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 
 /** Whom a unit's case moves; asked for only when somebody looks, because each look is on record. */
 const props = defineProps<{ id: string; count: number }>()
 const { t } = useFormat()
-const names = shallowRef<string[]>()
-const refusal = ref<Refusal>()
 
-async function open(event: Event) {
-  if (!(event.target as HTMLDetailsElement).open || names.value) return
-  try {
-    names.value = (await readMoved(props.id)).names
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
+const {
+  data: names,
+  refusal,
+  load,
+} = useReader(async () => (await readMoved(props.id)).names, { key: () => props.id, when: () => false })
+const open = (event: Event) => (event.target as HTMLDetailsElement).open && !names.value && load()
 </script>
 
 <template>

@@ -1,14 +1,12 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
-import { readOwnTransfers, withdraw, type OwnTransfers } from './api'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
+import { computed, ref } from 'vue'
+import { useReader } from '@/shared/reading/useReader'
+import { readOwnTransfers, withdraw } from './api'
 import Icon from '@/shared/components/Icon.vue'
 import Loading from '@/shared/components/Loading.vue'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
 import { useSession } from '@/shared/stores/session'
 import { useNotice } from '@/shared/live/useNotice'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
@@ -21,27 +19,16 @@ import TransferRow from './TransferRow.vue'
 /** Where my relation is, what is on its way, and my activity cards. */
 const session = useSession()
 const { t, day } = useFormat()
-const own = shallowRef<OwnTransfers>()
-const refusal = ref<Refusal>()
+const { data: own, refusal, load } = useReader(readOwnTransfers)
 const draft = computed(() => own.value?.transfers.find((it) => it.state === 'draft'))
 const others = computed(() => own.value?.transfers.filter((it) => it !== draft.value) ?? [])
 const waiting = computed(() => others.value.filter((it) => it.deadline && !isClosed(it.state)))
 const dropping = ref<string>()
 const running = computed(() => own.value?.transfers.some((it) => !isClosed(it.state)))
-
-async function load() {
-  try {
-    own.value = await readOwnTransfers()
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
 async function drop(id: string) {
-  await withdraw(id, randomId())
+  await withdraw(id)
   await load()
 }
-onMounted(load)
 useNotice(['transfer', 'card'], load)
 </script>
 

@@ -1,14 +1,12 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import { checkPaper, putPaper, type Paper, type Slot, type TransferPage } from './api'
 import { thumbPath } from '@/shared/api/media'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
 import { PICTURE_TYPES } from '@/member/gatherings/room/picture'
 import { useUpload } from '@/member/gatherings/room/useUpload'
 
@@ -18,7 +16,6 @@ const emit = defineEmits<{ changed: [page: TransferPage]; view: [paper: Paper] }
 const { t } = useFormat()
 const upload = useUpload(props.id)
 const { progress, fault, uploaded, preview } = upload
-const refusal = ref<Refusal>()
 const rejecting = ref(false)
 const state = computed(() =>
   !props.paper
@@ -36,21 +33,15 @@ function chosen(event: Event) {
   if (file) void upload.choose(file)
   input.value = ''
 }
-async function run(work: () => Promise<TransferPage>) {
-  refusal.value = undefined
-  try {
-    emit('changed', await work())
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
+const { refusal, submit: run } = useCommand(async (work: () => Promise<TransferPage>) => {
+  emit('changed', await work())
+})
 watch(uploaded, async (it) => {
   if (!it) return
-  await run(() => putPaper(props.id, randomId(), props.kind, it.media))
+  await run(() => putPaper(props.id, props.kind, it.media))
   upload.clear()
 })
-const reject = async (why: string) =>
-  emit('changed', await checkPaper(props.id, randomId(), props.kind, false, why))
+const reject = async (why: string) => emit('changed', await checkPaper(props.id, props.kind, false, why))
 </script>
 
 <template>
@@ -97,7 +88,7 @@ const reject = async (why: string) =>
             type="button"
             class="button slim"
             :data-testid="`paper-accept-${kind}`"
-            @click="run(() => checkPaper(id, randomId(), kind, true, ''))"
+            @click="run(() => checkPaper(id, kind, true, ''))"
           >
             <Icon name="check" />{{ t('transfer.paper.accept') }}
           </button>

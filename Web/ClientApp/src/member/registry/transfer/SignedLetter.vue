@@ -1,22 +1,22 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
+import { useForm } from '@/shared/forms/useForm'
+import { useGet } from '@/shared/reading/useGet'
 import type { Transfer } from './api'
 import QrCode from '@/shared/pages/QrCode.vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import CopyField from '@/shared/components/CopyField.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
 
 /** What goes to another installation: the letter of a member who leaves, or the receipt for one who came. */
 const props = defineProps<{ item: Transfer }>()
 const { t } = useFormat()
-const { data, load } = useLoaded(() => get('/api/transfers/{id}/letter', { id: props.item.id }))
+const { data, load } = useGet('/api/transfers/{id}/letter', () => ({ id: props.item.id }))
 watch(() => props.item, load)
 const partner = ref('')
-const { busy, refusal, submit, renew } = useSubmit((requestId) =>
-  post('/api/transfers/{id}/letter', { requestId, partner: partner.value }, { id: props.item.id }).then(load),
+const { busy, refusal, submit, attach } = useForm(() =>
+  post('/api/transfers/{id}/letter', { partner: partner.value }, { id: props.item.id }).then(load),
 )
 </script>
 
@@ -27,7 +27,7 @@ const { busy, refusal, submit, renew } = useSubmit((requestId) =>
     <QrCode class="code" :address="data.link" :aria-label="t(`transfer.signed.${item.kind}`)" />
     <CopyField :label="t('transfer.signed.copy')" :text="data.link" />
   </section>
-  <form v-else-if="data?.partners.length" class="card stack" @submit.prevent="submit" @input="renew">
+  <form v-else-if="data?.partners.length" :ref="attach" class="card stack" @submit.prevent="submit">
     <h2>{{ t('transfer.signed.out') }}</h2>
     <label class="field">
       <span>{{ t('transfer.signed.to') }}</span>

@@ -1,57 +1,35 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
+import { ref, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import {
-  beginTransfer,
-  CONTACT,
-  readOwnTransfers,
-  REASONS,
-  type OwnTransfers,
-  type Target,
-  type TransferReason,
-} from './api'
-import { refusalOf } from '@/shared/api/refusal'
+import { useCommand } from '@/shared/forms/useCommand'
+import { useReader } from '@/shared/reading/useReader'
+import { beginTransfer, CONTACT, readOwnTransfers, REASONS, type Target, type TransferReason } from './api'
 import { readPlace } from '@/member/organisation/rights/api'
-import type { Refusal } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
-import { transferId } from '@/shared/live/ids'
 import TargetPicker from './TargetPicker.vue'
 
 /** Two taps: the branch, and yes. What else may be said has an answer already. */
 const { t } = useFormat()
 const router = useRouter()
 const asked = useRoute().query.to
-// One id for this screen: pressing twice, or again after a lost answer, opens one case.
-const id = transferId()
-const own = shallowRef<OwnTransfers>()
-const loading = ref<Refusal>()
 const target = shallowRef<Target>()
 const outside = ref(false)
 const place = ref('')
 const reason = ref<TransferReason>('work')
 const contact = ref(CONTACT.map((field) => ({ field, text: '' })))
 
-async function load() {
-  try {
-    own.value = await readOwnTransfers()
-    // Chosen on its card already.
-    if (typeof asked === 'string') {
-      const place = await readPlace(asked)
-      if (place.mayMove) target.value = { id: place.id, name: place.name, kind: place.sort as Target['kind'] }
-    }
-    loading.value = undefined
-  } catch (error) {
-    loading.value = refusalOf(error)
-  }
-}
-async function begin(requestId: string, submit: boolean) {
-  await beginTransfer({
-    requestId,
-    id,
+const { data: own, refusal: loading, load } = useReader(readOwnTransfers)
+// Chosen on its card already.
+const { data: offered } = useReader(() => readPlace(String(asked)), { when: () => typeof asked === 'string' })
+watch(
+  offered,
+  (it) => it?.mayMove && (target.value ??= { id: it.id, name: it.name, kind: it.sort as Target['kind'] }),
+)
+async function begin(submit: boolean) {
+  const { id } = await beginTransfer({
     submit,
     target: outside.value ? undefined : target.value!.id,
     place: place.value.trim() || undefined,
@@ -61,7 +39,7 @@ async function begin(requestId: string, submit: boolean) {
   await router.replace(submit ? `/transfer/${id}` : '/transfer')
 }
 // What is kept is the same case, sent off later.
-const kept = useSubmit((requestId) => begin(requestId, false))
+const kept = useCommand(() => begin(false))
 function keep(event: MouseEvent) {
   if ((event.target as HTMLButtonElement).form?.reportValidity()) return kept.submit()
 }
@@ -70,7 +48,6 @@ function cancel() {
   outside.value = false
   kept.refusal.value = undefined
 }
-onMounted(load)
 </script>
 
 <template>
@@ -100,7 +77,7 @@ onMounted(load)
       :confirm="t('transfer.confirm')"
       testid="transfer-confirm"
       :fault="kept.refusal.value"
-      :run="(requestId) => begin(requestId, true)"
+      :run="() => begin(true)"
       @close="cancel"
     >
       <p v-if="target" class="big">

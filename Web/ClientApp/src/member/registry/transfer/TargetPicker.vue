@@ -1,8 +1,7 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef, watch } from 'vue'
+import { ref } from 'vue'
+import { useReader } from '@/shared/reading/useReader'
 import { findTargets, type Target } from './api'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -15,27 +14,13 @@ const props = defineProps<{ except?: string }>()
 const emit = defineEmits<{ chosen: [target: Target] }>()
 const { t, term } = useFormat()
 const text = ref('')
-const found = shallowRef<Target[]>()
-const refusal = ref<Refusal>()
-let turn = 0
-let timer: ReturnType<typeof setTimeout> | undefined
 
-async function search() {
-  const mine = ++turn
-  try {
-    const targets = await findTargets(text.value.trim())
-    if (mine === turn) {
-      found.value = targets.filter((it) => it.id !== props.except)
-      refusal.value = undefined
-    }
-  } catch (error) {
-    if (mine === turn) refusal.value = refusalOf(error)
-  }
-}
-onMounted(search)
-watch(text, () => {
-  clearTimeout(timer)
-  timer = setTimeout(search, 200)
+const {
+  data: found,
+  failure: refusal,
+  load: search,
+} = useReader(async () => (await findTargets(text.value.trim())).filter((it) => it.id !== props.except), {
+  typed: text,
 })
 </script>
 

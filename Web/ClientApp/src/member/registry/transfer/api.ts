@@ -49,27 +49,24 @@ export const readTransfer = (id: string) => get('/api/transfers/{id}', { id })
 export const readMoved = (id: string) => get('/api/transfers/{id}/members', { id })
 export const findTargets = (q: string) => get('/api/transfers/targets', { q })
 export const beginTransfer = (asked: BeginTransfer) => post('/api/transfers', asked)
-export const sendTransfer = (id: string, requestId: string) =>
-  post('/api/transfers/{id}/submit', { requestId }, { id })
+export const sendTransfer = (id: string) => post('/api/transfers/{id}/submit', {}, { id })
 export const advance = (id: string, asked: AdvanceTransfer) =>
   post('/api/transfers/{id}/advance', asked, { id })
-export const giveBack = (id: string, requestId: string, why: string) =>
-  post('/api/transfers/{id}/return', { requestId, why }, { id })
-export const withdraw = (id: string, requestId: string) =>
-  post('/api/transfers/{id}/withdraw', { requestId }, { id })
-export const putPaper = (id: string, requestId: string, slot: PaperSlot, media: string) =>
-  post('/api/transfers/{id}/papers', { requestId, slot, media }, { id })
-export const checkPaper = (id: string, requestId: string, slot: PaperSlot, accepted: boolean, why: string) =>
-  post('/api/transfers/{id}/papers/check', { requestId, slot, accepted, why }, { id })
-export const reachOut = (id: string, requestId: string, way: OutreachWay, note: string) =>
-  post('/api/transfers/{id}/outreach', { requestId, way, note }, { id })
+export const giveBack = (id: string, why: string) => post('/api/transfers/{id}/return', { why }, { id })
+export const withdraw = (id: string) => post('/api/transfers/{id}/withdraw', {}, { id })
+export const putPaper = (id: string, slot: PaperSlot, media: string) =>
+  post('/api/transfers/{id}/papers', { slot, media }, { id })
+export const checkPaper = (id: string, slot: PaperSlot, accepted: boolean, why: string) =>
+  post('/api/transfers/{id}/papers/check', { slot, accepted, why }, { id })
+export const reachOut = (id: string, way: OutreachWay, note: string) =>
+  post('/api/transfers/{id}/outreach', { way, note }, { id })
 export const readPocket = (node?: string) => get('/api/transfers/pocket', { node })
 export const readPocketPeople = (node: string, relation?: PocketRelation, after?: string) =>
   get('/api/transfers/pocket/people', { node, relation, after })
-export const noteOutreach = (member: string, requestId: string, way: OutreachWay, note: string) =>
-  post('/api/members/{id}/outreach', { requestId, way, note }, { id: member })
-export const invite = (member: string, requestId: string, target?: string) =>
-  post('/api/members/{id}/invitation', { requestId, target }, { id: member })
+export const noteOutreach = (member: string, way: OutreachWay, note: string) =>
+  post('/api/members/{id}/outreach', { way, note }, { id: member })
+export const invite = (member: string, target?: string) =>
+  post('/api/members/{id}/invitation', { target }, { id: member })
 export const answerInvitation = (id: string, asked: AnswerInvitation) =>
   post('/api/me/invitations/{id}', asked, { id })
 export const previewUnit = (source: string, target: string) => get('/api/transfers/units', { source, target })
@@ -78,6 +75,5 @@ export const beginUnit = (asked: BeginUnit) => post('/api/transfers/units', aske
 export const readCards = () => get('/api/cards')
 export const readCard = (id: string) => get('/api/cards/{id}', { id })
 export const askCard = (asked: AskCard) => post('/api/cards', asked)
-export const giveCard = (id: string, requestId: string) => post('/api/cards/{id}/give', { requestId }, { id })
-export const endCard = (id: string, requestId: string, why: string) =>
-  post('/api/cards/{id}/end', { requestId, why }, { id })
+export const giveCard = (id: string) => post('/api/cards/{id}/give', {}, { id })
+export const endCard = (id: string, why: string) => post('/api/cards/{id}/end', { why }, { id })

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import { isLasting, refusalOf } from '@/shared/api/refusal'
 import type { Refusal } from '@/shared/api/wire'
 import BarHeader from '@/shared/components/BarHeader.vue'
@@ -10,15 +10,14 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { requestId } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import LessonPlayer from './LessonPlayer.vue'
 
 /** One lesson: play it and pass it on. Officers release it here, where they can hear it. */
 const props = defineProps<{ id: string }>()
 const { t, dayClock, yearMonth } = useFormat()
-const { data: page, refusal, load } = useLoaded(() => get('/api/lessons/{id}', { id: props.id }))
+const { data: page, refusal, load } = useGet('/api/lessons/{id}', () => ({ id: props.id }))
 const lesson = computed(() => page.value?.lesson)
 const shared = computed(() => page.value?.targets.filter((it) => it.shared) ?? [])
 const sheet = ref<'share' | 'withdraw'>()
@@ -30,11 +29,10 @@ async function attempt(command: Promise<unknown>) {
   await load()
 }
 const share = (node: string, shared: boolean) =>
-  attempt(post('/api/lessons/{id}/share', { requestId: requestId(), node, shared }, { id: props.id }))
+  attempt(post('/api/lessons/{id}/share', { node, shared }, { id: props.id }))
 const review = (node: string, release: boolean) =>
-  attempt(post('/api/lessons/{id}/review', { requestId: requestId(), node, release }, { id: props.id }))
-const withdraw = (why: string) =>
-  post('/api/lessons/{id}/withdraw', { requestId: requestId(), why }, { id: props.id }).then(load)
+  attempt(post('/api/lessons/{id}/review', { node, release }, { id: props.id }))
+const withdraw = (why: string) => post('/api/lessons/{id}/withdraw', { why }, { id: props.id }).then(load)
 </script>
 
 <template>

@@ -4,9 +4,9 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
-import { useList } from '@/shared/pages/useList'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useGet } from '@/shared/reading/useGet'
+import { usePaged } from '@/shared/reading/usePaged'
 import CallCard from './CallCard.vue'
 import { lessonPath } from './lesson'
 import LessonRows from './LessonRows.vue'
@@ -14,12 +14,8 @@ import Sending from './Sending.vue'
 
 /** The lessons that the member can play, and reasons to record one. */
 const { t, yearMonth } = useFormat()
-const { items, next, refusal, load, more } = useList((_, after) => get('/api/lessons', { after }))
-const {
-  data: overview,
-  refusal: noOverview,
-  load: loadOverview,
-} = useLoaded(() => get('/api/lessons/overview'))
+const { items, next, refusal, load, more } = usePaged((_, after) => get('/api/lessons', { after }))
+const { data: overview, refusal: noOverview, load: loadOverview } = useGet('/api/lessons/overview')
 const reload = () => void Promise.all([load(), loadOverview()])
 useNotice(['lesson'], reload)
 </script>

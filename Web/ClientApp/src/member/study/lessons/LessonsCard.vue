@@ -1,14 +1,15 @@
 <script setup lang="ts">
 import { get } from '@/shared/api/http'
 import { useNotice } from '@/shared/live/useNotice'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import LessonRows from './LessonRows.vue'
 import Sending from './Sending.vue'
 
 /** A section of another page: the newest lessons, or all of the member's own. */
 const props = defineProps<{ own?: boolean }>()
-const { items, next, load, more } = useList((_, after) =>
-  get(props.own ? '/api/me/lessons' : '/api/lessons', { after }),
+const { items, next, load, more } = usePaged(
+  (_, after) => get(props.own ? '/api/me/lessons' : '/api/lessons', { after }),
+  { key: () => props.own },
 )
 useNotice(['lesson'], load)
 </script>

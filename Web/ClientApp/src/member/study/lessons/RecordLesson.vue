@@ -10,10 +10,11 @@ import { get } from '@/shared/api/http'
 import BarHeader from '@/shared/components/BarHeader.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import TooLong from '@/shared/components/TooLong.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useForm } from '@/shared/forms/useForm'
 import { randomId } from '@/shared/live/ids'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
+import { useReader } from '@/shared/reading/useReader'
 import { BYTES_MOST, lengthOf, SECONDS_MOST } from './lesson'
 import { useLessonOutbox } from './outbox'
 import Sending from './Sending.vue'
@@ -29,9 +30,10 @@ const item = ref(query.item?.toString())
 const call = ref(query.call?.toString())
 const camera = ref<HTMLInputElement>()
 const files = ref<HTMLInputElement>()
-const { data: overview } = useLoaded(() => get('/api/lessons/overview'))
-const { data: script, refusal } = useLoaded(async () =>
-  item.value ? get('/api/study/items/{id}', { id: item.value }) : undefined,
+const { data: overview } = useGet('/api/lessons/overview')
+const { data: script, refusal } = useReader(
+  async () => (item.value ? get('/api/study/items/{id}', { id: item.value }) : undefined),
+  { key: () => item.value },
 )
 const refused = computed(() => (outbox.refusal ? outbox.draft : undefined))
 
@@ -57,7 +59,7 @@ async function chosen(event: Event) {
   else take(file)
 }
 
-const { submit } = useSubmit(async () => {
+const { submit, attach } = useForm(async () => {
   const { blob } = made.value!
   // Under its old id, the same recording need not be uploaded again.
   const id = refused.value?.blob === blob ? refused.value.id : `y-${randomId()}`
@@ -101,7 +103,7 @@ const isPlainHttp = window.isSecureContext === false
           </button>
         </div>
       </section>
-      <form v-else-if="made" class="card main stack" @submit.prevent="submit">
+      <form v-else-if="made" :ref="attach" class="card main stack" @submit.prevent="submit">
         <component
           :is="kind === 'video' ? 'video' : AudioPlayer"
           :blob="kind === 'voice' ? made.blob : undefined"

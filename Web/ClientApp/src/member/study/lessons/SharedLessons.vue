@@ -1,14 +1,13 @@
 <script setup lang="ts">
-import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import { lessonPath } from './lesson'
 
 /** At the top of a chat: the latest lessons that were passed on to this group or branch. */
 const props = defineProps<{ chat: string }>()
 const { t, dayOnly } = useFormat()
-const { data: shares, load } = useLoaded(() => get('/api/chats/{id}/lessons', { id: props.chat }))
+const { data: shares, load } = useGet('/api/chats/{id}/lessons', () => ({ id: props.chat }))
 useNotice(['lesson'], load)
 </script>
 

@@ -1,19 +1,14 @@
 <script setup lang="ts">
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
-import { requestId } from '@/shared/live/ids'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useCommand } from '@/shared/forms/useCommand'
+import { useGet } from '@/shared/reading/useGet'
 
 /** Below a study item: readers can voice it if it is marked 可配音, and its author and publishers set that mark. */
 const props = defineProps<{ item: string }>()
-const { data: script, load } = useLoaded(() => get('/api/study/items/{id}/script', { id: props.item }))
-const { submit, refusal } = useSubmit(async () => {
-  await post(
-    '/api/study/items/{id}/script',
-    { requestId: requestId(), voiceable: !script.value?.voiceable },
-    { id: props.item },
-  )
+const { data: script, load } = useGet('/api/study/items/{id}/script', () => ({ id: props.item }))
+const { submit, refusal } = useCommand(async () => {
+  await post('/api/study/items/{id}/script', { voiceable: !script.value?.voiceable }, { id: props.item })
   await load()
 })
 </script>

@@ -2,11 +2,11 @@
 import Pending from '@/shared/pages/Pending.vue'
 import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 
 /** The quiz questions that the member got wrong, each with a link to the item that explains it. */
 const { t, day } = useFormat()
-const { items, refusal, load } = useList(async () => ({
+const { items, refusal, load } = usePaged(async () => ({
   items: (await get('/api/study/quiz/mistakes')).mistakes,
 }))
 </script>

@@ -1,21 +1,20 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
-import { fileCorrection, readCorrections, type Correction } from '@/member/registry/data/api'
+import { computed, ref } from 'vue'
+import { fileCorrection, readCorrections } from '@/member/registry/data/api'
 import LessonsCard from '@/member/study/lessons/LessonsCard.vue'
 import MyTraining from '@/member/study/training/MyTraining.vue'
 import { get } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { MonthEvent, MonthFigure, MonthLine } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
+import type { MonthFigure, MonthLine } from '@/shared/api/schema'
 import Icon from '@/shared/components/Icon.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { talkPath } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import MistakesCard from './MistakesCard.vue'
 import { monthsBack } from './months'
@@ -24,38 +23,25 @@ import { monthsBack } from './months'
 const { t, date, day, dayOnly, yearMonth } = useFormat()
 const months = monthsBack(Date.now())
 const month = ref<string>()
-const line = shallowRef<MonthLine>()
-const disputes = shallowRef<Correction[]>([])
-const events = shallowRef<MonthEvent[]>()
 const shown = ref<MonthFigure>()
-const refusal = ref<Refusal>()
 
-async function load() {
-  try {
-    const [found, mine] = await Promise.all([get('/api/me/month', { month: month.value }), readCorrections()])
-    line.value = found
-    disputes.value = mine.corrections
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-watch(month, load, { immediate: true })
-useNotice(['correction'], load)
+const { data, refusal, load } = useReader(
+  () => Promise.all([get('/api/me/month', { month: month.value }), readCorrections()]),
+  { key: () => month.value },
+)
+const line = computed(() => data.value?.[0])
+const disputes = computed(() => data.value?.[1].corrections ?? [])
+const { data: events, refusal: noEvents } = useReader(
+  async () =>
+    (await get('/api/me/month/{figure}', { figure: shown.value!, month: line.value!.month })).events,
+  { key: () => [shown.value, line.value?.month], when: () => shown.value && line.value },
+)
 
-async function open(figure: MonthFigure) {
-  events.value = undefined
+function open(figure: MonthFigure) {
   shown.value = shown.value === figure ? undefined : figure
   dispute.refusal.value = undefined
-  dispute.renew()
-  if (!shown.value) return
-  try {
-    const found = await get('/api/me/month/{figure}', { figure, month: line.value!.month })
-    if (shown.value === figure) events.value = found.events
-  } catch (error) {
-    dispute.refusal.value = refusalOf(error)
-  }
 }
+useNotice(['correction'], load)
 
 const about = (figure: string) => `${line.value!.month}/${figure}`
 /** The number as it stood when it was disputed. */
@@ -72,8 +58,8 @@ const late = computed(() => asked.value?.state === 'open' && asked.value.dueAt <
 const may = computed(
   () => !asked.value || (!asked.value.level && (late.value || asked.value.state !== 'open')),
 )
-const dispute = useSubmit(async (requestId) => {
-  await fileCorrection({ requestId, field: 'figure', about: about(shown.value!) })
+const dispute = useCommand(async () => {
+  await fileCorrection({ field: 'figure', about: about(shown.value!) })
   await load()
 })
 const state = computed(() => {
@@ -134,7 +120,7 @@ const isKept = (it: MonthLine['figures'][number]) =>
                 <p v-if="it.figure === 'columns' || it.figure === 'items'" class="small quiet">
                   {{ t(`month.hints.${it.figure}`) }}
                 </p>
-                <Loading v-if="!events && !dispute.refusal.value" :rows="2" />
+                <Loading v-if="!events && !noEvents" :rows="2" />
                 <p v-else-if="events && !events.length" class="quiet">{{ t('month.events') }}</p>
                 <ul v-else-if="events" class="events" data-testid="month-events">
                   <li v-for="(event, at) in events" :key="at">
@@ -169,7 +155,7 @@ const isKept = (it: MonthLine['figures'][number]) =>
                 >
                   {{ t(asked ? 'month.up' : 'month.wrong') }}
                 </button>
-                <RefusalNote :refusal="dispute.refusal.value" />
+                <RefusalNote :refusal="dispute.refusal.value ?? noEvents" />
               </div>
             </li>
           </ul>

@@ -1,24 +1,20 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
-import { get, post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { ReadingView } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
+import { computed, ref, watch } from 'vue'
+import { post } from '@/shared/api/http'
 import Bar from '@/shared/components/Bar.vue'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { talkPath } from '@/shared/live/ids'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useGet } from '@/shared/reading/useGet'
 
 /** How long the reader read and listened: for their eyes alone, and theirs to clear. */
 const GOALS = [0, 15, 30, 60]
 const { t, day } = useFormat()
-const view = shallowRef<ReadingView>()
-const refusal = ref<Refusal>()
 const goal = ref(0)
 const reminds = ref(false)
 const time = ref('12:30')
@@ -27,23 +23,17 @@ const minutes = (seconds: number) => Math.floor(seconds / 60)
 const week = computed(() => minutes(view.value?.week ?? 0))
 const titled = computed(() => view.value?.lines.some((it) => it.item))
 
-async function load() {
-  try {
-    view.value = await get('/api/me/reading')
-    goal.value = view.value.goal
-    const { reminder } = view.value
-    reminds.value = reminder != null
-    if (reminder != null) time.value = new Date(reminder * 60_000).toISOString().slice(11, 16)
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
-const aim = useSubmit(() => post('/api/me/reading/goal', { minutes: goal.value }))
+const { data: view, refusal, load } = useGet('/api/me/reading')
+watch(view, (read) => {
+  if (!read) return
+  goal.value = read.goal
+  reminds.value = read.reminder != null
+  if (read.reminder != null) time.value = new Date(read.reminder * 60_000).toISOString().slice(11, 16)
+})
+const aim = useCommand(() => post('/api/me/reading/goal', { minutes: goal.value }))
 const wanted = () =>
   reminds.value && time.value ? Date.parse(`1970-01-01T${time.value}Z`) / 60_000 : undefined
-const remind = useSubmit(async () => {
+const remind = useCommand(async () => {
   // The time may change again while it is being saved.
   let minute
   do {

@@ -16,8 +16,8 @@ const form = reactive({
   hosts: props.base?.hosts.join('\n') ?? '',
 })
 
-async function save(requestId: string) {
-  const body = { ...form, requestId, hosts: form.hosts.split('\n').filter((it) => it.trim()) }
+async function save() {
+  const body = { ...form, hosts: form.hosts.split('\n').filter((it) => it.trim()) }
   if (props.base) await post('/api/training/bases/{id}', body, { id: props.base.id })
   else await post('/api/nodes/{id}/training/bases', body, { id: props.node })
   emit('saved')
@@ -30,6 +30,7 @@ async function save(requestId: string) {
     :title="t('training.fields.base')"
     :confirm="t('act.save')"
     testid="base-save"
+    :draft="!base && node"
     :run="save"
     @close="emit('close')"
   >

@@ -2,25 +2,26 @@
 import { ref, shallowRef } from 'vue'
 import { useRouter } from 'vue-router'
 import { ProseText } from '@/member/study/ProseText'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { BaseVisit } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 import { serverNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
+import { useGet } from '@/shared/reading/useGet'
 import BaseForm from './BaseForm.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useAction, useResource } from '@/shared/pages/requests'
 import ActButton from '@/shared/pages/ActButton.vue'
 import VisitForm from './VisitForm.vue'
 
 /** A training base and its visits. Its organisers manage it on the same page. */
 const props = defineProps<{ id: string }>()
 const { t, dayClock } = useFormat()
-const { data, refusal, load } = useResource(() => get('/api/training/bases/{id}', { id: props.id }))
-const { act, fault } = useAction(load)
+const { data, refusal, load } = useGet('/api/training/bases/{id}', () => ({ id: props.id }))
+const { act, fault } = useCommands(load)
 useNotice(['training'], load, () => props.id)
 const sheet = ref<'base' | 'visit'>()
 const booking = shallowRef<BaseVisit>()
@@ -28,19 +29,17 @@ const cancelling = shallowRef<BaseVisit>()
 const people = ref(1)
 const router = useRouter()
 
-async function remove(requestId: string) {
-  await post('/api/training/bases/{id}/remove', { requestId }, { id: props.id })
+async function remove() {
+  await post('/api/training/bases/{id}/remove', {}, { id: props.id })
   await router.replace('/study/training')
 }
-async function book(requestId: string) {
-  await post('/api/training/visits/{id}/book', { requestId, people: people.value }, { id: booking.value!.id })
+async function book() {
+  await post('/api/training/visits/{id}/book', { people: people.value }, { id: booking.value!.id })
   await load()
   booking.value = undefined
 }
-const unbook = (id: string) =>
-  act((requestId) => post('/api/training/visits/{id}/book', { requestId, people: 0 }, { id }))
-const cancel = (id: string) =>
-  act((requestId) => post('/api/training/visits/{id}/cancel', { requestId }, { id }))
+const unbook = (id: string) => act(() => post('/api/training/visits/{id}/book', { people: 0 }, { id }))
+const cancel = (id: string) => act(() => post('/api/training/visits/{id}/cancel', {}, { id }))
 </script>
 
 <template>

@@ -1,17 +1,18 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 import { useNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
+import { useGet } from '@/shared/reading/useGet'
 import CertificateTag from './CertificateTag.vue'
 import ClassFacts from './ClassFacts.vue'
 import ExamCard from './ExamCard.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useAction, useResource } from '@/shared/pages/requests'
 
 /** A class or course for a participant: enrol, check in, take the exam. */
 const EARLY_CHECK_IN_MS = 30 * 60_000
@@ -19,8 +20,8 @@ const props = defineProps<{ id: string }>()
 const { t, clock, dayClock } = useFormat()
 const [route, router, now] = [useRoute(), useRouter(), useNow()]
 const at = { id: props.id }
-const { data, refusal, load } = useResource(() => get('/api/training/classes/{id}', at))
-const { act, busy, fault } = useAction(load)
+const { data, refusal, load } = useGet('/api/training/classes/{id}', () => at)
+const { act, busy, fault } = useCommands(load)
 useNotice(['training'], load, () => props.id)
 const code = ref('')
 const leaving = ref(false)
@@ -35,10 +36,9 @@ const mustCheckIn = computed(
     data.value?.currentHalfDay !== undefined &&
     !data.value.checkedIn.includes(data.value.currentHalfDay),
 )
-const enrol = () => act((requestId) => post('/api/training/classes/{id}/enrol', { requestId }, at))
-const leave = () => act((requestId) => post('/api/training/classes/{id}/leave', { requestId }, at))
-const checkIn = (code: string) =>
-  act((requestId) => post('/api/training/classes/{id}/check-in', { requestId, code }, at))
+const enrol = () => act(() => post('/api/training/classes/{id}/enrol', {}, at))
+const leave = () => act(() => post('/api/training/classes/{id}/leave', {}, at))
+const checkIn = (code: string) => act(() => post('/api/training/classes/{id}/check-in', { code }, at))
 
 // The hall's QR code leads here with the code in the address.
 if (typeof route.query.code === 'string') {

@@ -6,27 +6,25 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Countdown from '@/shared/components/Countdown.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useAction } from '@/shared/pages/requests'
+import { useCommands } from '@/shared/forms/useCommand'
 
 /** An exam or a course's quiz. The countdown is only a display: the server hands in when time is up. */
 const props = defineProps<{ id: string; exam: ExamView; plan: ClassPlan; reload: () => Promise<void> }>()
 const { t, say } = useFormat()
-const { act, busy, fault } = useAction(props.reload)
+const { act, busy, fault } = useCommands(props.reload)
 const at = { id: props.id }
 const handingIn = ref(false)
 const lastTapped = ref<number>()
 const unanswered = computed(() => props.exam.questions.filter((it) => it.choice === undefined).length)
 
-const start = () => act((requestId) => post('/api/training/classes/{id}/exam/start', { requestId }, at))
+const start = () => act(() => post('/api/training/classes/{id}/exam/start', {}, at))
 function answer(question: number, choice: number) {
   lastTapped.value = question
-  return act((requestId) =>
-    post('/api/training/classes/{id}/exam/answer', { requestId, question, choice }, at),
-  )
+  return act(() => post('/api/training/classes/{id}/exam/answer', { question, choice }, at))
 }
 function handIn() {
   lastTapped.value = undefined
-  return act((requestId) => post('/api/training/classes/{id}/exam/hand-in', { requestId }, at))
+  return act(() => post('/api/training/classes/{id}/exam/hand-in', {}, at))
 }
 </script>
 

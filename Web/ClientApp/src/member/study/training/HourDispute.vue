@@ -4,8 +4,8 @@ import { fileCorrection } from '@/member/registry/data/api'
 import type { Correction } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 import { serverNow } from '@/shared/live/clock'
-import { useAction } from '@/shared/pages/requests'
 
 /** 有误 for one figure of hours, and what became of it. `corrections` come newest first. */
 const props = defineProps<{
@@ -17,7 +17,7 @@ const props = defineProps<{
   reload: () => Promise<void>
 }>()
 const { t, date } = useFormat()
-const { act, busy, fault } = useAction(props.reload)
+const { act, busy, fault } = useCommands(props.reload)
 // A decision applies until the figure changes. After that, a dispute starts again at the branch.
 const current = computed(() => {
   const last = props.corrections.find(
@@ -27,8 +27,7 @@ const current = computed(() => {
 })
 const waiting = computed(() => current.value?.state === 'open' && current.value.dueAt > serverNow())
 const dispute = () =>
-  busy.value ||
-  act((requestId) => fileCorrection({ requestId, field: props.field ?? 'hours', about: props.about }))
+  busy.value || act(() => fileCorrection({ field: props.field ?? 'hours', about: props.about }))
 </script>
 
 <template>

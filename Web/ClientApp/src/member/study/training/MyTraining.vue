@@ -8,11 +8,11 @@ import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
+import { useReader } from '@/shared/reading/useReader'
 import CertificateTag from './CertificateTag.vue'
 import HourDispute from './HourDispute.vue'
 import HourEvents from './HourEvents.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useResource } from '@/shared/pages/requests'
 import { useSession } from '@/shared/stores/session'
 
 /** The member's 学时 and certificates, for 我的学习. */
@@ -20,13 +20,16 @@ const YEARS = 5
 const { t, date } = useFormat()
 const thisYear = Number(toField(serverNow()).slice(0, 4))
 const year = ref(thisYear)
-const { data, refusal, load } = useResource(async () => {
-  const [own, { corrections }] = await Promise.all([
-    get('/api/me/hours', { year: year.value }),
-    readCorrections(),
-  ])
-  return { ...own.hours, certificates: own.certificates, corrections }
-}, [year])
+const { data, refusal, load } = useReader(
+  async () => {
+    const [own, { corrections }] = await Promise.all([
+      get('/api/me/hours', { year: year.value }),
+      readCorrections(),
+    ])
+    return { ...own.hours, certificates: own.certificates, corrections }
+  },
+  { key: () => year.value },
+)
 useNotice(['training', 'correction'], load)
 const session = useSession()
 </script>

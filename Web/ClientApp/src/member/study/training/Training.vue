@@ -1,17 +1,16 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
+import { useGet } from '@/shared/reading/useGet'
 import ClassRows from './ClassRows.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useResource } from '@/shared/pages/requests'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 
 /** The classes, courses and bases that are open to the member. */
 const { t } = useFormat()
-const { data, refusal, load } = useResource(() => get('/api/training'))
+const { data, refusal, load } = useGet('/api/training')
 useNotice(['training'], load)
 const groups = computed(() => {
   const all = data.value?.classes ?? []

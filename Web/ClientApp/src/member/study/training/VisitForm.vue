@@ -12,10 +12,10 @@ const emit = defineEmits<{ close: []; saved: [] }>()
 const { t } = useFormat()
 const form = reactive({ startsAt: '', host: props.base.hosts[0]!, places: 30 })
 
-async function save(requestId: string) {
+async function save() {
   await post(
     '/api/training/bases/{id}/visits',
-    { ...form, requestId, startsAt: fromField(form.startsAt) },
+    { ...form, startsAt: fromField(form.startsAt) },
     { id: props.base.id },
   )
   emit('saved')
@@ -28,6 +28,7 @@ async function save(requestId: string) {
     :title="t('training.base.addVisit')"
     :confirm="t('act.save')"
     testid="visit-save"
+    draft
     :run="save"
     @close="emit('close')"
   >

@@ -1,29 +1,17 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
+import { computed } from 'vue'
 import { readAttendance } from '@/shared/api/gatherings'
-import { refusalOf } from '@/shared/api/refusal'
-import type { AttendanceLine, Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { wholeMinutes } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import { useReader } from '@/shared/reading/useReader'
 
 /** Every gathering that the member was called to, in any organisation, with the time spent there. */
 const { t, term, day, count } = useFormat()
-const lines = shallowRef<AttendanceLine[]>()
-const refusal = ref<Refusal>()
+const { data: lines, refusal, load } = useReader(readAttendance)
 const attended = computed(() => lines.value?.filter((it) => it.presence === 'present') ?? [])
 const spent = computed(() => wholeMinutes(attended.value.reduce((sum, it) => sum + it.seconds, 0)))
-
-async function load() {
-  try {
-    lines.value = await readAttendance()
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
 </script>
 
 <template>

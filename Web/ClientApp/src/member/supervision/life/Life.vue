@@ -2,16 +2,16 @@
 import { defineAsyncComponent, ref } from 'vue'
 import { fileCorrection } from '@/member/registry/data/api'
 import ExcuseButton from '@/member/now/ExcuseButton.vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import Pending from '@/shared/pages/Pending.vue'
 import { readGathering } from '@/shared/api/gatherings'
 import { get, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useReader } from '@/shared/reading/useReader'
 import Attendance from './Attendance.vue'
 
 /** What the branch's record says about the reader: when they were last seen, their talks, and the reviews in their file. */
@@ -21,22 +21,22 @@ defineProps<{
 }>()
 const OwnYear = defineAsyncComponent(() => import('@/member/gatherings/meetings/OwnYear.vue'))
 const { t, date, dayClock } = useFormat()
-const { data, refusal, load } = useLoaded(async () => {
+const { data, refusal, load } = useReader(async () => {
   const life = await get('/api/me/life')
   return { ...life, next: life.next ? await readGathering(life.next) : undefined }
 })
 const claim = ref<{ about: string; reason: string }>()
 const claimed = ref(false)
 const denying = ref<string>()
-const contact = useSubmit((requestId) => post('/api/me/life/contact', { requestId }).then(load))
+const contact = useCommand(() => post('/api/me/life/contact', {}).then(load))
 
-async function sendClaim(requestId: string) {
-  await fileCorrection({ requestId, field: 'attendance', wanted: 'present', ...claim.value })
+async function sendClaim() {
+  await fileCorrection({ field: 'attendance', wanted: 'present', ...claim.value })
   claim.value = undefined
   claimed.value = true
 }
-async function deny(requestId: string) {
-  await post('/api/me/talks/{id}/deny', { requestId }, { id: denying.value! })
+async function deny() {
+  await post('/api/me/talks/{id}/deny', {}, { id: denying.value! })
   denying.value = undefined
   await load()
 }

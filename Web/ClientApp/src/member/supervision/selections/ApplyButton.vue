@@ -19,10 +19,10 @@ const link = randomId()
 const page = `/applicant#${link}`
 const applied = ref(false)
 
-async function apply(requestId: string) {
+async function apply() {
   const { id } = props
-  if (known) await post('/api/selections/{id}/apply', { ...form, requestId }, { id })
-  else await post('/api/vacancies/{id}/apply', { ...form, requestId, link }, { id })
+  if (known) await post('/api/selections/{id}/apply', form, { id })
+  else await post('/api/vacancies/{id}/apply', { ...form, link }, { id })
   applied.value = !known
 }
 </script>

@@ -1,12 +1,11 @@
 <script setup lang="ts">
-import { get } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useNotice } from '@/shared/live/useNotice'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import OwnApplication from './OwnApplication.vue'
 
 /** A member's own applications, and the selections in which they examine. */
-const { data, refusal, load } = useLoaded(() => get('/api/me/selections'))
+const { data, refusal, load } = useGet('/api/me/selections')
 useNotice(['contact'], load)
 const hasEntered = (id: string) => data.value?.applications.some((it) => it.post.id === id)
 defineExpose({ load, hasEntered })

@@ -23,9 +23,8 @@ const line = computed(() => {
   return t(`selections.own.${key}`, { name: recommendedBy, mark: post.passMark, day: date(post.closesAt) })
 })
 
-const take = (step: CandidateStep, part?: ScorePart) => (requestId: string) =>
+const take = (step: CandidateStep, part?: ScorePart) => () =>
   post(props.link ? '/api/applicant/step' : '/api/me/selections/step', {
-    requestId,
     step,
     part,
     link: props.link,

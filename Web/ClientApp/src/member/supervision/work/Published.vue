@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { get } from '@/shared/api/http'
 import { pageOf } from '@/shared/pages/offsets'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import BulletinRows from './BulletinRows.vue'
 
 /** The bulletins of the member's organisations. */
-const { items, next, more } = useList(async (_, from) =>
+const { items, next, more } = usePaged(async (_, from) =>
   pageOf(await get('/api/bulletins', { offset: Number(from ?? 0) }), from),
 )
 </script>

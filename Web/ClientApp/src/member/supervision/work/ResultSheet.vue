@@ -4,7 +4,7 @@ import { get, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
 
 /** Enters a result: the member's own, or that of the unit `node`. */
@@ -15,16 +15,18 @@ const { me } = useSession()
 const form = reactive({ title: '', day: '', link: '' })
 const chosen = ref(props.node || !me ? [] : [{ member: me.member, name: me.name }])
 // Each look is on record, so nobody is looked up before a name is typed.
-const { word, items, refusal } = useList(async (name) => ({
-  items: name ? await get('/api/results/people', { node: props.node, name }) : [],
-}))
+const { word, items, refusal } = usePaged(
+  async (name) => ({
+    items: name ? await get('/api/results/people', { node: props.node, name }) : [],
+  }),
+  { key: () => props.node },
+)
 const offered = computed(() => [
   ...chosen.value,
   ...(items.value ?? []).filter((it) => !chosen.value.some((one) => one.member === it.member)),
 ])
-async function enter(requestId: string) {
+async function enter() {
   await post('/api/results', {
-    requestId,
     node: props.node,
     ...form,
     people: chosen.value.map((it) => it.member),
@@ -40,6 +42,7 @@ async function enter(requestId: string) {
     :confirm="t('work.send')"
     testid="result-send"
     :fault="refusal"
+    :draft="node ?? true"
     :run="enter"
     @close="emit('close')"
   >

@@ -3,9 +3,9 @@ import { reactive, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { JobFamily, WorkStatement } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import { useForm } from '@/shared/forms/useForm'
 
 /** What the member says of their own work. Others see it only as part of a count. */
 const props = defineProps<{ stated: WorkStatement }>()
@@ -24,11 +24,13 @@ const YEARS = Array.from({ length: 45 }, (_, back) => thisYear - back)
 const { t } = useFormat()
 const form = reactive({ ...props.stated })
 const saved = ref(false)
-const { busy, refusal, submit } = useSubmit(() => post('/api/me/work', form).then(() => (saved.value = true)))
+const { busy, refusal, submit, attach } = useForm(() =>
+  post('/api/me/work', form).then(() => (saved.value = true)),
+)
 </script>
 
 <template>
-  <form class="card stack" @submit.prevent="submit" @input="saved = false">
+  <form :ref="attach" class="card stack" @submit.prevent="submit" @input="saved = false">
     <h2>{{ t('work.job') }}</h2>
     <p class="small quiet">{{ t('work.jobLine') }}</p>
     <label class="field">

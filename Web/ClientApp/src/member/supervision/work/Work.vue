@@ -6,8 +6,8 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { pageOf } from '@/shared/pages/offsets'
-import { useList } from '@/shared/pages/useList'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
+import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
 import ResultRow from './ResultRow.vue'
 import ResultSheet from './ResultSheet.vue'
@@ -16,11 +16,11 @@ import Statement from './Statement.vue'
 /** The member's results, what they state of their work, and the bulletins that name them. */
 const { t } = useFormat()
 const session = useSession()
-const list = useList(async (_, from) =>
+const list = usePaged(async (_, from) =>
   pageOf(await get('/api/results', { offset: Number(from ?? 0) }), from),
 )
-const { data: stated } = useLoaded(() => get('/api/me/work'))
-const { data: namings, load } = useLoaded(() => get('/api/me/namings'))
+const { data: stated } = useGet('/api/me/work')
+const { data: namings, load } = useGet('/api/me/namings')
 useNotice(['result'], list.load)
 useNotice(['bulletin'], load)
 const [entering, leaving] = [ref(false), ref('')]

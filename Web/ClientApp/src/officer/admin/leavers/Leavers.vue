@@ -1,19 +1,19 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { BeginTransfer, Leaver } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import AmendButton from '@/shared/pages/AmendButton.vue'
+import { useGet } from '@/shared/reading/useGet'
 import TransferDraft from './TransferDraft.vue'
 
 /** Members who have left the company while their relation is still here. */
-const { data, refusal, load } = useLoaded(() => get('/api/leavers'))
-const { data: kept, load: loadKept } = useLoaded(() => get('/api/leavers', { kept: true }))
+const { data, refusal, load } = useGet('/api/leavers')
+const { data: kept, load: loadKept } = useGet('/api/leavers', () => ({ kept: true }))
 const reload = () => Promise.all([load(), loadKept()])
 const moving = shallowRef<Leaver>()
 const staying = shallowRef<Leaver>()
@@ -25,8 +25,8 @@ async function draft(asked: BeginTransfer) {
   moving.value = undefined
   await load()
 }
-async function keep(requestId: string) {
-  await post('/api/leavers/{id}/keep', { requestId }, { id: staying.value!.member })
+async function keep() {
+  await post('/api/leavers/{id}/keep', {}, { id: staying.value!.member })
   staying.value = undefined
   await reload()
 }

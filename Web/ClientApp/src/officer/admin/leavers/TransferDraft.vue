@@ -5,7 +5,6 @@ import TargetPicker from '@/member/registry/transfer/TargetPicker.vue'
 import type { BeginTransfer } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Sheet from '@/shared/components/Sheet.vue'
-import { transferId } from '@/shared/live/ids'
 
 /** An officer drafts a member's transfer: first where to, then the confirmation. */
 const props = defineProps<{ name: string; run: (asked: BeginTransfer) => Promise<unknown> }>()
@@ -13,11 +12,10 @@ const emit = defineEmits<{ close: [] }>()
 /** A branch of this hub, or one outside, which `place` names. */
 const target = shallowRef<Target | 'outside'>()
 const place = ref('')
-const id = transferId()
 
-function draft(requestId: string) {
+function draft() {
   const to = target.value === 'outside' ? { place: place.value.trim() } : { target: target.value!.id }
-  return props.run({ requestId, id, reason: 'work', ...to })
+  return props.run({ reason: 'work', ...to })
 }
 </script>
 

@@ -53,12 +53,11 @@ function open() {
     day: toField(Date.now()).slice(0, 10),
   }
 }
-async function decide(requestId: string) {
+async function decide() {
   const { topic, founded, sms, proofMonths, outsideDays, factorOver, reason, source, day } = form.value!
   const since = new Date(`${day}T00:00`).getTime()
   const version = props.outside.next.version
   await setMessagePolicy({
-    requestId,
     version,
     topic,
     founded,

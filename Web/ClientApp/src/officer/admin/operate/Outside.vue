@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { readMessagePolicy } from './api'
 import MessagePolicy from './MessagePolicy.vue'
 
 /** What messages to phones may do, and what keeps the hub from working. */
 const { t, say } = useFormat()
-const { data, refusal, load } = useLoaded(readMessagePolicy)
+const { data, refusal, load } = useReader(readMessagePolicy)
 </script>
 
 <template>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { readDesk } from '@/shared/api/consultations'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Consultation, Refusal } from '@/shared/api/wire'
+import type { Consultation } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import Either from '@/shared/pages/Either.vue'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useReader } from '@/shared/reading/useReader'
 import { useConsultations } from '@/shared/stores/consultations'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import QuestionRow from '@/member/cases/ask/QuestionRow.vue'
@@ -17,8 +17,6 @@ import LateBelow from './LateBelow.vue'
 const { t } = useFormat()
 const lists = useConsultations()
 const closed = ref(false)
-const done = shallowRef<Consultation[]>()
-const refusal = ref<Refusal>()
 const shown = computed(() => (closed.value ? done.value : lists.desk))
 const waits = (it: Consultation) => !closed.value && !!it.waitingSince && !it.moved
 const waiting = computed(() => shown.value?.filter(waits) ?? [])
@@ -30,21 +28,12 @@ const about = (it: Consultation) =>
     it.officerName ? t('ask.officer', { name: it.officerName }) : t('ask.nobody'),
   ].join(t('waiting.comma'))
 
-async function load() {
-  refusal.value = undefined
-  if (!closed.value) {
-    await lists.load()
-    refusal.value = lists.refusal
-    return
-  }
-  try {
-    done.value = (await readDesk(true)).consultations
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
-watch(closed, load)
+const { data: done, ...past } = useReader(async () => (await readDesk(true)).consultations, {
+  when: () => closed.value,
+})
+const refusal = computed(() => (closed.value ? past.refusal.value : lists.refusal))
+const load = () => (closed.value ? past.load() : lists.load())
+watch(closed, (isClosed) => isClosed || lists.load(), { immediate: true })
 </script>
 
 <template>

@@ -1,29 +1,25 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { DeskHours, DeskRota } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useGet } from '@/shared/reading/useGet'
 
 /** When the whole desk is alerted of a question, and who is outside those hours. */
 const { t, date } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/desk-duty'))
+const { data, refusal, load } = useGet('/api/desk-duty')
 const rota = ref<{ desk: DeskRota; officers: string[] }>()
 const hours = ref<DeskHours & { starts: string; source: string }>()
 const span = ({ opens, closes }: DeskHours) => t('ask.duty.span', { opens, closes })
 
-async function save(requestId: string) {
+async function save() {
   await (rota.value
-    ? post(
-        '/api/nodes/{id}/desk-rota',
-        { requestId, officers: rota.value.officers },
-        { id: rota.value.desk.node },
-      )
-    : post('/api/desk-duty/hours', { requestId, ...hours.value! }))
+    ? post('/api/nodes/{id}/desk-rota', { officers: rota.value.officers }, { id: rota.value.desk.node })
+    : post('/api/desk-duty/hours', hours.value!))
   rota.value = hours.value = undefined
   await load()
 }

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { readDesk } from '@/shared/api/consultations'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 
 /** All that the level above learns of questions that it was not asked: a number. */
-const { data } = useLoaded(() => readDesk(false))
+const { data } = useReader(() => readDesk(false))
 </script>
 
 <template>

@@ -5,10 +5,10 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useCommand } from '@/shared/forms/useCommand'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useReader } from '@/shared/reading/useReader'
 import Register from './Register.vue'
 import Report from './Report.vue'
 import type { Ask } from './useKey'
@@ -17,7 +17,7 @@ import type { Ask } from './useKey'
 const props = defineProps<{ ask: Ask; isQuiet: () => boolean }>()
 const emit = defineEmits<{ lock: [] }>()
 const { t, date } = useFormat()
-const { data, refusal, load } = useLoaded(() => props.ask<DisclosureList>('list'))
+const { data, refusal, load } = useReader(() => props.ask<DisclosureList>('list'))
 const id = ref('')
 const chosen = computed(() =>
   [data.value?.own ?? [], data.value?.below ?? []].flat().find((it) => it.id === id.value),
@@ -30,7 +30,7 @@ async function handOver() {
   colleague.value = undefined
   await load()
 }
-const taking = useSubmit(() => props.ask('take-over', { id: id.value }).then(load))
+const taking = useCommand(() => props.ask('take-over', { id: id.value }).then(load))
 </script>
 
 <template>

@@ -1,25 +1,24 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import { get } from '@/shared/api/http'
 import type { Unlocked } from '@/shared/api/schema'
 import { vFault } from '@/shared/components/faults'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useCommand } from '@/shared/forms/useCommand'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useGet } from '@/shared/reading/useGet'
 import type { Ask } from './useKey'
 
 /** The passphrase: typing it, setting the first one, changing it, or starting anew without it. */
 const props = defineProps<{ ask: Ask }>()
 const emit = defineEmits<{ open: [token: string] }>()
-const { data, refusal: failed, load } = useLoaded(() => get('/api/sealed/key'))
+const { data, refusal: failed, load } = useGet('/api/sealed/key')
 const chosen = ref<'unlock' | 'change' | 'anew'>('unlock')
 const way = computed(() => (data.value?.hasKey ? chosen.value : 'first'))
 const [text, again, proof] = [ref(''), ref(''), ref('')]
 const made = shallowRef<Unlocked>()
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit } = useCommand(async () => {
   const body = { text: text.value, proof: proof.value, anew: way.value === 'anew' }
   const unlocked = await props.ask<Unlocked>(way.value === 'unlock' ? 'unlock' : 'key', body)
   text.value = again.value = proof.value = ''

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { DisclosurePolicy } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
@@ -8,19 +8,19 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useGet } from '@/shared/reading/useGet'
 import Quarters from './Quarters.vue'
 
 /** How often reports are delivered and how long they are kept. */
 const HOURS = [1, 2, 3, 4, 6, 8, 12, 24]
 const { t, date } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/disclosure-policy'))
+const { data, refusal, load } = useGet('/api/disclosure-policy')
 const form = ref<DisclosurePolicy>()
 const tomorrow = toField(serverNow() + 86_400_000).slice(0, 10)
 
-async function save(requestId: string) {
-  await post('/api/disclosure-policy', { requestId, ...form.value! })
+async function save() {
+  await post('/api/disclosure-policy', form.value!)
   form.value = undefined
   await load()
 }

@@ -1,15 +1,14 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, shallowRef, watch } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
+import { idInMemory } from '@/shared/api/commands/secret'
 import type { CheckedPerson, DeskStep, DisclosureView } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { requestId } from '@/shared/live/ids'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useCommands } from '@/shared/forms/useCommand'
+import { useReader } from '@/shared/reading/useReader'
 import Register from './Register.vue'
 import Step from './Step.vue'
 import type { Ask } from './useKey'
@@ -24,31 +23,30 @@ const STEPS: Partial<Record<DisclosureView['state'], Act[]>> = {
 const props = defineProps<{ id: string; ask: Ask }>()
 const emit = defineEmits<{ changed: [] }>()
 const { t, date, term } = useFormat()
-const { data, refusal, load } = useLoaded(() => props.ask<DisclosureView>('open', { id: props.id }))
+const { data, refusal, load } = useReader(() => props.ask<DisclosureView>('open', { id: props.id }), {
+  key: () => props.id,
+})
 const steps = computed(() => [...(STEPS[data.value!.state] ?? []), 'write' as const])
 const act = ref<Act>()
 const picture = ref('')
 const people = shallowRef<CheckedPerson[]>()
 const printing = ref(false)
-const failed = ref<Refusal>()
 watch([data, refusal], () => emit('changed'))
 
+const once = idInMemory()
 async function send(step: DeskStep) {
-  await props.ask('step', { id: props.id, step })
+  await once((requestId) => props.ask('step', { id: props.id, step: { ...step, requestId } }))
   act.value = undefined
   await load()
 }
-function attempt(work: () => Promise<unknown>) {
-  failed.value = undefined
-  work().catch((error: unknown) => (failed.value = refusalOf(error)))
-}
+const { act: attempt, fault: failed } = useCommands()
 const show = (about: string) =>
   attempt(async () => (picture.value = await props.ask<string>('picture', { id: props.id, about })))
 const look = (about: string) =>
   attempt(async () => (people.value = await props.ask<CheckedPerson[]>('look', { id: props.id, about })))
 const print = () =>
   attempt(async () => {
-    await send({ requestId: requestId(), act: 'print' })
+    await send({ act: 'print' })
     printing.value = true
     addEventListener('afterprint', () => (printing.value = false), { once: true })
     await nextTick()

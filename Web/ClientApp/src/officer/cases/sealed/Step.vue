@@ -14,8 +14,7 @@ const emit = defineEmits<{ close: [] }>()
 const text = ref(props.act === 'sheet' ? props.sheet : '')
 const body = ref('')
 const unit = shallowRef<NamedUnit>()
-const run = (requestId: string) =>
-  props.send({ requestId, act: props.act, text: text.value, node: unit.value?.id, body: body.value })
+const run = () => props.send({ act: props.act, text: text.value, node: unit.value?.id, body: body.value })
 </script>
 
 <template>

@@ -1,29 +1,28 @@
 <script setup lang="ts">
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { PartView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Pending from '@/shared/pages/Pending.vue'
 import Toggle from '@/shared/pages/Toggle.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import { useDesk } from '@/shared/stores/desk'
 import { useSession } from '@/shared/stores/session'
 
 /** The optional parts, each with what it is for and its switch. */
 const session = useSession()
 const desk = useDesk()
-const { data, refusal, load } = useLoaded(() => get('/api/parts'))
+const { data, refusal, load } = useGet('/api/parts')
 let chosen: PartView
-const switching = useSubmit(async (requestId) => {
-  await post('/api/parts', { requestId, part: chosen.part, on: !chosen.on })
+const switching = useCommand(async () => {
+  await post('/api/parts', { part: chosen.part, on: !chosen.on })
   await Promise.all([load(), session.load(), desk.load()])
 })
 
 function turn(part: PartView) {
   if (switching.busy.value) return
   chosen = part
-  switching.renew()
   void switching.submit()
 }
 const lacksBase = (it: PartView) => !!it.needs && !session.has(it.needs)

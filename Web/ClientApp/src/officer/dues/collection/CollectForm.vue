@@ -3,9 +3,9 @@ import { computed, ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
 import type { DuesWay, SheetPerson } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import BigAmount from '@/member/dues/BigAmount.vue'
 import { today, useMoney } from '@/member/dues/money'
+import { useForm } from '@/shared/forms/useForm'
 import { totalOf } from './sheet'
 
 const props = defineProps<{ id: string; people: SheetPerson[] }>()
@@ -16,29 +16,21 @@ const day = ref(today())
 const others = computed(() => props.people.filter((it) => !it.own))
 const own = computed(() => props.people.find((it) => it.own))
 const several = computed(() => others.value.filter((it) => it.bill!.lines.length > 1).length)
-const { busy, refusal, submit, renew } = useSubmit(
-  async (requestId) => {
-    const lines = props.people.map(({ member, bill }) => ({ member, upTo: bill!.upTo, fen: bill!.fen }))
-    const sentences = [
-      others.value.length &&
-        t('collection.taken', { n: others.value.length, amount: amount(totalOf(others.value)) }),
-      own.value && t('collection.ownAsked'),
-    ]
-    await post(
-      '/api/nodes/{id}/dues/collections',
-      { requestId, way: way.value, day: day.value, lines },
-      { id: props.id },
-    )
-    emit('done', sentences.filter(Boolean).join(' '))
-  },
-  { staysFilled: true },
-)
-watch(() => props.people, renew)
+const { busy, refusal, submit, attach } = useForm(async () => {
+  const lines = props.people.map(({ member, bill }) => ({ member, upTo: bill!.upTo, fen: bill!.fen }))
+  const sentences = [
+    others.value.length &&
+      t('collection.taken', { n: others.value.length, amount: amount(totalOf(others.value)) }),
+    own.value && t('collection.ownAsked'),
+  ]
+  await post('/api/nodes/{id}/dues/collections', { way: way.value, day: day.value, lines }, { id: props.id })
+  emit('done', sentences.filter(Boolean).join(' '))
+})
 watch(refusal, (it) => it?.rule === 'dues.line-changed' && emit('stale'))
 </script>
 
 <template>
-  <form class="stack" @submit.prevent="submit" @input="renew">
+  <form :ref="attach" class="stack" @submit.prevent="submit">
     <h2>{{ people.length ? t('collection.take', { n: others.length }) : t('collection.tick') }}</h2>
     <BigAmount :fen="totalOf(people)" data-testid="sheet-total" />
     <p v-if="several" class="small quiet">{{ t('collection.several', { n: several }) }}</p>

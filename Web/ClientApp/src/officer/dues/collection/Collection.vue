@@ -13,7 +13,7 @@ import MonthsSheet from './MonthsSheet.vue'
 /** Finds the organisation whose sheet the finance officer works on. */
 const { t } = useMoney()
 const [route, router] = [useRoute(), useRouter()]
-const own = useFigures(() => get('/api/funds'), [], ['funds'])
+const own = useFigures(() => get('/api/funds'), { kinds: ['funds'] })
 const desks = computed(() => own.data?.desks.filter((it) => it.finance && !it.merged) ?? [])
 const desk = computed(() => desks.value.find((it) => it.id === route.query.node) ?? desks.value[0])
 </script>

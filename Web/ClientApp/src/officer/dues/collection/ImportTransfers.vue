@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { post } from '@/shared/api/http'
+import { post, storeFile } from '@/shared/api/http'
 import type { SheetPerson, TransferMatch } from '@/shared/api/schema'
 import TableImport from '@/member/core/tables/TableImport.vue'
 import { useTable } from '@/member/core/tables/useTable'
@@ -56,10 +56,10 @@ function outcome(): string {
     .join(' ')
 }
 
-async function write(requestId: string) {
+async function write() {
   const sentence = outcome()
-  const asked = { id: props.id, write: true, requestId, fen: checked.value!.fen }
-  const result = await post('/api/nodes/{id}/dues/transfers', table.body(), asked).catch(
+  const asked = { id: props.id, write: true, fen: checked.value!.fen }
+  const result = await storeFile('/api/nodes/{id}/dues/transfers', table.body(), asked).catch(
     async (error: unknown) => {
       await table.choose(choices.value)
       throw error

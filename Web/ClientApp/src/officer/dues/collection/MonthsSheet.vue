@@ -26,15 +26,17 @@ const ticked = ref<string[]>([])
 const done = ref('')
 const side = ref<HTMLElement>()
 const branches = shallowRef<SheetBranch[]>([])
-const sheet = figuresOf(async () => {
-  const read = await post('/api/nodes/{id}/dues/sheet', { month: month.value }, { id: node.value })
-  if (!branches.value.length) branches.value = read.branches
-  return read
-})
+const sheet = figuresOf(
+  async () => {
+    const read = await post('/api/nodes/{id}/dues/sheet', { month: month.value }, { id: node.value })
+    if (!branches.value.length) branches.value = read.branches
+    return read
+  },
+  { key: () => [node.value, month.value] },
+)
 const chosen = computed(
   () => sheet.data?.people.filter((it) => ticked.value.includes(it.member) && mayTick(it, task.value)) ?? [],
 )
-watch([node, month], sheet.load, { immediate: true })
 watch(node, () => (ticked.value = []))
 watch(task, () => (ticked.value = chosen.value.map((it) => it.member)))
 

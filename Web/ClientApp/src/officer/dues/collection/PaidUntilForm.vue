@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { SheetPerson } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { monthFromNow, useMoney } from '@/member/dues/money'
 import SelectField from '@/member/dues/SelectField.vue'
+import { useForm } from '@/shared/forms/useForm'
 
 const [MONTHS_AHEAD, MONTHS_BACK] = [12, 36]
 const props = defineProps<{ id: string; people: SheetPerson[] }>()
@@ -15,27 +15,23 @@ const month = ref(monthFromNow(-1))
 const months = Array.from({ length: MONTHS_AHEAD + MONTHS_BACK + 1 }, (_, nth) =>
   monthFromNow(MONTHS_AHEAD - nth),
 )
-const { busy, refusal, submit, renew } = useSubmit(
-  async (requestId) => {
-    const members = props.people.map((it) => it.member)
-    const sentences = [
-      t('collection.untilDone', { n: members.length }),
-      month.value && props.people.some((it) => it.own) && t('collection.ownAsked'),
-    ]
-    await post(
-      '/api/nodes/{id}/dues/paid-until',
-      { requestId, members, month: month.value || undefined },
-      { id: props.id },
-    )
-    emit('done', sentences.filter(Boolean).join(' '))
-  },
-  { staysFilled: true },
-)
-watch([() => props.people, month], renew)
+const { busy, refusal, submit, attach } = useForm(async () => {
+  const members = props.people.map((it) => it.member)
+  const sentences = [
+    t('collection.untilDone', { n: members.length }),
+    month.value && props.people.some((it) => it.own) && t('collection.ownAsked'),
+  ]
+  await post(
+    '/api/nodes/{id}/dues/paid-until',
+    { members, month: month.value || undefined },
+    { id: props.id },
+  )
+  emit('done', sentences.filter(Boolean).join(' '))
+})
 </script>
 
 <template>
-  <form class="stack" @submit.prevent="submit">
+  <form :ref="attach" class="stack" @submit.prevent="submit">
     <h2>{{ people.length ? t('collection.until', { n: people.length }) : t('collection.tick') }}</h2>
     <SelectField
       v-model="month"

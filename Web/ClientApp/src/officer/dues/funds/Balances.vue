@@ -19,7 +19,7 @@ import OpenSheet from './OpenSheet.vue'
 const props = defineProps<{ id: string }>()
 const { t, amount, date } = useMoney()
 const node = ref(props.id)
-const funds = useFigures(() => get('/api/nodes/{id}/funds', { id: node.value }), [node])
+const funds = useFigures(() => get('/api/nodes/{id}/funds', { id: node.value }), { key: () => node.value })
 const units = ref<BalanceLine[]>([])
 watch(
   () => funds.data,

@@ -13,13 +13,15 @@ import { useAccounts } from './useAccounts'
 const props = defineProps<{ id: string }>()
 const { t, say, month, date } = useMoney()
 const { nameOf } = useAccounts()
-const books = useFigures(async () => (await get('/api/nodes/{id}/funds', { id: props.id })).books!)
+const books = useFigures(async () => (await get('/api/nodes/{id}/funds', { id: props.id })).books!, {
+  key: () => props.id,
+})
 const closing = ref<{ month: string; cash?: number }>()
 
-async function close(requestId: string) {
+async function close() {
   await post(
     '/api/books/{id}/close',
-    { requestId, month: closing.value!.month, cash: closing.value!.cash! },
+    { month: closing.value!.month, cash: closing.value!.cash! },
     { id: props.id },
   )
   closing.value = undefined

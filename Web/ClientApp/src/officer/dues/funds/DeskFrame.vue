@@ -12,7 +12,7 @@ import { useFigures } from '@/member/dues/useFigures'
 /** What the pages for dues and funds share: the officer's organisation and a row of tabs, both kept in the address. */
 const props = defineProps<{ title: string; tabsOf: (desk: MoneyDesk) => string[] }>()
 const [route, router] = [useRoute(), useRouter()]
-const own = useFigures(() => get('/api/funds'), [], ['funds', 'paid', 'dues'])
+const own = useFigures(() => get('/api/funds'), { kinds: ['funds', 'paid', 'dues'] })
 const desks = computed(() => own.data?.desks.filter((it) => props.tabsOf(it).length) ?? [])
 const desk = computed(() => desks.value.find((it) => it.id === route.query.node) ?? desks.value[0])
 const tabs = computed(() => (desk.value ? props.tabsOf(desk.value) : []))

@@ -44,12 +44,11 @@ function take({ entry, reverseAt }: FundEntryView, step: string) {
   else signing.value = { entry, step }
 }
 
-async function sign(requestId: string) {
+async function sign() {
   const { entry, step } = signing.value!
   await post(
     '/api/funds/entries/{id}',
     {
-      requestId,
       from: entry.state,
       agree: step === 'sign' || step === 'arrived',
       reason: reason.value || undefined,

@@ -39,10 +39,10 @@ const accounts = computed(() =>
 )
 watchEffect(() => (form.account = accounts.value.find((it) => it === form.account) ?? accounts.value[0]))
 
-async function save(requestId: string) {
+async function save() {
   await post(
     '/api/nodes/{id}/funds/entries',
-    { requestId, ...form, decidedOn: form.decidedOn || undefined, minutes: form.minutes || undefined },
+    { ...form, decidedOn: form.decidedOn || undefined, minutes: form.minutes || undefined },
     { id: node },
   )
   emit('close')

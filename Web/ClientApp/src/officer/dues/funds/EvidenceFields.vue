@@ -2,10 +2,10 @@
 import { computed, shallowRef } from 'vue'
 import { get, post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { today, useMoney } from '@/member/dues/money'
 import SelectField from '@/member/dues/SelectField.vue'
 import { useFigures } from '@/member/dues/useFigures'
+import { useCommand } from '@/shared/forms/useCommand'
 
 /** What spending rests on: signed minutes or the date of the decision, and a document. */
 const props = defineProps<{ node: string }>()
@@ -15,7 +15,10 @@ const attachment = defineModel<string>('attachment', { required: true })
 const BYTES_MOST = 10 * 1024 * 1024
 const { t, date } = useMoney()
 
-const signed = useFigures(() => get('/api/nodes/{id}/funds/minutes', { id: props.node }), [], [])
+const signed = useFigures(() => get('/api/nodes/{id}/funds/minutes', { id: props.node }), {
+  key: () => props.node,
+  kinds: [],
+})
 const decisions = computed(() => [
   ['', t('funds.noMinutes')] as const,
   ...(signed.data?.minutes ?? []).map(
@@ -25,7 +28,7 @@ const decisions = computed(() => [
 
 const file = shallowRef<File>()
 const tooLarge = computed(() => (file.value?.size ?? 0) > BYTES_MOST)
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit } = useCommand(async () => {
   attachment.value = ''
   if (file.value && !tooLarge.value)
     attachment.value = (await post('/api/nodes/{id}/funds/documents', file.value, { id: props.node })).id

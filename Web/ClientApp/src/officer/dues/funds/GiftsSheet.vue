@@ -11,7 +11,6 @@ const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ close: [] }>()
 const { t, amount, date } = useMoney()
 const held = figuresOf(() => post('/api/books/{id}/gifts', {}, { id: props.id }))
-void held.load()
 </script>
 
 <template>

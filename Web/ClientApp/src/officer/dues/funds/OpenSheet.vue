@@ -13,11 +13,11 @@ const emit = defineEmits<{ close: [] }>()
 const firstMonth = ref(monthFromNow())
 const typed = reactive<Record<string, number | undefined>>({})
 
-async function open(requestId: string) {
+async function open() {
   const balances = props.units
     .flatMap(({ node }) => SOURCES.map((source) => ({ node, source, fen: typed[node + source] ?? 0 })))
     .filter((it) => it.fen)
-  await post('/api/books/{id}', { requestId, firstMonth: firstMonth.value, balances }, { id: props.id })
+  await post('/api/books/{id}', { firstMonth: firstMonth.value, balances }, { id: props.id })
   emit('close')
 }
 </script>

@@ -22,13 +22,9 @@ const form = reactive<{ node: string; source: NodeAmount['source']; fen?: number
 })
 const now = computed(() => props.booked.find((it) => it.node === form.node && it.source === form.source))
 
-async function save(requestId: string) {
+async function save() {
   const { node, ...right } = form
-  await post(
-    '/api/nodes/{id}/funds/entries',
-    { requestId, kind: 'adjust', account: 'surplus', ...right },
-    { id: node },
-  )
+  await post('/api/nodes/{id}/funds/entries', { kind: 'adjust', account: 'surplus', ...right }, { id: node })
   emit('close')
   await router.push({ path: '/org/funds', query: { node: route.query.node, tab: 'entries' } })
 }

@@ -14,7 +14,7 @@ watch(
   () => props.filter,
   () => (page.value = 0),
 )
-const list = useFigures(() => props.read(page.value), [page, () => props.filter])
+const list = useFigures(() => props.read(page.value), { key: () => [page.value, props.filter] })
 </script>
 
 <template>

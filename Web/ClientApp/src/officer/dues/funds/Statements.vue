@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { get, post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useMoney, yuan } from '@/member/dues/money'
+import { useCommand } from '@/shared/forms/useCommand'
 import FigureTable from './FigureTable.vue'
 import Paged from './Paged.vue'
 
 const props = defineProps<{ id: string }>()
 const { t, date } = useMoney()
 const read = (page: number) => get('/api/books/{id}/statements', { id: props.id, page })
-const { busy, refusal, submit } = useSubmit(() => post('/api/books/{id}/statements', {}, { id: props.id }))
+const { busy, refusal, submit } = useCommand(() => post('/api/books/{id}/statements', {}, { id: props.id }))
 </script>
 
 <template>

@@ -4,12 +4,12 @@ import { useRouter } from 'vue-router'
 import TableImport from '@/member/core/tables/TableImport.vue'
 import { useTable } from '@/member/core/tables/useTable'
 import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
-import { get, link, post } from '@/shared/api/http'
+import { get, link, post, storeFile } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useResource } from '@/shared/pages/requests'
+import { useReader } from '@/shared/reading/useReader'
 import NameQuestions from './NameQuestions.vue'
 import { useHost } from './useHost'
 
@@ -22,20 +22,20 @@ const table = useTable((body) =>
 )
 const { checked, choices } = table
 const wasNothingNew = ref(false)
-const earlier = useResource(async () =>
-  node.value ? (await get('/api/nodes/{id}/backfills', { id: node.value })).batches : [],
+const earlier = useReader(
+  async () => (node.value ? (await get('/api/nodes/{id}/backfills', { id: node.value })).batches : []),
+  { key: () => node.value },
 )
 
-watch(node, () => Promise.all([earlier.load(), table.choose({ ...choices.value, values: {} })]))
+watch(node, () => table.choose({ ...choices.value, values: {} }))
 watch(table.file, () => (wasNothingNew.value = false))
 
 const answer = (key: string, member: string) =>
   table.choose({ ...choices.value, values: { ...choices.value.values, [key]: member } })
 
-async function write(requestId: string) {
-  const { batch } = await post('/api/nodes/{id}/backfills/import', table.body(), {
+async function write() {
+  const { batch } = await storeFile('/api/nodes/{id}/backfills/import', table.body(), {
     id: node.value,
-    requestId,
   })
   wasNothingNew.value = !batch
   if (batch) await router.push(`/org/backfills/${batch}`)

@@ -2,19 +2,18 @@
 import { computed, ref } from 'vue'
 import BackfillTag from '@/member/gatherings/minutes/BackfillTag.vue'
 import AddPhotos from '@/member/gatherings/record/AddPhotos.vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import { LIMITS } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { requestId } from '@/shared/live/ids'
 import Pending from '@/shared/pages/Pending.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** The meetings of one table: the level above answers here, and the branch adds scans and signs them together. */
 type Action = 'sign' | 'agree' | 'decline' | 'void' | 'withdraw'
 const props = defineProps<{ id: string }>()
 const { t, term, date } = useFormat()
-const { data: batch, refusal, load } = useLoaded(() => get('/api/backfills/{id}', { id: props.id }))
+const { data: batch, refusal, load } = useGet('/api/backfills/{id}', () => ({ id: props.id }))
 const asking = ref<Action>()
 const drafts = computed(() => batch.value?.meetings.filter((it) => it.state === 'closed').length)
 const actions = computed(() => {
@@ -30,7 +29,7 @@ const actions = computed(() => {
 const goesOn = (action: Action) => action === 'sign' || action === 'agree'
 
 async function run(reason: string) {
-  const [action, at, asked] = [asking.value, { id: props.id }, { requestId: requestId(), reason }]
+  const [action, at, asked] = [asking.value, { id: props.id }, { reason }]
   try {
     if (action === 'sign') await post('/api/backfills/{id}/sign', undefined, at)
     else if (action === 'void' || action === 'withdraw') await post('/api/backfills/{id}/void', asked, at)

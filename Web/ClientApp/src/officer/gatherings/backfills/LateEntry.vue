@@ -6,16 +6,17 @@ import RecordAttendance from '@/member/gatherings/record/RecordAttendance.vue'
 import RecordSheet from '@/member/gatherings/record/RecordSheet.vue'
 import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
 import { get, post } from '@/shared/api/http'
+import { RefusedError } from '@/shared/api/refusal'
 import type { KindOffer } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import { useForm } from '@/shared/forms/useForm'
 import { useNow } from '@/shared/live/clock'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useResource } from '@/shared/pages/requests'
 import { keepFields } from '@/shared/pages/useKeptText'
+import { useReader } from '@/shared/reading/useReader'
 import { entryOf } from './entry'
 import { useHost } from './useHost'
 
@@ -36,16 +37,20 @@ const sheet: Fields = {
   textOf: (key) => texts.get(key) ?? (key.startsWith('mark/') ? 'Present' : ''),
   type: (key, text) => void texts.set(key, text),
 }
-const offer = useResource(async () =>
-  node.value ? (await get('/api/nodes/{id}/meeting-kinds', { id: node.value })).kinds : [],
+const offer = useReader(
+  async () => (node.value ? (await get('/api/nodes/{id}/meeting-kinds', { id: node.value })).kinds : []),
+  { key: () => node.value },
 )
 // The people expected are those of that day.
-const preview = useResource(async () => {
-  if (!kind.value) return []
-  const heldAt = start.value ? fromField(start.value) : undefined
-  const asked = { id: node.value, type: kind.value.type, subtree: true, heldAt, backfill: true }
-  return (await get('/api/nodes/{id}/meeting-preview', asked)).names
-})
+const preview = useReader(
+  async () => {
+    if (!kind.value) return []
+    const heldAt = start.value ? fromField(start.value) : undefined
+    const asked = { id: node.value, type: kind.value.type, subtree: true, heldAt, backfill: true }
+    return (await get('/api/nodes/{id}/meeting-preview', asked)).names
+  },
+  { key: () => [node.value, kind.value?.type] },
+)
 const kinds = computed(
   () => offer.data.value?.filter((it) => !it.refusal && !LIVE_ONLY.includes(it.type)) ?? [],
 )
@@ -70,20 +75,19 @@ function offerAgenda(next?: KindOffer, before?: KindOffer) {
 }
 
 watch(texts, () => (written.value = JSON.stringify([...texts].filter(([key]) => !key.startsWith('mark/')))))
-watch(node, () => offer.load())
 watch(kinds, (all) => (kind.value = all.find((it) => it.type === (kind.value?.type ?? query.type)) ?? all[0]))
 watch(kind, (next, before) => {
   offerAgenda(next, before)
   void preview.load()
 })
 
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
+const { busy, refusal, submit, attach } = useForm(async () => {
   await preview.load()
+  if (preview.failure.value) throw new RefusedError(preview.failure.value, 0)
   const { meeting, batch } = await post(
     '/api/nodes/{id}/backfills',
     {
       ...entryOf(sheet, topic.value),
-      requestId,
       type: kind.value!.type,
       topic: topic.value,
       heldAt: fromField(start.value),
@@ -100,7 +104,7 @@ const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
 </script>
 
 <template>
-  <form class="page stack" @submit.prevent="submit" @input="renew">
+  <form :ref="attach" class="page stack" @submit.prevent="submit">
     <PageTitle />
     <p class="quiet">
       {{ t('backfills.one.how') }}

@@ -1,39 +1,27 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
+import { shallowRef } from 'vue'
 import { judge, readMatters, type ChatMatter } from '@/member/gatherings/chat/api'
 import { mediaPath } from '@/shared/api/media'
-import { refusalOf } from '@/shared/api/refusal'
-import { LIMITS, type Refusal } from '@/shared/api/wire'
+import { LIMITS } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useReader } from '@/shared/reading/useReader'
 
 /** Messages of chats below that this officer decides about, and not a word around them. */
 const { t, dayClock } = useFormat()
-const matters = shallowRef<ChatMatter[]>()
+const { data: matters, refusal, load } = useReader(async () => (await readMatters()).matters)
 const hiding = shallowRef<ChatMatter>()
-const refusal = ref<Refusal>()
-
-async function load() {
-  try {
-    matters.value = (await readMatters()).matters
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
 async function decide(it: ChatMatter, stands: boolean, reason?: string) {
   await judge(it.chat, it.seq, stands, reason)
   await load()
 }
-async function stand(it: ChatMatter) {
-  refusal.value = await decide(it, true).then(() => undefined, refusalOf)
-}
+const { refusal: fault, submit: stand } = useCommand((it: ChatMatter) => decide(it, true))
 const mediaOf = (it: ChatMatter) => it.pic?.media ?? it.clip?.media ?? it.file?.media
-onMounted(load)
 </script>
 
 <template>
@@ -41,7 +29,7 @@ onMounted(load)
     <PageTitle />
     <p class="quiet">{{ t('chat.note') }}</p>
     <StateBlock v-if="refusal && !matters" :refusal="refusal" retry @retry="load" />
-    <RefusalNote v-else :refusal="refusal" />
+    <RefusalNote v-else :refusal="fault ?? refusal" />
     <Loading v-if="!matters && !refusal" :rows="4" />
     <StateBlock v-if="matters && !matters.length" :text="t('chat.nothing')" />
     <article v-for="it in matters" :key="`${it.chat}/${it.seq}`" class="card stack" data-testid="chat-matter">

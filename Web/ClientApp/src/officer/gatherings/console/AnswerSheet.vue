@@ -23,6 +23,7 @@ async function submit() {
     :confirm="$t('room.question.markAnswered')"
     testid="answer-confirm"
     foot="wide"
+    :draft="`${question.s}`"
     :run="submit"
     @close="emit('close')"
   >

@@ -1,26 +1,19 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
 import { readBallots } from '@/shared/api/gatherings'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Ballot, PollForm, Refusal } from '@/shared/api/wire'
+import type { PollForm } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useReader } from '@/shared/reading/useReader'
 
 /** Who chose what in a named poll. Looking is on record. */
 const props = defineProps<{ gathering: string; poll: PollForm }>()
 const emit = defineEmits<{ close: [] }>()
 const { t } = useFormat()
-const ballots = shallowRef<Ballot[]>()
-const refusal = ref<Refusal>()
-
-onMounted(async () => {
-  try {
-    ballots.value = (await readBallots(props.gathering, props.poll.id)).ballots
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-})
+const { data: ballots, refusal } = useReader(
+  async () => (await readBallots(props.gathering, props.poll.id)).ballots,
+  { key: () => [props.gathering, props.poll.id] },
+)
 </script>
 
 <template>

@@ -2,9 +2,9 @@
 import { computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import Officiants from '@/member/gatherings/agenda/Officiants.vue'
 import Gaps from '@/officer/gatherings/summon/Gaps.vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import RolesSheet from './RolesSheet.vue'
 import type { ConsoleView } from './useConsole'
 
@@ -17,7 +17,7 @@ const {
   busy,
   refusal,
   submit: takeOver,
-} = useSubmit(() => post('/api/gatherings/{id}/chair', {}, { id }).then(load))
+} = useCommand(() => post('/api/gatherings/{id}/chair', {}, { id }).then(load))
 </script>
 
 <template>

@@ -2,7 +2,6 @@
 import { ref } from 'vue'
 import { LIMITS } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
-import { randomId } from '@/shared/live/ids'
 import { useKeptText } from '@/shared/pages/useKeptText'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 
@@ -10,16 +9,10 @@ import type { RoomView } from '@/member/gatherings/room/useRoom'
 const props = defineProps<{ room: RoomView }>()
 const { decisions } = props.room
 const writing = ref(false)
-// One id for the decision being written: sent again after a lost answer it is still one decision.
-let id = ''
-function write() {
-  id = randomId()
-  writing.value = true
-}
 
 const { text } = useKeptText(`decision.${props.room.id}`)
 async function record(decision: string) {
-  await props.room.run('Decide', id, decision)
+  await props.room.run('Decide', decision)
   text.value = ''
 }
 </script>
@@ -28,7 +21,7 @@ async function record(decision: string) {
   <section class="card stack">
     <div class="spread">
       <h2>{{ $t('room.decided') }}</h2>
-      <button type="button" class="button soft slim" data-testid="console-decide" @click="write">
+      <button type="button" class="button soft slim" data-testid="console-decide" @click="writing = true">
         {{ $t('console.decide') }}
       </button>
     </div>

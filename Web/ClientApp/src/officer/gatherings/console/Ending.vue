@@ -1,15 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
 
 /** Says, before the end, what the meeting would not count for and why. */
 const props = defineProps<{ id: string }>()
 const { t, say } = useFormat()
 const session = useSession()
-const { data } = useLoaded(() => get('/api/gatherings/{id}/ending', { id: props.id }))
+const { data } = useGet('/api/gatherings/{id}/ending', () => ({ id: props.id }))
 const shortfall = computed(() => (session.has('records') ? data.value?.shortfall : undefined))
 const duties = computed(() => shortfall.value?.duties.map(say).join(t('agenda.and')))
 </script>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { LIMITS, type AppealView, type Flagged, type Refusal } from '@/shared/api/wire'
+import { LIMITS, type AppealView, type Flagged } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { useFlags, type Judged } from './useFlags'
 
 /** What members flagged and what authors appealed against: those that wait first. */
@@ -14,15 +14,11 @@ const desk = useFlags(props.room)
 const { flags, appeals, withheld, refusal } = desk
 const hiding = ref<Flagged>()
 const denying = ref<AppealView>()
-const failed = ref<Refusal>()
 const flagged = computed(() => [...flags.value].sort((a, b) => Number(!!a.settled) - Number(!!b.settled)))
 const textOf = (it: Flagged | AppealView) =>
   withheld.value ? t('console.lifeMessage') : it.text || t(`room.${it.clip ?? 'picture'}`)
 
-async function attempt(method: string, ...args: unknown[]) {
-  failed.value = undefined
-  await desk.run(method, ...args).catch((error) => (failed.value = refusalOf(error)))
-}
+const { refusal: failed, submit: attempt } = useCommand(desk.run)
 </script>
 
 <template>

@@ -3,14 +3,14 @@ import { defineAsyncComponent, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { Brief } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import { useWords } from '@/shared/i18n'
 
 /** The link by which guests enter. Asking again while it is shown replaces it. */
 const props = defineProps<{ brief: Brief }>()
 const QrSheet = defineAsyncComponent(() => import('@/member/registry/data/QrSheet.vue'))
 const code = ref('')
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit } = useCommand(async () => {
   await useWords(['data'])
   code.value = (
     await post('/api/gatherings/{id}/guest-link', { renew: !!code.value }, { id: props.brief.id })

@@ -2,8 +2,8 @@
 import { computed, nextTick, ref, useId } from 'vue'
 import { LIMITS, type Electorate, type PollForm } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { randomId } from '@/shared/live/ids'
 import type { PollDesk } from './usePolls'
 import TooLong from '@/shared/components/TooLong.vue'
@@ -45,7 +45,7 @@ async function next(index: number) {
   await nextTick()
   fields.value[index]?.focus()
 }
-const kept = useSubmit(() => save(false))
+const kept = useCommand(() => save(false))
 </script>
 
 <template>
@@ -55,6 +55,7 @@ const kept = useSubmit(() => save(false))
     :testid="live ? 'poll-open-now' : 'poll-keep'"
     foot="wide"
     :fault="kept.refusal.value"
+    :draft="!form"
     :run="() => save(live)"
     @close="emit('close')"
   >

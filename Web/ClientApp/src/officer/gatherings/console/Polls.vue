@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { pollExportPath } from '@/shared/api/gatherings'
-import { refusalOf } from '@/shared/api/refusal'
-import type { PollForm, PollView, Refusal } from '@/shared/api/wire'
+import type { PollForm, PollView } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import PollBars from '@/member/gatherings/room/PollBars.vue'
 import PollFacts from '@/member/gatherings/room/PollFacts.vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
+import { useCommand } from '@/shared/forms/useCommand'
 import Ballots from './Ballots.vue'
 import PollMaker from './PollMaker.vue'
 import { usePolls } from './usePolls'
@@ -22,12 +22,8 @@ const making = ref(false)
 const editing = ref<PollForm>()
 const closing = ref<PollView>()
 const looking = ref<PollView>()
-const failed = ref<Refusal>()
 
-async function attempt(method: string, poll: string) {
-  failed.value = undefined
-  await desk.run(method, poll).catch((error) => (failed.value = refusalOf(error)))
-}
+const { refusal: failed, submit: attempt } = useCommand(desk.run)
 function make(form?: PollForm) {
   editing.value = form
   making.value = true

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { LIMITS, type Question, type Refusal } from '@/shared/api/wire'
+import { LIMITS, type Question } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { mergedInto, standing } from '@/shared/live/questions'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import AnswerSheet from './AnswerSheet.vue'
@@ -16,19 +16,13 @@ const { t, count } = useFormat()
 const answering = ref<Question>()
 const merging = ref<Question>()
 const hiding = ref<Question>()
-const refusal = ref<Refusal>()
 const questions = computed(() => standing(props.room.questions.value))
 const others = computed(() => questions.value.filter((it) => it.s !== merging.value?.s))
 
-async function merge(into: Question) {
-  refusal.value = undefined
-  try {
-    await props.room.run('MergeQuestion', merging.value!.s, into.s)
-    merging.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
+const { refusal, submit: merge } = useCommand(async (into: Question) => {
+  await props.room.run('MergeQuestion', merging.value!.s, into.s)
+  merging.value = undefined
+})
 </script>
 
 <template>

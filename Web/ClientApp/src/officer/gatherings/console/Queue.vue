@@ -1,11 +1,10 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
+import { computed } from 'vue'
 import Avatar from '@/shared/components/Avatar.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { countdown } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { queueOf } from '@/shared/live/floor'
 import SpeakerRow from '@/member/gatherings/room/SpeakerRow.vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
@@ -14,23 +13,17 @@ import type { RoomView } from '@/member/gatherings/room/useRoom'
 const props = defineProps<{ room: RoomView; dropped?: ReadonlyMap<string, string> }>()
 const SECONDS = [0, 60, 120, 180, 300]
 const { t } = useFormat()
-const busy = ref(false)
-const refusal = ref<Refusal>()
 const floor = props.room.floor
 const speaker = computed(() => floor.value.speaker)
 const queue = computed(() => queueOf(floor.value))
 
-async function run(method: string, ...args: unknown[]) {
-  busy.value = true
-  refusal.value = undefined
-  try {
-    await props.room.run(method, ...args)
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
+const {
+  busy,
+  refusal,
+  submit: run,
+} = useCommand(async (method: string, ...args: unknown[]) => {
+  await props.room.run(method, ...args)
+})
 const seconds = (event: Event) => Number((event.target as HTMLSelectElement).value)
 const checked = (event: Event) => (event.target as HTMLInputElement).checked
 </script>

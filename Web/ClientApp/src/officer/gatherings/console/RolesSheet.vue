@@ -4,8 +4,8 @@ import { readRoster } from '@/shared/api/gatherings'
 import { get, post } from '@/shared/api/http'
 import type { NamedPerson } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import { useList } from '@/shared/pages/useList'
 import { inNameOrder, nameOf } from '@/shared/pages/people'
+import { usePaged } from '@/shared/reading/usePaged'
 import type { ConsoleView } from './useConsole'
 
 /** Names the 记录人 and the 主讲人, and hands over the chair. */
@@ -17,7 +17,7 @@ const recorder = ref(proceedings.value.recorder)
 const lecturer = ref(proceedings.value.lecturer)
 
 // A committee's 记录人 is often not on its roster. Not every chair may list the organisation's members, though.
-const { items, refusal, word } = useList<NamedPerson & { category?: string | null }>(async (q) => {
+const { items, refusal, word } = usePaged<NamedPerson & { category?: string | null }>(async (q) => {
   const [roster, members] = await Promise.all([
     readRoster(id, undefined, undefined, q),
     get('/api/nodes/{id}/members', { id: brief.value!.node, q }).catch(() => undefined),

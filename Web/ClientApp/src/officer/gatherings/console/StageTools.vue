@@ -7,12 +7,11 @@ import ShowButtons from '@/member/gatherings/stage/show/ShowButtons.vue'
 import SplitSheet from '@/officer/gatherings/groups/SplitSheet.vue'
 import Summaries from '@/officer/gatherings/groups/Summaries.vue'
 import { get, post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import ActButton from '@/shared/pages/ActButton.vue'
-import { useResource } from '@/shared/pages/requests'
 import TextField from '@/shared/pages/TextField.vue'
+import { useReader } from '@/shared/reading/useReader'
 import type { ConsoleView } from './useConsole'
 
 /** The chair's side of the stage: slides, groups and their 小结, the recording, and a video conference. */
@@ -21,10 +20,9 @@ const REFRESH_MS = 5_000
 const { id, brief, room, proceedings, chairs, closesAt, load } = props.view
 const api = stageApi(id)
 const sheet = ref<'decks' | 'split'>()
-const { data, load: loadRounds } = useResource(
-  () => get('/api/gatherings/{id}/breakouts', { id }),
-  [() => proceedings.value.split?.round],
-)
+const { data, load: loadRounds } = useReader(() => get('/api/gatherings/{id}/breakouts', { id }), {
+  key: () => proceedings.value.split?.round,
+})
 const rounds = computed(() => data.value?.rounds.filter((it) => it.ended).reverse() ?? [])
 
 // A 小结 can still come after the recall.
@@ -35,10 +33,9 @@ const timer = setInterval(
 onUnmounted(() => clearInterval(timer))
 
 const record = (on: boolean) => post('/api/gatherings/{id}/recording', { on }, { id })
-const refusal = ref<Refusal>()
-async function stopRecording(): Promise<void> {
-  refusal.value = await record(false).then(() => undefined, refusalOf)
-}
+const { refusal, submit: stopRecording } = useCommand(async () => {
+  await record(false)
+})
 const isAboutPeople = computed(
   () =>
     ['organisationalLife', 'democraticLife'].includes(brief.value!.type) ||

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { onUnmounted, reactive, shallowRef, watch } from 'vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Counts, UnitTurnout } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow, useNow } from '@/shared/live/clock'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** A large gathering by branch, in the order of the tree: its seats, and one button to remind those who are absent. */
 const props = defineProps<{ id: string; counts: Counts }>()
@@ -19,7 +19,7 @@ const REST_MS = 60_000
 const MOST_DOTS = 60
 const { t, count } = useFormat()
 const now = useNow()
-const { data: units, load } = useLoaded(() => get('/api/gatherings/{id}/units', { id: props.id }))
+const { data: units, load } = useGet('/api/gatherings/{id}/units', () => ({ id: props.id }))
 let soon: ReturnType<typeof setTimeout> | undefined
 watch(
   () => [props.counts.inside, props.counts.present, props.counts.excused].join(),

@@ -1,26 +1,14 @@
-import { computed, onMounted, ref, shallowRef, watch } from 'vue'
+import { computed, watch } from 'vue'
 import { readPolls } from '@/shared/api/gatherings'
-import { refusalOf } from '@/shared/api/refusal'
-import type { PollForm, PollView, Refusal } from '@/shared/api/wire'
+import type { PollView } from '@/shared/api/wire'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
+import { useReader } from '@/shared/reading/useReader'
 
 /** Polls as officers work on them: prepared ones are read over HTTP, those put to the room come live with it. */
 export function usePolls(room: RoomView) {
-  const prepared = shallowRef<PollForm[]>([])
-  const read = shallowRef<PollView[]>([])
-  const refusal = ref<Refusal>()
-
-  async function load() {
-    try {
-      const page = await readPolls(room.id)
-      prepared.value = page.prepared
-      read.value = page.polls
-      refusal.value = undefined
-    } catch (error) {
-      refusal.value = refusalOf(error)
-    }
-  }
-  onMounted(load)
+  const { data, failure: refusal, load } = useReader(() => readPolls(room.id), { isLive: true })
+  const prepared = computed(() => data.value?.prepared ?? [])
+  const read = computed(() => data.value?.polls ?? [])
   // Another officer may have opened or closed one.
   watch(
     () => room.polls.value.map((it) => it.closed).join(),

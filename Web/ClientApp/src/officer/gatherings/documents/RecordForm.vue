@@ -2,39 +2,40 @@
 import { computed, ref } from 'vue'
 import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
 import { useDeskNode } from '@/officer/organisation/offices/useDeskNode'
-import { del, get, link, post } from '@/shared/api/http'
+import { del, get, link, storeFile } from '@/shared/api/http'
 import { RefusedError } from '@/shared/api/refusal'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 import ActButton from '@/shared/pages/ActButton.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useAction, useResource } from '@/shared/pages/requests'
+import { useReader } from '@/shared/reading/useReader'
 
 /** The office's own Word form for 会议记录. */
 const BYTES_MOST = 5 * 1024 * 1024
 const { t, dayClock } = useFormat()
 const desk = useDeskNode()
 const id = desk.node
-const { data, refusal, load } = useResource(
+const { data, refusal, load } = useReader(
   async () => (id.value ? get('/api/nodes/{id}/record-form', { id: id.value }) : undefined),
-  [id],
+  { key: () => id.value },
 )
-const { act, busy, fault } = useAction(load)
+const { act, busy, fault } = useCommands(load)
 const picker = ref<HTMLInputElement>()
 const form = computed(() => data.value?.form)
 const braced = (name: string) => `{{${name}}}`
 
-async function send(file: File, requestId: string) {
+async function send(file: File) {
   const tooLarge = t('documents.tooLarge')
   if (file.size > BYTES_MOST)
     throw new RefusedError({ rule: 'record-form.size', zh: tooLarge, en: tooLarge }, 413)
-  await post('/api/nodes/{id}/record-form', file, { id: id.value, requestId, name: file.name })
+  await storeFile('/api/nodes/{id}/record-form', file, { id: id.value, name: file.name })
 }
 
 function upload() {
   const file = picker.value!.files?.[0]
-  if (file) void act((requestId) => send(file, requestId))
+  if (file) void act(() => send(file))
   picker.value!.value = ''
 }
 </script>

@@ -3,14 +3,18 @@ import { post } from '@/shared/api/http'
 import type { GroupSplit } from '@/shared/api/schema'
 import Countdown from '@/shared/components/Countdown.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import ActButton from '@/shared/pages/ActButton.vue'
 
 /** The groups' time: how much is left, more of it, or its end. */
 const props = defineProps<{ gathering: string; split: GroupSplit; chairs: boolean }>()
 const EXTEND_MINUTES = 5
 const endAt = (at?: number) => post('/api/gatherings/{id}/breakouts/end', { at }, { id: props.gathering })
-const { busy, refusal, submit: extend } = useSubmit(() => endAt(props.split.endsAt + EXTEND_MINUTES * 60_000))
+const {
+  busy,
+  refusal,
+  submit: extend,
+} = useCommand(() => endAt(props.split.endsAt + EXTEND_MINUTES * 60_000))
 </script>
 
 <template>

@@ -2,14 +2,14 @@
 import { computed, onUnmounted, ref } from 'vue'
 import { calls } from '@/member/gatherings/groups/useCalls'
 import type { ConsoleView } from '@/officer/gatherings/console/useConsole'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { GroupSplit } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import Pending from '@/shared/pages/Pending.vue'
 import { useKeptText } from '@/shared/pages/useKeptText'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import MoveSheet from './MoveSheet.vue'
 import Summaries from './Summaries.vue'
 
@@ -20,7 +20,7 @@ const REFRESH_MS = 3_000
 const { t, count } = useFormat()
 const { id, room, chairs, proceedings } = props.view
 const own = room.ownGroup
-const { data, refusal, load } = useLoaded(() => get('/api/gatherings/{id}/breakouts', { id }))
+const { data, refusal, load } = useGet('/api/gatherings/{id}/breakouts', () => ({ id }))
 const groups = computed(() => data.value?.rounds.at(-1)?.groups)
 const handedIn = computed(() => groups.value?.filter((it) => it.summary).length ?? 0)
 const calling = computed(() => new Set(calls.value.map((it) => it.id)))
@@ -31,9 +31,9 @@ onUnmounted(() => clearInterval(timer))
 
 const { text } = useKeptText(`${id}-groups`)
 const told = computed(() => (void room.version.value, room.session.log.find(props.split.notice ?? 0)?.text))
-const tell = useSubmit(async (clientId) => {
+const tell = useCommand(async () => {
   const sent = text.value
-  await post('/api/gatherings/{id}/breakouts/notice', { clientId, text: sent }, { id })
+  await post('/api/gatherings/{id}/breakouts/notice', { text: sent }, { id })
   if (text.value === sent) text.value = ''
 })
 </script>
@@ -100,7 +100,7 @@ const tell = useSubmit(async (clientId) => {
     <aside :aria-label="t('groups.summary.title')">
       <h3>{{ t('groups.summary.title') }}</h3>
       <Summaries :gathering="id" :groups="groups ?? []" :chairs="chairs" :current="proceedings.stage?.deck" />
-      <form class="stack" @submit.prevent="text.trim() && tell.submit()" @input="tell.renew">
+      <form class="stack" @submit.prevent="text.trim() && tell.submit()">
         <p v-if="told" class="small quiet" role="status">{{ t('groups.told', { text: told }) }}</p>
         <RefusalNote :refusal="tell.refusal.value" />
         <div class="spread">

@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useResource } from '@/shared/pages/requests'
 import TextField from '@/shared/pages/TextField.vue'
+import { useGet } from '@/shared/reading/useGet'
 
 /** Puts a member or guest into another group. */
 const props = defineProps<{ gathering: string }>()
 const emit = defineEmits<{ close: []; moved: [sentence: string] }>()
 const { t } = useFormat()
 const id = props.gathering
-const { data, refusal } = useResource(() => get('/api/gatherings/{id}/breakouts/people', { id }))
+const { data, refusal } = useGet('/api/gatherings/{id}/breakouts/people', () => ({ id }))
 const [search, member, target] = [ref(''), ref(''), ref('')]
 const groups = computed(() => data.value?.groups ?? [])
 const found = computed(() => {

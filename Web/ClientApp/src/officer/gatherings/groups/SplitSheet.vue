@@ -5,8 +5,8 @@ import type { SplitBy } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
-import { useResource } from '@/shared/pages/requests'
 import TextField from '@/shared/pages/TextField.vue'
+import { useReader } from '@/shared/reading/useReader'
 
 /** The question, the time and the way to split, with the groups that would come of it. */
 const props = defineProps<{ gathering: string; closesAt: number; hasBranches: boolean }>()
@@ -24,9 +24,9 @@ const way = computed(() => ({
   by: by.value,
   size: by.value === 'random' ? Math.floor(size.value) : undefined,
 }))
-const { data: preview, refusal } = useResource(
+const { data: preview, refusal } = useReader(
   () => post('/api/gatherings/{id}/breakouts/preview', way.value, { id }),
-  [way],
+  { key: () => way.value },
 )
 const people = computed(() => preview.value?.groups.reduce((sum, it) => sum + it.people, 0) ?? 0)
 
@@ -46,6 +46,7 @@ async function split() {
     :confirm="t('groups.split.start')"
     testid="split-start"
     :fault="refusal"
+    draft
     :run="split"
     @close="emit('close')"
   >

@@ -3,7 +3,7 @@ import { computed, reactive } from 'vue'
 import { deckId, stageApi } from '@/member/gatherings/stage/api'
 import type { GroupLine } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useAction } from '@/shared/pages/requests'
+import { useCommands } from '@/shared/forms/useCommand'
 
 /** The 小结 that are in. The chair puts one on stage. */
 const props = defineProps<{ gathering: string; groups: GroupLine[]; chairs: boolean; current?: string }>()
@@ -12,7 +12,7 @@ const written = computed(() => props.groups.filter((it) => it.summary))
 /** The same text again is the same deck. */
 const decks = reactive(new Map<string, string>())
 const keyOf = (group: GroupLine) => group.id + group.summary
-const { act, fault } = useAction(() => Promise.resolve())
+const { act, fault } = useCommands(() => Promise.resolve())
 
 async function show(group: GroupLine) {
   const id = decks.get(keyOf(group)) ?? deckId()

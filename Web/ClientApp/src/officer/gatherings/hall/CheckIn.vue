@@ -3,8 +3,8 @@ import { onMounted, ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useForm } from '@/shared/forms/useForm'
 import { useSession } from '@/shared/stores/session'
 
 /** Where the hall's QR code leads: a member is marked 现场 and goes on into the room. */
@@ -14,7 +14,7 @@ const route = useRoute()
 const router = useRouter()
 const signedIn = useSession().state === 'in'
 const code = ref(String(route.query.code ?? ''))
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit, attach } = useForm(async () => {
   await post('/api/gatherings/{id}/check-in', { code: code.value }, { id: props.id })
   await router.replace(`/room/${props.id}`)
 })
@@ -25,7 +25,7 @@ onMounted(() => signedIn && code.value && submit())
 <template>
   <div class="page narrow stack">
     <h1>{{ t('hall.checkIn.title') }}</h1>
-    <form v-if="signedIn" class="card stack" @submit.prevent="submit">
+    <form v-if="signedIn" :ref="attach" class="card stack" @submit.prevent="submit">
       <label class="field"
         ><span>{{ t('hall.checkIn.code') }}</span
         ><input

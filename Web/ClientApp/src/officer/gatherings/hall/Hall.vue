@@ -2,7 +2,7 @@
 import { readHall } from '@/shared/api/gatherings'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { usePolled } from '@/shared/pages/usePolled'
+import { usePolled } from '@/shared/reading/usePolled'
 import Wall from './Wall.vue'
 
 /** The wall, from an officer's own computer. */

@@ -1,23 +1,23 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useAction } from '@/shared/pages/requests'
-import { del, get, post } from '@/shared/api/http'
+import { del, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useCommands } from '@/shared/forms/useCommand'
 import { sharedOrigin } from '@/shared/pages/https'
+import { useGet } from '@/shared/reading/useGet'
 
 /** Pairs the hall's screens with a meeting, and takes a pinned message off them. */
 const props = defineProps<{ gathering: string }>()
 const emit = defineEmits<{ close: [] }>()
 const { t } = useFormat()
 const id = props.gathering
-const { data, load } = useLoaded(() => get('/api/gatherings/{id}/screens', { id }))
-const { act, fault } = useAction(load)
+const { data, load } = useGet('/api/gatherings/{id}/screens', () => ({ id }))
+const { act, fault } = useCommands(load)
 const code = ref('')
 
-async function pair(requestId: string) {
-  await post('/api/gatherings/{id}/screens', { requestId, code: code.value }, { id })
+async function pair() {
+  await post('/api/gatherings/{id}/screens', { code: code.value }, { id })
   emit('close')
 }
 </script>

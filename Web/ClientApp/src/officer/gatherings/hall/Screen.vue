@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { get, post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { usePolled } from '@/shared/pages/usePolled'
+import { usePolled } from '@/shared/reading/usePolled'
 import Wall from './Wall.vue'
 
 /** The wall, on a computer where nobody signs in. It shows a pairing code before a meeting and again after it. */

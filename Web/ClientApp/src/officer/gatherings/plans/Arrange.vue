@@ -25,8 +25,7 @@ function open(action: string) {
 const close = () => (sheet.value = undefined)
 const done = () => props.reload().then(close)
 const saveAgenda = () => post('/api/gatherings/{id}/agenda', { items: items.value }, { id }).then(done)
-const repeat = (requestId: string) =>
-  post('/api/gatherings/{id}/series', { requestId, ...series.value }, { id }).then(done)
+const repeat = () => post('/api/gatherings/{id}/series', series.value, { id }).then(done)
 const cancel = () => post('/api/gatherings/{id}/cancel', cancellation.value, { id }).then(done)
 </script>
 

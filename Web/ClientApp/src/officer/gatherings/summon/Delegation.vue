@@ -6,7 +6,6 @@ import type { GridCentre, StandIn } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { randomId } from '@/shared/live/ids'
 import { inNameOrder } from '@/shared/pages/people'
 
 /** Who else may call this organisation's meetings. A change is saved at once and holds for later meetings too. */
@@ -20,21 +19,9 @@ async function save(work: Promise<unknown>) {
 }
 
 const name = ({ member, named }: StandIn) =>
-  save(
-    post(
-      '/api/nodes/{id}/stand-ins',
-      { requestId: `r-${randomId()}`, member, named: !named },
-      { id: props.node },
-    ),
-  )
+  save(post('/api/nodes/{id}/stand-ins', { member, named: !named }, { id: props.node }))
 const nameCentre = (unit: string) =>
-  save(
-    post(
-      '/api/nodes/{id}/centre',
-      { requestId: `r-${randomId()}`, unit: unit || undefined },
-      { id: props.node },
-    ),
-  )
+  save(post('/api/nodes/{id}/centre', { unit: unit || undefined }, { id: props.node }))
 </script>
 
 <template>

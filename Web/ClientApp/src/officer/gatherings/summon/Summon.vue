@@ -1,11 +1,10 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef, watch } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { readChannels, readSummonNodes, summon } from '@/shared/api/gatherings'
 import { get } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { AgendaItem, StudyBrief, SummonRequest, VoiceMode } from '@/shared/api/schema'
-import { LIMITS, type GatheringType, type Refusal, type SummonNode } from '@/shared/api/wire'
+import type { AgendaItem, SummonRequest, VoiceMode } from '@/shared/api/schema'
+import { LIMITS, type GatheringType } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { vFault } from '@/shared/components/faults'
 import Icon from '@/shared/components/Icon.vue'
@@ -14,12 +13,13 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import DraftNote from '@/shared/forms/DraftNote.vue'
+import { useForm } from '@/shared/forms/useForm'
 import { serverNow } from '@/shared/live/clock'
-import { gatheringId } from '@/shared/live/ids'
+import { useReader } from '@/shared/reading/useReader'
 import { useNowStore } from '@/shared/stores/now'
 import { useSession } from '@/shared/stores/session'
 import TooLong from '@/shared/components/TooLong.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useWide } from '@/shared/components/useWide'
 import { inNameOrder, nameOf } from '@/shared/pages/people'
 import { settlePool } from '@/officer/services/agencies/settlePool'
@@ -48,10 +48,7 @@ const filled = useRoute().query as { node?: string; topic?: string; pool?: strin
 const toVote = 'vote' in filled
 const now = useNowStore()
 const session = useSession()
-const nodes = shallowRef<SummonNode[]>()
-const loadRefusal = ref<Refusal>()
-// One id for this form: pressing twice, or again after a lost answer, opens one gathering.
-const id = gatheringId()
+const { data: nodes, refusal: loadRefusal, load } = useReader(readSummonNodes)
 
 const nodeId = ref('')
 const subtree = ref(true)
@@ -73,12 +70,7 @@ const REASONS = ['disaster', 'accident', 'health', 'order'] as const
 const urgent = ref(false)
 const reason = ref<(typeof REASONS)[number]>()
 /** An SMS may follow only where the hub can send one. */
-const canText = ref(false)
-onMounted(() =>
-  readChannels()
-    .then((channels) => (canText.value = channels.includes('sms')))
-    .catch(() => undefined),
-)
+const { data: canText } = useReader(async () => (await readChannels()).includes('sms'))
 
 const node = computed(() => nodes.value?.find((it) => it.id === nodeId.value))
 /** What members founded holds no trials, and a trial holds no formal vote. */
@@ -135,14 +127,9 @@ watch(preview, (next) => {
   for (const named of [recorder, lecturer])
     if (!next?.names.some((it) => it.member === named.value)) named.value = ''
 })
-const material = shallowRef<StudyBrief[]>()
-onMounted(
-  () =>
-    session.has('study') &&
-    get('/api/study')
-      .then((week) => (material.value = week.items.filter((it) => it.title)))
-      .catch(() => undefined),
-)
+const { data: material } = useReader(async () => (await get('/api/study')).items.filter((it) => it.title), {
+  when: () => session.has('study'),
+})
 const groupStudy = computed(
   () =>
     type.value === 'flash' &&
@@ -161,41 +148,35 @@ const submitText = computed(() =>
   t(trial.value ? 'summon.submitTrial' : 'summon.submit', { n: count(people.value) }),
 )
 
-async function load() {
-  try {
-    nodes.value = await readSummonNodes()
-    const own = nodes.value.find((it) => it.id === (filled.node ?? session.me?.offices[0]?.node))
-    nodeId.value = (own ?? nodes.value[0])?.id ?? ''
-  } catch (error) {
-    loadRefusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
+watch(nodes, (all = []) => {
+  const own = all.find((it) => it.id === (filled.node ?? session.me?.offices[0]?.node))
+  nodeId.value = (own ?? all[0])?.id ?? ''
+})
 
-type Call = Omit<SummonRequest, 'id' | 'node' | 'subtree'>
+type Call = Omit<SummonRequest, 'node' | 'subtree'>
 const wanted = shallowRef<Call>()
 const asking = ref(false)
-async function send() {
+async function send(): Promise<void> {
   const brief = await summon({
-    id,
     node: nodeId.value,
     subtree: below.value,
     voice: voice.value,
     ...wanted.value!,
   })
   now.put(brief)
+  // Also where it was sent from the sheet that asks once more.
+  draft?.forget()
   // Where this fails, the proposal stays on the desk and can be put away there.
   if (filled.pool) await settlePool(filled.pool).catch(() => undefined)
   await router.replace(brief.state === 'open' ? `/console/${brief.id}` : `/meeting/${brief.id}`)
 }
-const { busy, refusal, submit: sendNow } = useSubmit(send)
+const { busy, refusal, submit: sendNow, attach, element: form, draft } = useForm(send, { draft: 'summon' })
 async function submit() {
   await offered.settled()
   wanted.value = shown()
   asking.value = people.value >= MANY
   if (!asking.value) return sendNow()
 }
-const form = ref<HTMLFormElement>()
 /** 马上闪聚 is the same form, except that it needs no topic. */
 function quick() {
   const fields = [...(form.value?.querySelectorAll<HTMLInputElement>('input, select, textarea') ?? [])]
@@ -251,7 +232,8 @@ function shown(): Call {
       </template>
       <StateBlock v-else-if="!nodes.length" :text="t('summon.none')" />
       <Loading v-else-if="!offer && !offered.refusal.value" :rows="6" />
-      <form v-else ref="form" class="stack" @submit.prevent="submit">
+      <form v-else :ref="attach" class="stack" @submit.prevent="submit">
+        <DraftNote :draft="draft" />
         <div v-if="toVote" class="field">
           <label for="motion">{{ t('summon.motion') }}</label>
           <input id="motion" v-model="motion" class="input" required data-testid="summon-motion" />

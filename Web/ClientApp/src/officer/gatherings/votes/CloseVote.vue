@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useResource } from '@/shared/pages/requests'
 import NumberFields from '@/member/gatherings/votes/NumberFields.vue'
 import { MARKS, type Votes } from '@/member/gatherings/votes/useVotes'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { Marks } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import { useGet } from '@/shared/reading/useGet'
 
 /** Closes a vote, with the show of hands of the people on site who have no device. */
 const props = defineProps<{ votes: Votes; vote: string }>()
 const emit = defineEmits<{ close: [] }>()
 const { id, counts } = props.votes
-const { data: desk, refusal } = useResource(() => get('/api/gatherings/{id}/vote-desk', { id }))
+const { data: desk, refusal } = useGet('/api/gatherings/{id}/vote-desk', () => ({ id }))
 const hands = ref<Partial<Marks>>({ ayes: 0, noes: 0, abstentions: 0 })
 
 async function close() {

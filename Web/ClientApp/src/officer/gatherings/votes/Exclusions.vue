@@ -2,7 +2,6 @@
 import { ref } from 'vue'
 import Purpose from '@/member/registry/data/Purpose.vue'
 import type { MemberLine } from '@/member/organisation/rights/api'
-import { useAction } from '@/shared/pages/requests'
 import PersonPicker from '@/officer/organisation/offices/PersonPicker.vue'
 import { post } from '@/shared/api/http'
 import type { ExclusionGround, ExclusionState, NodeVotingView } from '@/shared/api/schema'
@@ -10,7 +9,7 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { requestId } from '@/shared/live/ids'
+import { useCommands } from '@/shared/forms/useCommand'
 
 /** Members to be left out of the base: the organisation asks, and the level above consents. */
 const props = defineProps<{ node: string; view: NodeVotingView; reload: () => Promise<unknown> }>()
@@ -23,19 +22,15 @@ const GROUNDS: ExclusionGround[] = [
   'retiredHome',
 ]
 const { t, date } = useFormat()
-const { act, fault } = useAction(() => props.reload())
+const { act, fault } = useCommands(() => props.reload())
 const form = ref<{ person?: MemberLine; ground?: ExclusionGround }>()
 const declining = ref<string>()
 const decide = (id: string, state: ExclusionState, reason?: string) =>
-  post('/api/exclusions/{id}', { requestId: requestId(), state, reason }, { id })
+  post('/api/exclusions/{id}', { state, reason }, { id })
 
-async function ask(request: string) {
+async function ask() {
   const { person, ground } = form.value!
-  await post(
-    '/api/nodes/{id}/exclusions',
-    { requestId: request, member: person!.member, ground: ground! },
-    { id: props.node },
-  )
+  await post('/api/nodes/{id}/exclusions', { member: person!.member, ground: ground! }, { id: props.node })
   form.value = undefined
   await props.reload()
 }

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { useResource } from '@/shared/pages/requests'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { VoteMethod } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useGet } from '@/shared/reading/useGet'
 
 /** The chair puts something to the vote. Without a title, the chair words the motion. */
 const props = defineProps<{
@@ -25,7 +25,7 @@ const emit = defineEmits<{ close: []; opened: [] }>()
 const ON_PEOPLE = ['admission', 'conversion', 'extension', 'cancellation']
 const { t } = useFormat()
 const id = props.gathering
-const { data: desk, refusal } = useResource(() => get('/api/gatherings/{id}/vote-desk', { id }))
+const { data: desk, refusal } = useGet('/api/gatherings/{id}/vote-desk', () => ({ id }))
 const methods = computed(() => desk.value?.methods.filter((it) => !props.secret || it !== 'open') ?? [])
 const form = ref({
   topic: props.topic,
@@ -38,8 +38,8 @@ const form = ref({
 const onSite = computed(() => desk.value?.onSite.filter((it) => it.member !== props.subject) ?? [])
 watch(methods, ([first]) => (form.value.method = first ?? 'paper'))
 
-async function open(vote: string) {
-  await post('/api/gatherings/{id}/votes', { ...form.value, id: vote, subject: props.subject ?? '' }, { id })
+async function open() {
+  await post('/api/gatherings/{id}/votes', { ...form.value, subject: props.subject ?? '' }, { id })
   emit('opened')
   emit('close')
 }

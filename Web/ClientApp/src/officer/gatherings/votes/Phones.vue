@@ -12,8 +12,8 @@ const allowed = computed(() => (props.view.phones?.until ?? '') >= props.view.to
 const action = computed(() => t(allowed.value ? 'votes.phones.withdraw' : 'votes.phones.allow'))
 const form = ref<{ reason: string; until?: string }>()
 
-async function save(requestId: string) {
-  await post('/api/nodes/{id}/phone-votes', { requestId, ...form.value! }, { id: props.node })
+async function save() {
+  await post('/api/nodes/{id}/phone-votes', form.value!, { id: props.node })
   form.value = undefined
   await props.reload()
 }

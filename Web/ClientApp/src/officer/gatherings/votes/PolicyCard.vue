@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useResource } from '@/shared/pages/requests'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useGet } from '@/shared/reading/useGet'
 
 /** The meeting policy and its versions. The root's secretary can change it. */
 const SWITCHES = [
@@ -15,7 +15,7 @@ const SWITCHES = [
 ] as const
 const DEFAULT_GRACE_MINUTES = 3
 const { t, date } = useFormat()
-const { data, load } = useResource(() => get('/api/meeting-policy'))
+const { data, load } = useGet('/api/meeting-policy')
 const form = ref<ReturnType<typeof draft>>()
 
 function draft() {
@@ -29,8 +29,8 @@ function draft() {
   }
 }
 
-async function save(requestId: string) {
-  await post('/api/meeting-policy', { ...form.value!, requestId })
+async function save() {
+  await post('/api/meeting-policy', form.value!)
   await load()
   form.value = undefined
 }

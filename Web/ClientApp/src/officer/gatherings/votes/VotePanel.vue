@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
-import { useResource } from '@/shared/pages/requests'
 import EndedVote from '@/member/gatherings/votes/EndedVote.vue'
 import VoteCard from '@/member/gatherings/votes/VoteCard.vue'
 import { useVotes } from '@/member/gatherings/votes/useVotes'
@@ -9,6 +8,7 @@ import { get, post } from '@/shared/api/http'
 import type { VoteOffer } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useReader } from '@/shared/reading/useReader'
 import CloseVote from './CloseVote.vue'
 import Gates from './Gates.vue'
 import OpenVote from './OpenVote.vue'
@@ -18,8 +18,9 @@ const props = defineProps<{ gathering: string; room?: RoomView; planned?: string
 const votes = useVotes(props.gathering, props.room)
 const { id, view, refusal, open, ended, counts, load } = votes
 const chairs = computed(() => view.value?.chair && view.value.takesVotes)
-const { data: offers, load: loadOffers } = useResource(async () =>
-  chairs.value ? (await get('/api/gatherings/{id}/vote-desk', { id })).offers : [],
+const { data: offers, load: loadOffers } = useReader(
+  async () => (chairs.value ? (await get('/api/gatherings/{id}/vote-desk', { id })).offers : []),
+  { key: () => chairs.value },
 )
 const opening = shallowRef<Partial<VoteOffer> & { topic: string }>()
 const ending = ref<'close' | 'void'>()

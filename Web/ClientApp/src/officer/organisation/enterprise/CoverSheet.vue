@@ -11,8 +11,8 @@ const emit = defineEmits<{ close: []; done: [] }>()
 const COVERING: NodeKind[] = ['committee', 'generalBranch', 'branch', 'jointBranch', 'cluster', 'grid']
 const node = shallowRef<TreeNode>()
 
-async function save(requestId: string) {
-  await changeEnterprise(props.enterprise.id, 'cover', { requestId, node: node.value!.id })
+async function save() {
+  await changeEnterprise(props.enterprise.id, 'cover', { node: node.value!.id })
   emit('done')
 }
 </script>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { changeEnterprise, type Declaration, type EnterprisePage } from './api'
-import { requestId } from '@/shared/live/ids'
 import type { DeclareMember } from '@/shared/api/schema'
 import type { Category } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
@@ -20,7 +19,6 @@ const otherCause = ref(false)
 const add = (person: DeclareMember) => changeEnterprise(props.page.enterprise.id, 'declare', person)
 const withdraw = () =>
   changeEnterprise(props.page.enterprise.id, 'withdraw', {
-    requestId: requestId(),
     id: leaving.value?.id,
     otherCause: otherCause.value,
   }).then(() => emit('done'))

@@ -1,9 +1,8 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef, watch } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
+import { useReader } from '@/shared/reading/useReader'
 import { changeEnterprise, readEnterprises, type Enterprise } from './api'
-import { refusalOf } from '@/shared/api/refusal'
 import type { NodeKind, TreeNode } from '@/officer/organisation/tree/api'
-import type { Refusal } from '@/shared/api/wire'
 import { vFault } from '@/shared/components/faults'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -16,33 +15,18 @@ const HOLDS: readonly NodeKind[] = ['committee', 'generalBranch', 'branch', 'joi
 const { t } = useFormat()
 const merges = ref(false)
 const typed = ref('')
-const hits = shallowRef<Enterprise[]>([])
 const into = ref<string>()
 const to = shallowRef<TreeNode>()
-const fault = ref<Refusal>()
+const { data, failure: fault } = useReader(
+  () => readEnterprises({ q: typed.value.trim(), state: 'active' }),
+  { typed },
+)
+const hits = computed(
+  () => data.value?.enterprises.filter((it) => it.id !== props.enterprise.id).slice(0, 10) ?? [],
+)
 
-let asked = 0
-async function search() {
-  const turn = ++asked
-  fault.value = undefined
-  try {
-    const page = await readEnterprises({ q: typed.value.trim(), state: 'active' })
-    if (turn === asked)
-      hits.value = page.enterprises.filter((it) => it.id !== props.enterprise.id).slice(0, 10)
-  } catch (error) {
-    if (turn === asked) fault.value = refusalOf(error)
-  }
-}
-onMounted(search)
-let wait = 0
-watch(typed, () => {
-  window.clearTimeout(wait)
-  wait = window.setTimeout(() => void search(), 250)
-})
-
-async function submit(requestId: string) {
+async function submit() {
   await changeEnterprise(props.enterprise.id, 'end', {
-    requestId,
     into: merges.value ? into.value : '',
     to: to.value?.id ?? '',
   })

@@ -1,12 +1,10 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
-import { changeEnterprise, readEnterprise, ruleKey, type EnterprisePage } from './api'
+import { computed, ref, shallowRef } from 'vue'
+import { useReader } from '@/shared/reading/useReader'
+import { changeEnterprise, readEnterprise, ruleKey } from './api'
 import AskButton from '@/member/elections/AskButton.vue'
-import { refusalOf } from '@/shared/api/refusal'
 import type { GrantSeat } from '@/shared/api/schema'
 import type { OrganisationAck } from '@/officer/organisation/tree/api'
-import { requestId } from '@/shared/live/ids'
-import type { Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -24,25 +22,23 @@ import SuggestionCard from './SuggestionCard.vue'
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ changed: [] }>()
 const { t, date, clock, count } = useFormat()
-const page = shallowRef<EnterprisePage>()
-const refusal = ref<Refusal>()
 const sheet = ref<'amend' | 'cover' | 'end' | 'unseat'>()
 const seating = ref(false)
 const told = shallowRef<OrganisationAck>()
 const enterprise = computed(() => page.value?.enterprise)
 const open = computed(() => !!page.value?.mayChange)
 
-async function load() {
-  refusal.value = undefined
+const {
+  data: page,
+  refusal,
+  load: reread,
+} = useReader(() => readEnterprise(props.id), { key: () => props.id })
+
+function load() {
   sheet.value = undefined
   seating.value = false
-  try {
-    page.value = await readEnterprise(props.id)
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
+  return reread()
 }
-onMounted(load)
 
 async function founded(ack: OrganisationAck) {
   told.value = ack
@@ -52,9 +48,8 @@ async function founded(ack: OrganisationAck) {
 const seat = (person: GrantSeat) => changeEnterprise(props.id, 'seat', person)
 /** What the list shows has changed with it. */
 const done = () => load().then(() => emit('changed'))
-const unseat = () => changeEnterprise(props.id, 'end-seat', { requestId: requestId() }).then(load)
-const reopen = (asked: { requestId: string }) =>
-  changeEnterprise(props.id, 'reopen', { requestId: asked.requestId }).then(done)
+const unseat = () => changeEnterprise(props.id, 'end-seat', {}).then(load)
+const reopen = () => changeEnterprise(props.id, 'reopen', {}).then(done)
 </script>
 
 <template>

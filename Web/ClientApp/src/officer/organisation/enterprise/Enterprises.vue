@@ -1,8 +1,7 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef, watch } from 'vue'
-import { readEnterprises, type Enterprise, type Enterprises } from './api'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
+import { computed, ref } from 'vue'
+import { usePaged } from '@/shared/reading/usePaged'
+import { readEnterprises } from './api'
 import Icon from '@/shared/components/Icon.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -17,48 +16,39 @@ const props = defineProps<{ id?: string }>()
 const FILTERS = ['all', 'own', 'joint', 'regional', 'seated'] as const
 const { t, count } = useFormat()
 const filter = ref<(typeof FILTERS)[number]>('all')
-const typed = ref('')
-const found = shallowRef<Enterprises>()
-const rows = shallowRef<Enterprise[]>([])
-const refusal = ref<Refusal>()
 const registering = ref(false)
 const wide = useWide(1100)
 /** Where there is room for both, the first is open until another is chosen. */
 const shown = computed(() => props.id ?? (wide.value ? rows.value[0]?.id : undefined))
-
-let asked = 0
-async function load(more = false) {
-  const turn = ++asked
-  refusal.value = undefined
-  const only = filter.value
-  try {
+const {
+  word: typed,
+  items,
+  first: found,
+  next,
+  refusal,
+  load,
+  more,
+} = usePaged(
+  async (q, from) => {
+    const only = filter.value
     const page = await readEnterprises(
       {
-        q: typed.value.trim(),
+        q,
         cover: only === 'all' || only === 'seated' ? undefined : only,
         state: only === 'all' ? undefined : 'active',
         seated: only === 'seated' || undefined,
       },
-      more ? found.value?.next : undefined,
+      from ? JSON.parse(from) : undefined,
     )
-    if (turn !== asked) return
-    rows.value = more ? [...rows.value, ...page.enterprises] : page.enterprises
-    found.value = page
-  } catch (error) {
-    if (turn === asked) refusal.value = refusalOf(error)
-  }
-}
-onMounted(() => load())
+    return { ...page, items: page.enterprises, next: page.next && JSON.stringify(page.next) }
+  },
+  { key: () => filter.value },
+)
+const rows = computed(() => items.value ?? [])
 function registered() {
   registering.value = false
   void load()
 }
-watch(filter, () => void load())
-let wait = 0
-watch(typed, () => {
-  window.clearTimeout(wait)
-  wait = window.setTimeout(() => void load(), 250)
-})
 </script>
 
 <template>
@@ -129,7 +119,7 @@ watch(typed, () => {
           </RouterLink>
         </li>
       </ul>
-      <button v-if="found?.next" type="button" class="button" @click="load(true)">
+      <button v-if="next" type="button" class="button" @click="more">
         {{ t('enterprise.more') }}
       </button>
       <RegisterSheet v-if="registering" @close="registering = false" @done="registered" />

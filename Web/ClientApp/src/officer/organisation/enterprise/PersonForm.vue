@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { isDoubtful, refusalOf } from '@/shared/api/refusal'
-import { requestId } from '@/shared/live/ids'
 import type { DeclareMember } from '@/shared/api/schema'
-import type { Category, Refusal } from '@/shared/api/wire'
+import type { Category } from '@/shared/api/wire'
 import { vFault } from '@/shared/components/faults'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { digitsOf } from '@/shared/format/number'
 import { useFormat } from '@/shared/format/useFormat'
+import { useForm } from '@/shared/forms/useForm'
 
 /** Names a person: by name and registration number, where the person has one. What was typed is sent, never shown again. */
 const props = defineProps<{
@@ -18,41 +17,25 @@ const props = defineProps<{
 const emit = defineEmits<{ done: []; close: [] }>()
 const LENGTH = 19
 const { t, term } = useFormat()
-const request = ref(requestId())
 const name = ref('')
 const number = ref('')
 const category = ref<Category>(props.categories?.[0] ?? 'full')
-const busy = ref(false)
-const refusal = ref<Refusal>()
 const digits = computed(() => digitsOf(number.value))
 const short = computed(() => digits.value.length !== LENGTH && (props.required || !!digits.value))
 
-async function submit() {
-  if (busy.value) return
-  busy.value = true
-  refusal.value = undefined
-  try {
-    await props.send({
-      requestId: request.value,
-      name: name.value.trim(),
-      number: digits.value,
-      category: category.value,
-    })
-    request.value = requestId()
-    name.value = number.value = ''
-    emit('done')
-  } catch (error) {
-    refusal.value = refusalOf(error)
-    // Another name or number is another command.
-    if (!isDoubtful(refusal.value)) request.value = requestId()
-  } finally {
-    busy.value = false
-  }
-}
+const { busy, refusal, submit, attach } = useForm(async () => {
+  await props.send({
+    name: name.value.trim(),
+    number: digits.value,
+    category: category.value,
+  })
+  name.value = number.value = ''
+  emit('done')
+})
 </script>
 
 <template>
-  <form class="stack" @submit.prevent="submit">
+  <form :ref="attach" class="stack" @submit.prevent="submit">
     <label class="field">
       <span>{{ t('enterprise.field.person') }}</span>
       <input v-model="name" class="input" maxlength="60" required data-testid="person-name" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import { useRouter } from 'vue-router'
-import { changeEnterprise, enterpriseId, registerEnterprise, type Enterprise } from './api'
+import { changeEnterprise, registerEnterprise, type Enterprise } from './api'
 import { UNIT_KINDS } from '@/officer/supervision/coverage/api'
 import type { NodeKind, TreeNode } from '@/officer/organisation/tree/api'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -14,7 +14,6 @@ const emit = defineEmits<{ close: []; done: [] }>()
 const COVERS: readonly NodeKind[] = ['committee', 'generalBranch', 'branch', 'jointBranch', 'cluster', 'grid']
 const { t } = useFormat()
 const router = useRouter()
-const id = props.enterprise?.id ?? enterpriseId()
 const name = ref(props.enterprise?.name ?? '')
 const region = ref(props.enterprise?.region ?? '')
 const industry = ref(props.enterprise?.industry ?? '')
@@ -23,9 +22,8 @@ const kind = ref(props.enterprise?.kind ?? 'company')
 const large = ref(props.enterprise?.large ?? false)
 const node = shallowRef<TreeNode>()
 
-async function submit(requestId: string) {
+async function submit() {
   const fields = {
-    requestId,
     name: name.value.trim(),
     region: region.value.trim(),
     industry: industry.value.trim(),
@@ -34,9 +32,9 @@ async function submit(requestId: string) {
     large: large.value,
   }
   if (props.enterprise) {
-    await changeEnterprise(id, 'amend', fields)
+    await changeEnterprise(props.enterprise.id, 'amend', fields)
   } else {
-    await registerEnterprise({ ...fields, id, node: node.value!.id })
+    const { id } = await registerEnterprise({ ...fields, node: node.value!.id })
     await router.push(`/org/enterprises/${id}`)
   }
   emit('done')
@@ -48,6 +46,7 @@ async function submit(requestId: string) {
     :title="t(props.enterprise ? 'enterprise.amend' : 'enterprise.register')"
     :confirm="t('act.save')"
     testid="enterprise-submit"
+    :draft="!enterprise"
     :run="submit"
     @close="emit('close')"
   >

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import { changeEnterprise, ruleKey, type EnterprisePage } from './api'
-import { refusalOf } from '@/shared/api/refusal'
 import { foundNode, readPlace, type LineStep, type OrganisationAck } from '@/officer/organisation/tree/api'
-import type { Refusal } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -20,36 +19,29 @@ const acts = computed(
 const open = ref(false)
 const parent = ref<LineStep>()
 const name = ref('')
-const refusal = ref<Refusal>()
 
-async function prepare() {
-  refusal.value = undefined
+const { refusal, submit: prepare } = useCommand(async () => {
   const { enterprise } = props.page
-  try {
-    if (advice.value !== 'joinJoint') {
-      const { line } = await readPlace(enterprise.node)
-      // A branch stands below a committee, a general branch, a cluster or a grid: the nearest on the way up.
-      parent.value = [...line]
-        .reverse()
-        .find((it) => ['committee', 'generalBranch', 'cluster', 'grid'].includes(it.kind))
-      name.value =
-        advice.value === 'ownBranch'
-          ? `${enterprise.name}党支部`
-          : `${enterprise.region || enterprise.name}联合党支部`
-    }
-    open.value = true
-  } catch (error) {
-    refusal.value = refusalOf(error)
+  if (advice.value !== 'joinJoint') {
+    const { line } = await readPlace(enterprise.node)
+    // A branch stands below a committee, a general branch, a cluster or a grid: the nearest on the way up.
+    parent.value = [...line]
+      .reverse()
+      .find((it) => ['committee', 'generalBranch', 'cluster', 'grid'].includes(it.kind))
+    name.value =
+      advice.value === 'ownBranch'
+        ? `${enterprise.name}党支部`
+        : `${enterprise.region || enterprise.name}联合党支部`
   }
-}
+  open.value = true
+})
 
-async function run(request: string) {
+async function run() {
   const { enterprise } = props.page
   const ack =
     advice.value === 'joinJoint'
-      ? await changeEnterprise(enterprise.id, 'cover', { requestId: request, node: suggestion.value.node })
+      ? await changeEnterprise(enterprise.id, 'cover', { node: suggestion.value.node })
       : await foundNode({
-          requestId: request,
           kind: advice.value === 'ownBranch' ? 'branch' : 'jointBranch',
           name: name.value.trim(),
           parent: parent.value?.id ?? '',

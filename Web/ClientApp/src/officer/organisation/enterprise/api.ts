@@ -1,6 +1,5 @@
 import { type Asked, get, post } from '@/shared/api/http'
 import type { PageMark, RegisterEnterprise } from '@/shared/api/schema'
-import { randomId } from '@/shared/live/ids'
 
 export type {
   DeclaredMember as Declaration,
@@ -33,9 +32,6 @@ export const changeEnterprise = (
   verb: EnterpriseVerb,
   asked: Asked<`/api/enterprises/{id}/${EnterpriseVerb}`>,
 ) => post(`/api/enterprises/{id}/${verb}`, asked, { id })
-
-/** Chosen by the device, so that a registration sent twice is one. */
-export const enterpriseId = () => `e-${randomId()}`
 
 /** `unit.own-branch` as the words name it: `ownBranch`. */
 export const ruleKey = (rule: string) =>

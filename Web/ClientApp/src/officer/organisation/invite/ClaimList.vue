@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import { compareNames } from '@/shared/pages/names'
 import type { ClaimLine } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import { decide, matching, mayConfirm } from './claims'
 
@@ -18,13 +18,12 @@ const lines = computed(() =>
   [...props.claims].sort((a, b) => a.verdict.localeCompare(b.verdict) || compareNames(a.name, b.name)),
 )
 let chosen: [claims: ClaimLine[], confirm: boolean]
-const { busy, refusal, submit, renew } = useSubmit((requestId) =>
-  decide(props.node, requestId, ...chosen).finally(() => emit('changed')),
+const { busy, refusal, submit } = useCommand(() =>
+  decide(props.node, ...chosen).finally(() => emit('changed')),
 )
 function answer(claims: ClaimLine[], confirm: boolean) {
   if (busy.value) return
   chosen = [claims, confirm]
-  renew()
   return submit()
 }
 </script>

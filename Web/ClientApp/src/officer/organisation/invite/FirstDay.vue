@@ -2,8 +2,8 @@
 import { computed, ref } from 'vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Seats from '@/shared/components/Seats.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { deviceStorage } from '@/shared/storage'
 import { decide, matching } from './claims'
 import CopyButton from './CopyButton.vue'
@@ -41,9 +41,7 @@ const waiting = computed(() =>
   }),
 )
 const page = computed(() => `/org/invite?node=${props.node}`)
-const { busy, refusal, submit } = useSubmit((requestId) =>
-  decide(props.node, requestId, ready.value, true).finally(load),
-)
+const { busy, refusal, submit } = useCommand(() => decide(props.node, ready.value, true).finally(load))
 function putAway() {
   deviceStorage.setItem(key, '1')
   isPutAway.value = true

@@ -7,7 +7,7 @@ import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import AddressNote from './AddressNote.vue'
 import CopyButton from './CopyButton.vue'
 import { saveQrPicture } from './qrPicture'
@@ -22,7 +22,7 @@ const {
   data: code,
   refusal,
   load,
-} = useLoaded(() => post('/api/nodes/{id}/group-code', { renew }, { id }).finally(() => (renew = false)))
+} = useReader(() => post('/api/nodes/{id}/group-code', { renew }, { id }).finally(() => (renew = false)))
 const link = computed(() => `${props.joining.address.origin}/join/group#${code.value?.secret}`)
 const until = computed(() => (code.value ? t('invite.until', { day: dayOnly(code.value.until) }) : ''))
 const save = () =>

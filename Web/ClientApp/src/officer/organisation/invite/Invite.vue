@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import OwnNumber from '@/public/organisation/join/OwnNumber.vue'
 import { get } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import AddressNote from './AddressNote.vue'
@@ -22,14 +22,16 @@ const route = useRoute()
 const session = useSession()
 const node = computed(() => String(route.query.node ?? session.keeps ?? session.me?.node))
 const { data: joining, refusal, load } = useJoining(() => node.value)
-const invitees = useLoaded(async () => ({
-  node: node.value,
-  ...(await get('/api/nodes/{id}/invitees', { id: node.value })),
-}))
+const invitees = useReader(
+  async () => ({
+    node: node.value,
+    ...(await get('/api/nodes/{id}/invitees', { id: node.value })),
+  }),
+  { key: () => node.value },
+)
 const sharing = ref(false)
 const fault = computed(() => refusal.value ?? invitees.refusal.value)
 const retry = () => Promise.all([load(), invitees.load()])
-watch(node, () => route.name === 'org-invite' && invitees.load())
 </script>
 
 <template>

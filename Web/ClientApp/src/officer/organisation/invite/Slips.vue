@@ -3,8 +3,8 @@ import { computed, nextTick, ref, shallowRef, watch } from 'vue'
 import { post } from '@/shared/api/http'
 import type { Invitee, InviteesView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { inNameOrder } from '@/shared/pages/people'
 import SlipSheet from './SlipSheet.vue'
 
@@ -30,7 +30,7 @@ watch(
   (people) => (chosen.value = people.filter((it) => !it.slipUntil).map((it) => it.member)),
   { immediate: true },
 )
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit } = useCommand(async () => {
   isNoneChosen.value = !chosen.value.length
   if (isNoneChosen.value) return
   const people = props.invitees.people.filter((it) => chosen.value.includes(it.member))

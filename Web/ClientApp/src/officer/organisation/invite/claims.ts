@@ -10,9 +10,5 @@ export const matching = (claims: ClaimLine[]) =>
 
 export const mayConfirm = (claim: ClaimLine) => claim.verdict === 'matches' || claim.verdict === 'noPhone'
 
-export const decide = (id: string, requestId: string, claims: ClaimLine[], confirm: boolean) =>
-  post(
-    '/api/nodes/{id}/claims',
-    { requestId, claims: claims.slice(0, AT_ONCE).map((it) => it.id), confirm },
-    { id },
-  )
+export const decide = (id: string, claims: ClaimLine[], confirm: boolean) =>
+  post('/api/nodes/{id}/claims', { claims: claims.slice(0, AT_ONCE).map((it) => it.id), confirm }, { id })

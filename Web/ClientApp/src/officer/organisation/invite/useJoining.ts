@@ -1,14 +1,13 @@
-import { onUnmounted, watch } from 'vue'
-import { get } from '@/shared/api/http'
+import { onUnmounted } from 'vue'
 import { useNotice } from '@/shared/live/useNotice'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** When a whole group chat answers at once, one reading serves many. */
 const GATHER_MS = 500
 
 /** How far an organisation has got, read again as people join or ask. */
 export function useJoining(node: () => string) {
-  const loaded = useLoaded(() => get('/api/nodes/{id}/joining', { id: node() }))
+  const loaded = useGet('/api/nodes/{id}/joining', () => ({ id: node() }))
   let timer: ReturnType<typeof setTimeout> | undefined
   useNotice(['invitations'], () => {
     timer ??= setTimeout(() => {
@@ -16,7 +15,6 @@ export function useJoining(node: () => string) {
       void loaded.load()
     }, GATHER_MS)
   })
-  watch(node, loaded.load)
   onUnmounted(() => clearTimeout(timer))
   return loaded
 }

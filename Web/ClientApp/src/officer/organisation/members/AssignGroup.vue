@@ -1,42 +1,43 @@
 <script setup lang="ts">
-import { ref, shallowRef } from 'vue'
-import { foundNode, readTree, type TreeNode } from '@/officer/organisation/tree/api'
+import { ref, watch } from 'vue'
+import { foundNode, readTree } from '@/officer/organisation/tree/api'
 import { post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
 import type { RosterOutcome } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import TextField from '@/shared/pages/TextField.vue'
+import { useReader } from '@/shared/reading/useReader'
 
 /** Puts the chosen people into a group of their branch, which may be a new one. */
 const props = defineProps<{ branch: string; members: string[]; names: string }>()
 const emit = defineEmits<{ done: [outcome: RosterOutcome] }>()
 const NEW = 'new'
-const groups = shallowRef<TreeNode[]>()
-const refusal = ref<Refusal>()
 const group = ref('')
 const name = ref('')
 
-async function begin() {
-  groups.value = refusal.value = undefined
+const {
+  data: groups,
+  refusal,
+  load,
+} = useReader(async () => (await readTree(props.branch)).nodes.filter((it) => it.kind === 'group'), {
+  key: () => props.branch,
+  when: () => false,
+})
+watch(groups, (all) => all && (group.value = all[0]?.id ?? NEW))
+
+function begin() {
+  groups.value = undefined
   name.value = ''
-  try {
-    groups.value = (await readTree(props.branch)).nodes.filter((it) => it.kind === 'group')
-    group.value = groups.value[0]?.id ?? NEW
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
+  void load()
 }
-async function assign(requestId: string) {
+async function assign() {
   const founded = {
-    requestId: `${requestId}-g`,
     kind: 'group',
     name: name.value,
     parent: props.branch,
   } as const
   const id = group.value === NEW ? (await foundNode(founded)).id : group.value
-  emit('done', await post('/api/roster/group', { requestId, members: props.members, group: id }))
+  emit('done', await post('/api/roster/group', { members: props.members, group: id }))
 }
 </script>
 

@@ -1,37 +1,27 @@
 <script setup lang="ts">
-import { ref, shallowRef, watch } from 'vue'
+import { ref } from 'vue'
 import { get } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { BirthdaysView } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
 import { useDeskNode } from '@/officer/organisation/offices/useDeskNode'
+import { useReader } from '@/shared/reading/useReader'
 
 /** Whom the branch congratulates in a month, so that nobody's day is forgotten. */
 const { t, monthOf } = useFormat()
 const desk = useDeskNode()
 const month = ref<number>()
-const page = shallowRef<BirthdaysView>()
-const refusal = ref<Refusal>()
-let asked = 0
 
-async function load() {
-  const mine = ++asked
-  if (!desk.node.value) return
-  try {
-    const found = await get('/api/nodes/{id}/birthdays', { id: desk.node.value, month: month.value })
-    if (mine !== asked) return
-    page.value = found
-    refusal.value = undefined
-  } catch (error) {
-    if (mine === asked) refusal.value = refusalOf(error)
-  }
-}
-watch([desk.node, month], load)
+const {
+  data: page,
+  refusal,
+  load,
+} = useReader(() => get('/api/nodes/{id}/birthdays', { id: desk.node.value, month: month.value }), {
+  key: () => [desk.node.value, month.value],
+  when: () => desk.node.value,
+})
 </script>
 
 <template>

@@ -7,24 +7,25 @@ import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useResource } from '@/shared/pages/requests'
-import { useList } from '@/shared/pages/useList'
+import { useGet } from '@/shared/reading/useGet'
+import { usePaged } from '@/shared/reading/usePaged'
+import { useReader } from '@/shared/reading/useReader'
 import ImportLine from './ImportLine.vue'
 
 /** What waits for the reader's confirmation; for those who keep the roster also its imports and all its changes. */
 const { nodes, node } = useDeskNode()
-const waiting = useResource(() => get('/api/roster/waiting'))
-const imports = useResource(
+const waiting = useGet('/api/roster/waiting')
+const imports = useReader(
   async () => (node.value ? get('/api/nodes/{id}/imports', { id: node.value }) : []),
-  [node],
+  { key: () => node.value },
 )
-const { items, next, refusal, load, more } = useList(
+const { items, next, refusal, load, more } = usePaged(
   async (_, from) => {
     if (!node.value) return { items: [] }
     const page = await get('/api/nodes/{id}/roster-changes', { id: node.value, offset: Number(from ?? 0) })
     return { items: page.changes, next: page.next?.toString() }
   },
-  [node],
+  { key: () => node.value },
 )
 const mine = computed(() => waiting.data.value)
 const others = computed(() => items.value?.filter((it) => !mine.value?.some((one) => one.id === it.id)))

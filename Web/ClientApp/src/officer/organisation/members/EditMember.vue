@@ -51,8 +51,8 @@ function begin() {
   reason.value = ''
   inDoubt.value = []
 }
-async function save(requestId: string) {
-  const asked = { requestId, ...edits.value, reason: reason.value }
+async function save() {
+  const asked = { ...edits.value, reason: reason.value }
   try {
     emit('done', await post('/api/members/{id}/edit', asked, { id: props.file.person.member }))
   } catch (error) {

@@ -4,7 +4,6 @@ import type { Target } from '@/member/registry/transfer/api'
 import TargetPicker from '@/member/registry/transfer/TargetPicker.vue'
 import { post } from '@/shared/api/http'
 import type { EndReason, RosterOutcome } from '@/shared/api/schema'
-import { transferId } from '@/shared/live/ids'
 import ActButton from '@/shared/pages/ActButton.vue'
 import TextField from '@/shared/pages/TextField.vue'
 import { today } from './today'
@@ -25,26 +24,23 @@ const why = ref<EndReason | 'inside'>('transferredOut')
 const day = ref('')
 const reason = ref('')
 const target = shallowRef<Target>()
-let id = ''
 
 function begin() {
   why.value = 'transferredOut'
   day.value = today()
   reason.value = ''
   target.value = undefined
-  id = transferId()
 }
-async function end(requestId: string) {
+async function end() {
   const { members } = props
   if (why.value === 'inside') {
-    const asked = { requestId, id, target: target.value!.id, reason: 'other', note: reason.value } as const
-    await post('/api/members/{id}/transfer', asked, { id: members[0]! })
+    const asked = { target: target.value!.id, reason: 'other', note: reason.value } as const
+    const { id } = await post('/api/members/{id}/transfer', asked, { id: members[0]! })
     emit('transferred', id)
   } else {
     emit(
       'done',
       await post('/api/roster/end', {
-        requestId,
         members,
         why: why.value,
         day: day.value,

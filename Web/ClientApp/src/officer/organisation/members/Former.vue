@@ -8,26 +8,25 @@ import { useFormat } from '@/shared/format/useFormat'
 import ActButton from '@/shared/pages/ActButton.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 
 /** Those whose membership here has ended, and the way back for an ending that was a mistake. */
 const { t, date } = useFormat()
 const desk = useDeskNode()
-const { items, next, refusal, load, more } = useList(
+const { items, next, refusal, load, more } = usePaged(
   async (_, from) => {
     const id = desk.node.value
     if (!id) return { items: [] }
     const page = await get('/api/nodes/{id}/former-members', { id, offset: Number(from ?? 0) })
     return { items: page.people, next: page.next?.toString() }
   },
-  [desk.node],
+  { key: () => desk.node.value },
 )
 const lineOf = (it: FormerMember) =>
   [t('roll.ended', { why: t(`roll.why.${it.why}`), day: date(it.day ?? it.at) }), it.nodeName, it.reason]
     .filter(Boolean)
     .join(' · ')
-const restore = (id: string) => (requestId: string) =>
-  post('/api/roster/changes/{id}/undo', { requestId }, { id })
+const restore = (id: string) => () => post('/api/roster/changes/{id}/undo', {}, { id })
 </script>
 
 <template>

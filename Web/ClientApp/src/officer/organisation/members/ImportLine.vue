@@ -1,22 +1,19 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef } from 'vue'
+import { computed, ref } from 'vue'
 import { get, post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { ImportPreview, RecentImport, RosterOutcome } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
+import type { RecentImport, RosterOutcome } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import ActButton from '@/shared/pages/ActButton.vue'
 import { nameOf } from '@/shared/pages/people'
+import { useReader } from '@/shared/reading/useReader'
 
 /** One import, and the way to undo it: first what that would do. */
 const props = defineProps<{ it: RecentImport }>()
 const emit = defineEmits<{ done: [outcome: RosterOutcome] }>()
 const NAMED_MOST = 50
 const { t, count, dayClock } = useFormat()
-const preview = shallowRef<ImportPreview>()
-const refusal = ref<Refusal>()
 const remove = ref<string[]>([])
 const going = computed(() => preview.value?.people.filter((one) => !one.stays) ?? [])
 const undecided = computed(() => preview.value?.people.filter((one) => one.stays) ?? [])
@@ -37,20 +34,22 @@ const valuesThat = (goBack: boolean) =>
     .map((one) => `${nameOf(one) || t('roll.withheld')} ${t(`roll.kinds.${one.kind}`)}`)
     .join(t('members.separator'))
 
-async function begin() {
-  preview.value = refusal.value = undefined
+const {
+  data: preview,
+  refusal,
+  load,
+} = useReader(() => get('/api/roster/imports/{id}', { id: props.it.id }), {
+  key: () => props.it.id,
+  when: () => false,
+})
+
+function begin() {
+  preview.value = undefined
   remove.value = []
-  try {
-    preview.value = await get('/api/roster/imports/{id}', { id: props.it.id })
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
+  void load()
 }
-async function undo(requestId: string) {
-  emit(
-    'done',
-    await post('/api/roster/imports/{id}/undo', { requestId, remove: remove.value }, { id: props.it.id }),
-  )
+async function undo() {
+  emit('done', await post('/api/roster/imports/{id}/undo', { remove: remove.value }, { id: props.it.id }))
 }
 </script>
 

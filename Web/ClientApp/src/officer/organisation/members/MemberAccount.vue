@@ -1,22 +1,22 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { MemberLine } from '@/member/organisation/rights/api'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** What on a member's file decides how they sign in. */
 const props = defineProps<{ person: MemberLine }>()
 const id = props.person.member
-const { data, refusal, load } = useLoaded(() => get('/api/members/{id}/account', { id }))
+const { data, refusal, load } = useGet('/api/members/{id}/account', () => ({ id }))
 const typed = ref<string>()
 const removing = ref(false)
 const remove = () => post('/api/members/{id}/factors/remove', {}, { id }).then(() => load())
 
-async function save(requestId: string) {
-  await post('/api/members/{id}/staff-number', { requestId, staffNumber: typed.value ?? '' }, { id })
+async function save() {
+  await post('/api/members/{id}/staff-number', { staffNumber: typed.value ?? '' }, { id })
   typed.value = undefined
   await load()
 }

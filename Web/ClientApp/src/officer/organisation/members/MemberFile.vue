@@ -12,8 +12,8 @@ import Avatar from '@/shared/components/Avatar.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import Pending from '@/shared/pages/Pending.vue'
-import { useResource } from '@/shared/pages/requests'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import EditMember from './EditMember.vue'
 import MemberAccount from './MemberAccount.vue'
@@ -26,18 +26,18 @@ import RosterActions from './RosterActions.vue'
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ close: []; edited: []; removed: [outcome: RosterOutcome] }>()
 const { t, term, date } = useFormat()
-const { data: file, refusal, load } = useLoaded(() => get('/api/members/{id}/file', { id: props.id }))
+const { data: file, refusal, load } = useGet('/api/members/{id}/file', () => ({ id: props.id }))
 /** A 党务干事 sees neither the development nor the account. */
 const { keeps } = useSession()
 const {
   data: way,
   refusal: wayRefusal,
   load: loadWay,
-} = useLoaded(async () => (keeps ? readFile(props.id) : undefined))
-const { data: history } = useResource(
+} = useReader(async () => (keeps ? readFile(props.id) : undefined), { key: () => props.id })
+const { data: history } = useReader(
   async () =>
     file.value && get('/api/nodes/{id}/roster-changes', { id: file.value.person.node, member: props.id }),
-  [file],
+  { key: () => file.value },
 )
 const outcome = shallowRef<RosterOutcome>()
 

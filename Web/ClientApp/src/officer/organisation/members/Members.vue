@@ -12,8 +12,8 @@ import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useResource } from '@/shared/pages/requests'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
+import { useReader } from '@/shared/reading/useReader'
 import ImportLine from './ImportLine.vue'
 import MemberFile from './MemberFile.vue'
 import { inRosterOrder } from './order'
@@ -29,7 +29,7 @@ const desk = useDeskNode()
 const beside = useWide(1100)
 const sharedPhone = ref(false)
 const notJoined = ref(false)
-const { word, items, next, refusal, load, more } = useList(
+const { word, items, next, refusal, load, more } = usePaged(
   async (words, after) => {
     const node = desk.node.value
     if (!node) return { items: [] }
@@ -38,7 +38,7 @@ const { word, items, next, refusal, load, more } = useList(
     const page = await findMembers(node, words ?? '', after, sharedPhone.value, notJoined.value)
     return { items: page.lines, next: page.next }
   },
-  [desk.node, sharedPhone, notJoined],
+  { key: () => [desk.node.value, sharedPhone.value, notJoined.value] },
 )
 const whyNone = computed(() => {
   if (word.value.trim()) return 'nobody'
@@ -52,9 +52,9 @@ const show = (member?: string) =>
 
 /** A fresh import stands above the roster, where its mistakes show. Older ones are among the changes. */
 const FRESH_MS = 3 * 86_400_000
-const imports = useResource(
+const imports = useReader(
   async () => (desk.node.value ? get('/api/nodes/{id}/imports', { id: desk.node.value }) : []),
-  [desk.node],
+  { key: () => desk.node.value },
 )
 const fresh = computed(() =>
   imports.data.value?.slice(0, 1).find((it) => !it.undoneAt && serverNow() - it.at < FRESH_MS),

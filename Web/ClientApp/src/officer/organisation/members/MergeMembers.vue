@@ -28,12 +28,9 @@ function begin() {
   kept.value = (inUse.value[0] ?? props.pair.find((it) => it.roles?.length) ?? props.pair[0]!).member
   reason.value = ''
 }
-async function merge(requestId: string) {
+async function merge() {
   const id = props.pair.find((it) => it.member !== kept.value)!.member
-  emit(
-    'done',
-    await post('/api/members/{id}/merge', { requestId, into: kept.value, reason: reason.value }, { id }),
-  )
+  emit('done', await post('/api/members/{id}/merge', { into: kept.value, reason: reason.value }, { id }))
 }
 </script>
 

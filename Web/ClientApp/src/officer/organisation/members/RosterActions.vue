@@ -30,8 +30,8 @@ const names = computed(() => {
     : named
 })
 
-async function remove(requestId: string) {
-  emit('done', await post('/api/roster/remove', { requestId, members: members.value, reason: reason.value }))
+async function remove() {
+  emit('done', await post('/api/roster/remove', { members: members.value, reason: reason.value }))
 }
 </script>
 

@@ -30,9 +30,8 @@ const replaced = computed(() =>
 )
 const action = computed(() => t(replaced.value ? 'offices.replace' : 'offices.appoint'))
 
-async function submit(requestId: string) {
+async function submit() {
   await appoint(props.offices.node, {
-    requestId,
     member: person.value!.member,
     role: role.value!,
     years: years.value,

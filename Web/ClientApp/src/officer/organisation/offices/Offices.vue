@@ -1,21 +1,13 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
 import { useRoute } from 'vue-router'
-import { refusalOf } from '@/shared/api/refusal'
-import {
-  endOffice,
-  readDueOffices,
-  readOffices,
-  type OfficeLine,
-  type Offices,
-} from '@/member/organisation/rights/api'
-import { requestId } from '@/shared/live/ids'
-import type { Refusal } from '@/shared/api/wire'
+import { endOffice, readDueOffices, readOffices, type OfficeLine } from '@/member/organisation/rights/api'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import OtherCause from '@/officer/supervision/contacts/OtherCause.vue'
 import AppointSheet from './AppointSheet.vue'
@@ -30,9 +22,6 @@ import PageTitle from '@/shared/pages/PageTitle.vue'
 const { t, term, date } = useFormat()
 const session = useSession()
 const desk = useDeskNode()
-const offices = shallowRef<Offices>()
-const due = shallowRef<OfficeLine[]>([])
-const refusal = ref<Refusal>()
 /** The post that the form begins with; empty for the first. */
 const appointing = ref(useRoute().query.appoint?.toString())
 const correcting = shallowRef<OfficeLine>()
@@ -40,26 +29,16 @@ const open = shallowRef<OfficeLine>()
 const wide = useWide(1100)
 /** Where there is room for both, the first is open until another is chosen. */
 const shown = computed(() => open.value ?? (wide.value ? offices.value?.running[0] : undefined))
-const ending = shallowRef<{ line: OfficeLine; request: string }>()
+const ending = shallowRef<OfficeLine>()
 const mayAppoint = computed(() => !!offices.value?.may.length)
 
-async function load() {
-  if (!desk.node.value) return
-  const id = desk.node.value
-  try {
-    const [read, soon] = await Promise.all([readOffices(id), readDueOffices()])
-    if (id !== desk.node.value) return
-    offices.value = read
-    due.value = soon.lines
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-watch(desk.node, () => {
-  offices.value = open.value = undefined
-  void load()
-})
+const { data, refusal, load } = useReader(
+  async () => (desk.node.value ? Promise.all([readOffices(desk.node.value), readDueOffices()]) : undefined),
+  { key: () => desk.node.value },
+)
+const offices = computed(() => data.value?.[0])
+const due = computed(() => data.value?.[1].lines ?? [])
+watch(desk.node, () => (open.value = undefined))
 useNodeNotices(() => (desk.node.value ? [desk.node.value] : []), ['offices', 'me'], load)
 
 const until = (it: OfficeLine) =>
@@ -68,9 +47,8 @@ const mayEnd = (line: OfficeLine) =>
   line.member === session.me?.member || !!offices.value?.may.includes(line.role)
 const otherCause = ref(false)
 const end = async (reason: string) => {
-  const { line, request } = ending.value!
+  const line = ending.value!
   await endOffice(line.node, {
-    requestId: request,
     member: line.member,
     role: line.role,
     reason,
@@ -197,7 +175,7 @@ async function changed() {
           type="button"
           class="button"
           data-testid="office-end"
-          @click="ending = { line: shown, request: requestId() }"
+          @click="ending = shown"
         >
           {{ t(shown.member === session.me?.member ? 'offices.resign' : 'offices.dismiss') }}
         </button>
@@ -214,9 +192,9 @@ async function changed() {
     <TermSheet v-if="correcting" :line="correcting" @close="correcting = undefined" @done="changed" />
     <ConfirmSheet
       v-if="ending"
-      :title="t(ending.line.member === session.me?.member ? 'offices.resign' : 'offices.dismiss')"
-      :text="`${ending.line.name} · ${term('role', ending.line.role)}`"
-      :ask="ending.line.member === session.me?.member ? undefined : t('offices.reason')"
+      :title="t(ending.member === session.me?.member ? 'offices.resign' : 'offices.dismiss')"
+      :text="`${ending.name} · ${term('role', ending.role)}`"
+      :ask="ending.member === session.me?.member ? undefined : t('offices.reason')"
       :limit="200"
       :confirm="t('offices.confirm')"
       :run="end"

@@ -1,35 +1,29 @@
 <script setup lang="ts">
-import { ref, shallowRef, useTemplateRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
+import { ref, useTemplateRef } from 'vue'
 import { findMembers, type MemberLine } from '@/member/organisation/rights/api'
-import type { Refusal } from '@/shared/api/wire'
 import { vFault } from '@/shared/components/faults'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { inNameOrder, nameOf } from '@/shared/pages/people'
+import { useReader } from '@/shared/reading/useReader'
 
 /** Finds a person of the organisation by name; each look is on record, so nothing is looked up before it is asked for. */
 const props = defineProps<{ node: string }>()
 const model = defineModel<MemberLine | undefined>({ required: true })
 const { t, term } = useFormat()
 const words = ref('')
-const lines = shallowRef<MemberLine[]>()
-const busy = ref(false)
-const refusal = ref<Refusal>()
 
 const field = useTemplateRef<HTMLInputElement>('field')
-async function search() {
-  if (!words.value.trim()) return void field.value!.reportValidity()
-  busy.value = true
-  refusal.value = undefined
-  try {
-    lines.value = inNameOrder((await findMembers(props.node, words.value.trim())).lines)
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
+const {
+  data: lines,
+  busy,
+  failure: refusal,
+  load,
+} = useReader(async () => inNameOrder((await findMembers(props.node, words.value.trim())).lines), {
+  key: () => props.node,
+  when: () => false,
+})
+const search = () => (words.value.trim() ? load() : field.value!.reportValidity())
 </script>
 
 <template>

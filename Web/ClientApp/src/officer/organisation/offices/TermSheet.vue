@@ -17,8 +17,8 @@ const beganOn = ref(props.line.beganOn ?? toField(since).slice(0, 10))
 const yearOf = (day: string) => Number(day.slice(0, 4))
 const years = ref((until && yearOf(toField(until)) - yearOf(beganOn.value)) || USUAL_YEARS)
 
-async function submit(requestId: string) {
-  const asked = { requestId, member, role, beganOn: beganOn.value, years: years.value }
+async function submit() {
+  const asked = { member, role, beganOn: beganOn.value, years: years.value }
   await post('/api/nodes/{id}/offices/term', asked, { id: node })
   emit('done')
   emit('close')

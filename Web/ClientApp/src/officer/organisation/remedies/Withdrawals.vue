@@ -6,19 +6,20 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { i18n } from '@/shared/i18n'
-import { requestId } from '@/shared/live/ids'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 
 /** What was decided about a member and the reader may withdraw: all of it, or `only` one kind. */
 const props = defineProps<{ member: string; only?: WithdrawableDecision['kind'] }>()
 const emit = defineEmits<{ done: [] }>()
 const { t, date } = useFormat()
-const { data, refusal, load } = useLoaded(async () =>
-  (await get('/api/members/{id}/decisions', { id: props.member })).decisions.filter(
-    (it) => !props.only || it.kind === props.only,
-  ),
+const { data, refusal, load } = useReader(
+  async () =>
+    (await get('/api/members/{id}/decisions', { id: props.member })).decisions.filter(
+      (it) => !props.only || it.kind === props.only,
+    ),
+  { key: () => [props.member, props.only] },
 )
-const asked = shallowRef<{ decision: WithdrawableDecision; request: string }>()
+const asked = shallowRef<WithdrawableDecision>()
 
 /** Where `what` is a word of the program and no name, it is put into the reader's language. */
 function titleOf({ kind, what }: WithdrawableDecision) {
@@ -29,12 +30,8 @@ function titleOf({ kind, what }: WithdrawableDecision) {
 }
 
 async function withdraw(reason: string) {
-  const { decision, request } = asked.value!
-  await post(
-    '/api/members/{id}/decisions/withdraw',
-    { requestId: request, key: decision.key, reason },
-    { id: props.member },
-  )
+  const decision = asked.value!
+  await post('/api/members/{id}/decisions/withdraw', { key: decision.key, reason }, { id: props.member })
   await load()
   emit('done')
 }
@@ -49,12 +46,7 @@ async function withdraw(reason: string) {
           {{ titleOf(it) }}
           <p class="small quiet">{{ date(it.at) }}</p>
         </div>
-        <button
-          type="button"
-          class="button slim"
-          :data-testid="`withdraw-${it.kind}`"
-          @click="asked = { decision: it, request: requestId() }"
-        >
+        <button type="button" class="button slim" :data-testid="`withdraw-${it.kind}`" @click="asked = it">
           {{ t('remedies.withdraw') }}<span class="sr-only">{{ titleOf(it) }}</span>
         </button>
       </li>
@@ -63,8 +55,8 @@ async function withdraw(reason: string) {
   <RefusalNote :refusal="refusal" />
   <ConfirmSheet
     v-if="asked"
-    :title="titleOf(asked.decision)"
-    :text="t(asked.decision.kind === 'step' ? 'remedies.stepLine' : 'remedies.line')"
+    :title="titleOf(asked)"
+    :text="t(asked.kind === 'step' ? 'remedies.stepLine' : 'remedies.line')"
     :ask="t('remedies.reason')"
     :confirm="t('remedies.withdraw')"
     :run="withdraw"

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import type { SetupOrganisation } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useForm } from '@/shared/forms/useForm'
 import type { SetupApi } from './api'
 
 /** The organisation's name and kind. The kind follows the name until it is chosen. */
@@ -17,7 +17,7 @@ const isChosen = ref(false)
 const follow = () =>
   isChosen.value ||
   (kind.value = COMMITTEE.test(name.value) && !BRANCH.test(name.value) ? 'committee' : 'branch')
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit, attach } = useForm(async () => {
   await props.api.name({ name: name.value, kind: kind.value })
   emit('done')
 })
@@ -28,7 +28,7 @@ const { busy, refusal, submit } = useSubmit(async () => {
     <h1>{{ $t('setup.organisation.title') }}</h1>
     <p class="quiet">{{ $t('setup.organisation.line') }}</p>
   </header>
-  <form class="card main stack" @submit.prevent="submit">
+  <form :ref="attach" class="card main stack" @submit.prevent="submit">
     <label class="field">
       <span>{{ $t('setup.organisation.name') }}</span>
       <input

@@ -5,8 +5,8 @@ import { useEntry } from '@/public/organisation/join/useEntry'
 import type { FirstCandidate, SetupOrganisation } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
-import { useList } from '@/shared/pages/useList'
+import { useForm } from '@/shared/forms/useForm'
+import { usePaged } from '@/shared/reading/usePaged'
 import type { SetupApi } from './api'
 
 /** Who is the first secretary, and their password. Whom the roster names is chosen already. */
@@ -18,7 +18,7 @@ const {
   word,
   items,
   refusal: fault,
-} = useList(async (q) => ({ items: [...(await props.api.candidates(q)).people] }))
+} = usePaged(async (q) => ({ items: [...(await props.api.candidates(q)).people] }))
 const chosen = shallowRef<FirstCandidate>()
 const named = shallowRef<FirstCandidate>()
 const isChoosing = ref(true)
@@ -33,7 +33,7 @@ watch(
   { once: true },
 )
 const isMissing = ref(false)
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit, attach } = useForm(async () => {
   isMissing.value = !chosen.value
   if (!chosen.value) return
   await props.api.finish({ member: chosen.value.member, password: password.value, device })
@@ -47,7 +47,7 @@ const { busy, refusal, submit } = useSubmit(async () => {
     <p class="quiet">{{ $t('setup.secretary.line', { name: organisation.name, n: people }) }}</p>
   </header>
   <Loading v-if="!items && !fault" :rows="5" />
-  <form v-else class="card main stack" @submit.prevent="submit">
+  <form v-else :ref="attach" class="card main stack" @submit.prevent="submit">
     <template v-if="isChoosing">
       <label class="field">
         <span>{{ $t('setup.secretary.find') }}</span>

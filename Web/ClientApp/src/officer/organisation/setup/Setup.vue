@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import SetupSteps from '@/officer/organisation/invite/SetupSteps.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { usePrefs } from '@/shared/stores/prefs'
 import { setupApi } from './api'
 import OrganisationStep from './OrganisationStep.vue'
@@ -17,7 +17,7 @@ const route = useRoute()
 const prefs = usePrefs()
 // A terminal may hand over what follows the link, too.
 const api = computed(() => setupApi(/^#([\w-]*)/.exec(route.hash)?.[1] ?? ''))
-const { data: progress, refusal, load } = useLoaded(() => api.value.progress())
+const { data: progress, refusal, load } = useReader(() => api.value.progress())
 /** A step that is taken again. */
 const back = ref<'organisation' | 'roster'>()
 const step = computed(

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { certificateApi } from '@/admin/admin/https/api'
 import SpeakersCard from '@/admin/admin/https/SpeakersCard.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 
 /** Below every step of the set-up, which does not wait for a certificate. */
 const props = defineProps<{ headers: Record<string, string> }>()
 const api = certificateApi('setup', props.headers)
-const { data } = useLoaded(api.state)
+const { data } = useReader(api.state)
 </script>
 
 <template>

@@ -1,8 +1,6 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { readPeople, type Cell, type People } from './api'
-import type { Refusal } from '@/shared/api/wire'
+import { usePaged } from '@/shared/reading/usePaged'
+import { readPeople, type Cell } from './api'
 import Loading from '@/shared/components/Loading.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -11,21 +9,20 @@ import { useFormat } from '@/shared/format/useFormat'
 const props = defineProps<{ node: string; cell: Cell }>()
 const emit = defineEmits<{ close: [] }>()
 const { t, term, count } = useFormat()
-const people = shallowRef<People['people']>()
-const next = ref<string>()
-const refusal = ref<Refusal>()
 
-async function load() {
-  try {
-    const page = await readPeople(props.node, props.cell.category, props.cell.relation, next.value)
-    people.value = [...(people.value ?? []), ...page.people]
-    next.value = page.next
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
+const {
+  items: people,
+  next,
+  refusal,
+  load,
+  more,
+} = usePaged(
+  async (_, from) => {
+    const page = await readPeople(props.node, props.cell.category, props.cell.relation, from)
+    return { items: page.people, next: page.next }
+  },
+  { key: () => [props.node, props.cell.category, props.cell.relation] },
+)
 </script>
 
 <template>
@@ -43,7 +40,7 @@ onMounted(load)
         ><span class="small quiet">{{ it.nodeName }}</span>
       </li>
     </ul>
-    <button v-if="next" type="button" class="button slim" @click="load">{{ t('act.more') }}</button>
+    <button v-if="next" type="button" class="button slim" @click="more">{{ t('act.more') }}</button>
     <button type="button" class="button wide" data-testid="stats-names-close" @click="emit('close')">
       {{ t('act.close') }}
     </button>

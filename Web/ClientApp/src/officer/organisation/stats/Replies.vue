@@ -1,18 +1,14 @@
 <script setup lang="ts">
-import { onMounted, shallowRef } from 'vue'
 import { readFigures } from '@/shared/api/consultations'
-import type { ConsultationFigures } from '@/shared/api/wire'
 import { waitText } from '@/member/cases/ask/wait'
 import { useFormat } from '@/shared/format/useFormat'
+import { useReader } from '@/shared/reading/useReader'
 
 /** How fast the branch's committee answers, for the committee itself: figures, no names. */
 const props = defineProps<{ node: string }>()
 const { t, count } = useFormat()
-const figures = shallowRef<ConsultationFigures>()
+const { data: figures } = useReader(() => readFigures(props.node), { key: () => props.node })
 const wait = (seconds?: number | null) => (seconds == null ? '—' : waitText(seconds * 1000, t))
-onMounted(async () => {
-  figures.value = await readFigures(props.node).catch(() => undefined)
-})
 </script>
 
 <template>

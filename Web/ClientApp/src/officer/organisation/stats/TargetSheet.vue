@@ -18,10 +18,8 @@ const name = (id: string) => {
   return found ? say(found) : id
 }
 
-async function submit(requestId: string) {
+async function submit() {
   await setTarget(props.targets.node, {
-    requestId,
-    id: requestId.replace('r-', 'o-'),
     measure: measure.value,
     goal: Math.round(goal.value * 10),
     until: until.value,
@@ -38,6 +36,7 @@ async function submit(requestId: string) {
     :confirm="t('stats.targets.set')"
     testid="target-confirm"
     foot="wide"
+    :draft="targets.node"
     :run="submit"
     @close="emit('close')"
   >

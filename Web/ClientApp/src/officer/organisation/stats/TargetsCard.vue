@@ -4,7 +4,6 @@ import { dropTarget, type CoverageTarget, type Targets } from './coverage'
 import type { Definition } from './api'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
 import TargetSheet from './TargetSheet.vue'
 import { percent } from './useStats'
 
@@ -22,7 +21,7 @@ const name = (id: string) => {
 const share = (it: CoverageTarget) => Math.min(100, ((it.now.tenths ?? 0) / it.goal) * 100)
 
 async function drop(why: string) {
-  if (dropping.value) await dropTarget(props.targets.node, randomId(), dropping.value.id, why)
+  if (dropping.value) await dropTarget(props.targets.node, dropping.value.id, why)
   emit('changed')
 }
 </script>

@@ -16,13 +16,11 @@ const heading = computed(() =>
   t(props.review ? 'stats.units.review' : 'stats.units.award', { name: props.name }),
 )
 
-async function submit(requestId: string) {
+async function submit() {
   if (props.review && props.units.own) {
-    await reviewUnit(props.units.node, requestId, props.units.own.id, text.value.trim(), until.value)
+    await reviewUnit(props.units.node, props.units.own.id, text.value.trim(), until.value)
   } else {
     await awardUnit(props.units.node, {
-      requestId,
-      id: requestId.replace('r-', 'x-'),
       title: title.value.trim(),
       reason: text.value.trim(),
       until: until.value,
@@ -40,6 +38,7 @@ async function submit(requestId: string) {
     :confirm="t('act.save')"
     testid="unit-confirm"
     foot="wide"
+    :draft="`${units.node}.${review}`"
     :run="submit"
     @close="emit('close')"
   >

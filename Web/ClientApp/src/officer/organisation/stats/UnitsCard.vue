@@ -3,7 +3,6 @@ import { ref } from 'vue'
 import { revokeUnit, type Demonstrations } from './coverage'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
 import UnitSheet from './UnitSheet.vue'
 
 /** Demonstration units of the subtree: who, for what, since when and until when. */
@@ -13,7 +12,7 @@ const { t, date, count } = useFormat()
 const open = ref<'award' | 'review' | 'revoke'>()
 
 async function revoke(why: string) {
-  if (props.units.own) await revokeUnit(props.units.node, randomId(), props.units.own.id, why)
+  if (props.units.own) await revokeUnit(props.units.node, props.units.own.id, why)
   emit('changed')
 }
 </script>

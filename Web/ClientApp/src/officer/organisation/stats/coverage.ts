@@ -17,11 +17,11 @@ export const readTargets = (node: string) => get('/api/nodes/{id}/targets', { id
 export const readDemonstrations = (node: string) => get('/api/nodes/{id}/demonstrations', { id: node })
 export const setTarget = (node: string, target: SetTarget) =>
   post('/api/nodes/{id}/targets', target, { id: node })
-export const dropTarget = (node: string, requestId: string, id: string, why: string) =>
-  post('/api/nodes/{id}/targets/drop', { requestId, id, why }, { id: node })
+export const dropTarget = (node: string, id: string, why: string) =>
+  post('/api/nodes/{id}/targets/drop', { id, why }, { id: node })
 export const awardUnit = (node: string, award: AwardUnit) =>
   post('/api/nodes/{id}/demonstrations', award, { id: node })
-export const reviewUnit = (node: string, requestId: string, id: string, review: string, until: string) =>
-  post('/api/nodes/{id}/demonstrations/review', { requestId, id, review, until }, { id: node })
-export const revokeUnit = (node: string, requestId: string, id: string, why: string) =>
-  post('/api/nodes/{id}/demonstrations/revoke', { requestId, id, why }, { id: node })
+export const reviewUnit = (node: string, id: string, review: string, until: string) =>
+  post('/api/nodes/{id}/demonstrations/review', { id, review, until }, { id: node })
+export const revokeUnit = (node: string, id: string, why: string) =>
+  post('/api/nodes/{id}/demonstrations/revoke', { id, why }, { id: node })

@@ -4,14 +4,14 @@ import { readOffices } from '@/member/organisation/rights/api'
 import type { EndedNode, OptionalPart } from '@/shared/api/schema'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 
 /** An organisation that has ended: where it went, the ways to its history, and who held its posts. */
 const props = defineProps<{ node: EndedNode }>()
 const { t, term, date } = useFormat()
 const session = useSession()
-const { data: offices } = useLoaded(() => readOffices(props.node.id))
+const { data: offices } = useReader(() => readOffices(props.node.id), { key: () => props.node.id })
 const pages = computed(() => {
   const { id, endedAt } = props.node
   const year = toField(endedAt).slice(0, 4)

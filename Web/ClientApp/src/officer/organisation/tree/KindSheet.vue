@@ -11,8 +11,8 @@ const emit = defineEmits<{ close: []; done: [] }>()
 const { t, term } = useFormat()
 const kind = ref(props.kinds[0]!)
 
-async function save(requestId: string) {
-  await post('/api/org/nodes/{id}/kind', { requestId, kind: kind.value }, { id: props.id })
+async function save() {
+  await post('/api/org/nodes/{id}/kind', { kind: kind.value }, { id: props.id })
   emit('done')
 }
 </script>

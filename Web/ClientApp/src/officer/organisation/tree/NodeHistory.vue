@@ -1,10 +1,9 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
+import { ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
+import { usePaged } from '@/shared/reading/usePaged'
 import { readHistory, type NodeChange } from './api'
 import type { NodePaper } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -12,30 +11,31 @@ import { useFormat } from '@/shared/format/useFormat'
 import PaperFields from './PaperFields.vue'
 
 /** What happened to a node and to those that went up in it, newest first. */
-const props = defineProps<{ id: string; mayChange?: boolean }>()
+const props = defineProps<{ id: string; version?: number; mayChange?: boolean }>()
 const APPROVED = ['moved', 'merged', 'dissolved']
 const { t, date, clock } = useFormat()
-const changes = shallowRef<NodeChange[]>()
-const next = ref<number>()
-const refusal = ref<Refusal>()
 
-async function load(more = false) {
-  refusal.value = undefined
-  try {
-    const page = await readHistory(props.id, more ? next.value : undefined)
-    changes.value = more ? [...(changes.value ?? []), ...page.changes] : page.changes
-    next.value = page.next
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
+const {
+  items: changes,
+  next,
+  refusal,
+  load,
+  more,
+} = usePaged(
+  async (_, from) => {
+    const page = await readHistory(props.id, from ? Number(from) : undefined)
+    return { items: page.changes, next: page.next?.toString() }
+  },
+  { key: () => props.id },
+)
+
+watch(() => props.version, load)
 
 const correcting = ref<{ change: number; paper: NodePaper }>()
 const correct = (it: NodeChange) =>
   (correcting.value = { change: it.seq, paper: { day: it.paperDay, number: it.paperNumber } })
-async function save(requestId: string) {
-  await post('/api/org/nodes/{id}/paper', { requestId, ...correcting.value! }, { id: props.id })
+async function save() {
+  await post('/api/org/nodes/{id}/paper', correcting.value!, { id: props.id })
   correcting.value = undefined
   await load()
 }
@@ -83,7 +83,7 @@ function sentence(it: NodeChange): string {
         </button>
       </li>
     </ol>
-    <button v-if="next" type="button" class="button slim" @click="load(true)">{{ t('tree.more') }}</button>
+    <button v-if="next" type="button" class="button slim" @click="more">{{ t('tree.more') }}</button>
     <FormSheet
       v-if="correcting"
       :title="t('tree.paper.correct')"

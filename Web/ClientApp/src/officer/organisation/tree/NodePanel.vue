@@ -1,10 +1,9 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
+import { computed, ref, watch } from 'vue'
 import AskButton from '@/member/elections/AskButton.vue'
 import { post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import { kindsBelow, readPlace, type Line, type NodeVerb, type TreePlace } from './api'
-import type { Refusal } from '@/shared/api/wire'
+import { useReader } from '@/shared/reading/useReader'
+import { kindsBelow, readPlace, type Line, type NodeVerb } from './api'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -19,8 +18,6 @@ import PastRoster from './PastRoster.vue'
 const props = defineProps<{ id: string; line: Line }>()
 const emit = defineEmits<{ changed: [id?: string]; placed: [above: string[]] }>()
 const { t, term, count } = useFormat()
-const place = shallowRef<TreePlace>()
-const refusal = ref<Refusal>()
 const verb = ref<NodeVerb | 'found' | 'kind'>()
 const turn = ref(0)
 const shown = computed(() =>
@@ -46,20 +43,14 @@ const verbs = computed<(NodeVerb | 'found' | 'kind')[]>(() => {
   ]
 })
 
-async function load() {
-  refusal.value = undefined
-  try {
-    place.value = await readPlace(props.id)
-    turn.value++
-    emit(
-      'placed',
-      shown.value.slice(0, -1).map((step) => step.id),
-    )
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
+const { data: place, refusal, load } = useReader(() => readPlace(props.id), { key: () => props.id })
+watch(place, () => {
+  turn.value++
+  emit(
+    'placed',
+    shown.value.slice(0, -1).map((step) => step.id),
+  )
+})
 useNotice(['organisation'], load, () => props.id)
 
 function done(id?: string) {
@@ -69,7 +60,7 @@ function done(id?: string) {
   emit('changed', id)
 }
 
-const restore = (asked: { requestId: string; reason: string }) =>
+const restore = (asked: { reason: string }) =>
   post('/api/org/nodes/{id}/restore', asked, { id: props.id }).then(() => done(props.id))
 </script>
 
@@ -125,7 +116,7 @@ const restore = (asked: { requestId: string; reason: string }) =>
         </div>
       </section>
       <EndedRecords v-if="place.ended" :node="place.ended" />
-      <NodeHistory :id="id" :key="`h${turn}`" :may-change="place.mayChange" />
+      <NodeHistory :id="id" :version="turn" :may-change="place.mayChange" />
       <PastRoster :id="id" :ended-at="place.ended?.endedAt" />
       <KindSheet
         v-if="verb === 'kind'"

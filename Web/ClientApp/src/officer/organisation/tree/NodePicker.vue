@@ -1,8 +1,7 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef, watch } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
+import { computed, ref } from 'vue'
+import { useReader } from '@/shared/reading/useReader'
 import { readTree, type NodeKind, type TreeNode } from './api'
-import type { Refusal } from '@/shared/api/wire'
 import { vFault } from '@/shared/components/faults'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -17,32 +16,18 @@ const props = defineProps<{
 const chosen = defineModel<TreeNode>()
 const { t, term } = useFormat()
 const typed = ref('')
-const hits = shallowRef<TreeNode[]>([])
-const tops = shallowRef<TreeNode[]>([])
-const refusal = ref<Refusal>()
 const fits = (it: TreeNode) => it.id !== props.except && (!props.kinds || props.kinds.includes(it.kind))
-
-let asked = 0
-async function search() {
-  const turn = ++asked
-  refusal.value = undefined
-  try {
-    if (!tops.value.length) tops.value = (await readTree()).nodes
+let tops: TreeNode[] | undefined
+const { data, failure: refusal } = useReader(
+  async () => {
+    tops ??= (await readTree()).nodes
     const text = typed.value.trim()
-    const pages = await Promise.all(tops.value.map((it) => readTree(it.id, undefined, text || undefined)))
-    if (turn !== asked) return
-    const found = pages.flatMap((it) => it.nodes)
-    hits.value = (text ? found : [...tops.value, ...found]).filter(fits).slice(0, 20)
-  } catch (error) {
-    if (turn === asked) refusal.value = refusalOf(error)
-  }
-}
-onMounted(search)
-let wait = 0
-watch(typed, () => {
-  window.clearTimeout(wait)
-  wait = window.setTimeout(() => void search(), 250)
-})
+    const pages = await Promise.all(tops.map((it) => readTree(it.id, undefined, text || undefined)))
+    return [...(text ? [] : tops), ...pages.flatMap((it) => it.nodes)]
+  },
+  { typed },
+)
+const hits = computed(() => data.value?.filter(fits).slice(0, 20) ?? [])
 </script>
 
 <template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
+import { computed, ref, shallowRef } from 'vue'
+import { useReader } from '@/shared/reading/useReader'
 import {
   changeNode,
   foundNode,
@@ -8,12 +8,10 @@ import {
   readReach,
   type NodeKind,
   type NodeVerb,
-  type Reach,
   type TreeNode,
   type TreePlace,
 } from './api'
 import type { NodePaper } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import NodePicker from './NodePicker.vue'
@@ -33,8 +31,6 @@ const region = ref('')
 const target = shallowRef<TreeNode>()
 const clear = ref(false)
 const paper = ref<NodePaper>({})
-const reach = shallowRef<Reach>()
-const fault = ref<Refusal>()
 
 const LEADS: readonly NodeKind[] = ['committee', 'alliance', 'cluster', 'grid']
 const counts = ['move', 'merge', 'dissolve'].includes(props.verb)
@@ -70,42 +66,34 @@ const label = computed(
     })[props.verb as string] ?? '',
 )
 
-onMounted(async () => {
-  if (!counts) return
-  try {
-    reach.value = await readReach(node.value.id)
-  } catch (error) {
-    fault.value = refusalOf(error)
-  }
-})
+const { data: reach, refusal: fault } = useReader(() => readReach(node.value.id), { when: () => counts })
 
-function send(requestId: string) {
+function send() {
   const id = node.value.id
   const to = target.value?.id ?? ''
   switch (props.verb) {
     case 'found':
       return foundNode({
-        requestId,
         kind: kind.value,
         name: name.value.trim(),
         parent: id,
         region: region.value.trim(),
       })
     case 'rename':
-      return changeNode(id, 'rename', { requestId, name: name.value.trim() })
+      return changeNode(id, 'rename', { name: name.value.trim() })
     case 'move':
-      return changeNode(id, 'move', { requestId, parent: to, paper: paper.value })
+      return changeNode(id, 'move', { parent: to, paper: paper.value })
     case 'merge':
-      return changeNode(id, 'merge', { requestId, into: to, paper: paper.value })
+      return changeNode(id, 'merge', { into: to, paper: paper.value })
     case 'sector':
-      return changeNode(id, 'sector', { requestId, sector: clear.value ? '' : to })
+      return changeNode(id, 'sector', { sector: clear.value ? '' : to })
     default:
-      return changeNode(id, 'dissolve', { requestId, to: empty.value ? '' : to, paper: paper.value })
+      return changeNode(id, 'dissolve', { to: empty.value ? '' : to, paper: paper.value })
   }
 }
 
-async function submit(requestId: string) {
-  const ack = await send(requestId)
+async function submit() {
+  const ack = await send()
   emit('done', props.verb === 'dissolve' && empty.value ? node.value.parent : ack.id)
 }
 

@@ -1,9 +1,8 @@
 <script setup lang="ts">
-import { ref, shallowRef } from 'vue'
+import { ref } from 'vue'
 import { inRosterOrder } from '@/officer/organisation/members/order'
-import { refusalOf } from '@/shared/api/refusal'
-import { readPast, type PastMember } from './api'
-import type { Refusal } from '@/shared/api/wire'
+import { usePaged } from '@/shared/reading/usePaged'
+import { readPast } from './api'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
@@ -13,25 +12,21 @@ const props = defineProps<{ id: string; endedAt?: number }>()
 const { t, date, count } = useFormat()
 const last = toField(props.endedAt ?? Date.now()).slice(0, 10)
 const day = ref(last)
-const members = shallowRef<PastMember[]>()
-const next = ref<string>()
-const busy = ref(false)
-const refusal = ref<Refusal>()
 
-async function load(more = false) {
-  if (busy.value) return
-  busy.value = true
-  refusal.value = undefined
-  try {
-    const page = await readPast(props.id, day.value, more ? next.value : undefined)
-    members.value = more ? [...(members.value ?? []), ...page.members] : page.members
-    next.value = page.next
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
+const {
+  items: members,
+  next,
+  busy,
+  failure: refusal,
+  load,
+  more,
+} = usePaged(
+  async (_, from) => {
+    const page = await readPast(props.id, day.value, from)
+    return { items: page.members, next: page.next }
+  },
+  { key: () => [props.id, day.value], when: () => false },
+)
 </script>
 
 <template>
@@ -60,7 +55,7 @@ async function load(more = false) {
         </li>
       </ul>
     </template>
-    <button v-if="next" type="button" class="button slim" :disabled="busy" @click="load(true)">
+    <button v-if="next" type="button" class="button slim" :disabled="busy" @click="more">
       {{ t('tree.more') }}
     </button>
   </section>

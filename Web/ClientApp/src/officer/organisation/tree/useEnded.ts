@@ -1,14 +1,14 @@
 import { i18n } from '@/shared/i18n'
 import { computed } from 'vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import { rosterKeepers } from '@/shared/places/audiences'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import { readEnded } from './api'
 
 /** The merged and dissolved organisations whose history the reader may open. Somebody who keeps no roster has none. */
 export function useEnded() {
   const session = useSession()
-  const { data, load } = useLoaded(async () => (rosterKeepers(session) ? readEnded() : []))
+  const { data, load } = useReader(async () => (rosterKeepers(session) ? readEnded() : []))
   return { ended: computed(() => data.value ?? []), load }
 }
 

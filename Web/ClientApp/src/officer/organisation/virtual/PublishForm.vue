@@ -5,6 +5,8 @@ import { vFault } from '@/shared/components/faults'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { fromField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import DraftNote from '@/shared/forms/DraftNote.vue'
+import { useForm } from '@/shared/forms/useForm'
 
 /** A new version, begun with the words of the last one; shown as it will stand, with whom it concerns, before it is published. */
 const props = defineProps<{ last: SignedText; signers: number }>()
@@ -32,7 +34,9 @@ const who = computed(() =>
   }),
 )
 
-async function publish() {
+const { attach, draft } = useForm(publish, { draft: `${props.last.document}.${version}` })
+
+async function publish(): Promise<void> {
   await publishText({
     document: props.last.document,
     version,
@@ -42,13 +46,15 @@ async function publish() {
     textEn: textEn.value,
     effectiveAt: at.value,
   })
+  draft?.forget()
   review.value = false
   emit('done')
 }
 </script>
 
 <template>
-  <form class="stack" data-testid="publish-form" @submit.prevent="review = true">
+  <form :ref="attach" class="stack" data-testid="publish-form" @submit.prevent="review = true">
+    <DraftNote :draft="draft" />
     <label class="field">
       <span>{{ t('virtual.texts.titleZh') }}</span>
       <input v-model="titleZh" class="input" lang="zh-CN" required data-testid="publish-title-zh" />

@@ -3,20 +3,20 @@ import { ref } from 'vue'
 import { readSupervised } from '@/member/organisation/virtual/api'
 import Either from '@/shared/pages/Either.vue'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
 import { useFormat } from '@/shared/format/useFormat'
+import { usePaged } from '@/shared/reading/usePaged'
 
 /** For county officers: the virtual branches under their committees; for the root also those that no county has yet. */
 const { t, term, date, count } = useFormat()
 const queue = ref(false)
 const hasQueue = ref(false)
-const list = useList(
+const list = usePaged(
   async (word, from) => {
     const page = await readSupervised(queue.value, word, from)
     hasQueue.value = page.queue
     return { items: page.branches, next: page.next }
   },
-  [queue],
+  { key: () => queue.value },
 )
 </script>
 

@@ -1,13 +1,12 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { readVersions, type SignedText, type TextVersions } from '@/member/organisation/virtual/api'
-import type { Refusal } from '@/shared/api/wire'
+import { computed, ref } from 'vue'
+import { readVersions, type SignedText } from '@/member/organisation/virtual/api'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useReader } from '@/shared/reading/useReader'
 import PublishForm from './PublishForm.vue'
 import VersionRow from './VersionRow.vue'
 
@@ -15,8 +14,7 @@ import VersionRow from './VersionRow.vue'
 const DOCUMENTS = ['virtual-rules', 'virtual-pledge'] as const
 const { t, say } = useFormat()
 const now = useNow()
-const all = shallowRef<TextVersions>()
-const refusal = ref<Refusal>()
+const { data: all, refusal, load } = useReader(readVersions)
 const writing = ref<SignedText['document']>()
 const published = ref<SignedText>()
 
@@ -28,21 +26,11 @@ const texts = computed(() =>
 )
 const signers = (document: string) =>
   (document === 'virtual-rules' ? all.value?.members : all.value?.secretaries) ?? 0
-
-async function load() {
-  try {
-    all.value = await readVersions()
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
 async function done(document: SignedText['document']) {
   writing.value = undefined
   await load()
   published.value = all.value?.versions.find((it) => it.document === document)
 }
-onMounted(load)
 </script>
 
 <template>

@@ -1,13 +1,12 @@
 <script setup lang="ts">
-import { computed, onMounted, onUnmounted, ref, shallowRef } from 'vue'
-import { closeCensus, readCensus, type Census } from '@/member/registry/census/api'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
+import { computed, onUnmounted, ref, watch } from 'vue'
+import { closeCensus, readCensus } from '@/member/registry/census/api'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
+import { useReader } from '@/shared/reading/useReader'
 import { useLive } from '@/shared/stores/live'
 import Lines from './Lines.vue'
 import Progress from './Progress.vue'
@@ -18,8 +17,6 @@ const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ changed: [] }>()
 const { t, dayClock } = useFormat()
 const live = useLive()
-const census = shallowRef<Census>()
-const refusal = ref<Refusal>()
 const asking = ref(false)
 const turn = ref(0)
 const decides = computed(
@@ -27,15 +24,8 @@ const decides = computed(
 )
 let watched: string | undefined
 
-async function load() {
-  try {
-    census.value = await readCensus(props.id)
-    refusal.value = undefined
-    follow()
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
+const { data: census, refusal, load } = useReader(() => readCensus(props.id), { key: () => props.id })
+watch(census, follow)
 function follow() {
   const node = census.value?.census.node
   if (!node) return
@@ -51,7 +41,6 @@ async function changed() {
   turn.value++
   emit('changed')
 }
-onMounted(load)
 useNotice(
   ['census'],
   () => void load(),

@@ -1,15 +1,15 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
+import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
-import { openCensus, readCensuses, type CensusBrief } from '@/member/registry/census/api'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
+import { openCensus, readCensuses } from '@/member/registry/census/api'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
+import DraftNote from '@/shared/forms/DraftNote.vue'
+import { useForm } from '@/shared/forms/useForm'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import CensusPanel from './Census.vue'
@@ -21,43 +21,27 @@ const { t, dayClock } = useFormat()
 const [session, router] = [useSession(), useRouter()]
 const offices = computed(() => session.me?.offices ?? [])
 const node = ref(offices.value[0]?.node ?? '')
-const censuses = shallowRef<CensusBrief[]>()
-const refusal = ref<Refusal>()
-const wrong = ref<Refusal>()
+const { data: censuses, refusal, load } = useReader(() => readCensuses(node.value), { key: () => node.value })
 const title = ref('')
 const closes = ref(toField(Date.now() + WEEK_MS))
-const busy = ref(false)
-// Kept over retries: sent twice it opens one.
-let fresh = `c-${randomId()}`
-
-async function load() {
-  try {
-    censuses.value = await readCensuses(node.value)
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-async function open() {
-  busy.value = true
-  wrong.value = undefined
-  try {
+const {
+  busy,
+  refusal: wrong,
+  submit: open,
+  attach,
+  draft,
+} = useForm(
+  async () => {
     const made = await openCensus({
-      id: fresh,
       node: node.value,
       title: title.value,
       closesAt: fromField(closes.value),
     })
-    fresh = `c-${randomId()}`
     title.value = ''
     await Promise.all([load(), router.push(`/census/${made.id}`)])
-  } catch (error) {
-    wrong.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
-onMounted(load)
+  },
+  { draft: 'census' },
+)
 </script>
 
 <template>
@@ -86,11 +70,12 @@ onMounted(load)
           </li>
         </ul>
       </section>
-      <form class="card stack" @submit.prevent="open">
+      <form :ref="attach" class="card stack" @submit.prevent="open">
+        <DraftNote :draft="draft" />
         <h2>{{ t('census.start') }}</h2>
         <label class="field">
           <span>{{ t('census.node') }}</span>
-          <select v-model="node" class="input" data-testid="census-node" @change="load">
+          <select v-model="node" class="input" data-testid="census-node">
             <option v-for="it in offices" :key="it.node + it.role" :value="it.node">{{ it.nodeName }}</option>
           </select>
         </label>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef, watch } from 'vue'
+import { ref, watch } from 'vue'
 import {
   answerCensus,
   applyCensus,
@@ -8,14 +8,14 @@ import {
   type CensusLine,
   type CensusList,
 } from '@/member/registry/census/api'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal, Relation } from '@/shared/api/wire'
+import type { Relation } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
 import { RELATIONS } from '@/member/registry/census/sums'
+import { useCommand } from '@/shared/forms/useCommand'
+import { usePaged } from '@/shared/reading/usePaged'
 
 /** Names, for officers: who has not answered, and whose answer differs from the register. */
 const props = defineProps<{ census: Census; decides: boolean }>()
@@ -23,46 +23,35 @@ const emit = defineEmits<{ changed: [] }>()
 const LISTS: readonly CensusList[] = ['unanswered', 'conflicts', 'all']
 const { t, term, count } = useFormat()
 const list = ref<CensusList>(props.decides ? 'conflicts' : 'unanswered')
-const lines = shallowRef<CensusLine[]>()
-const next = ref<string>()
-const refusal = ref<Refusal>()
-const wrong = ref<Refusal>()
 const chosen = ref<string[]>([])
 const told = ref('')
-const busy = ref(false)
-let request = `r-${randomId()}`
 
-async function load(more = false) {
-  try {
-    const page = await readCensusLines(
-      props.census.census.id,
-      list.value,
-      undefined,
-      more ? next.value : undefined,
-    )
-    lines.value = more ? [...(lines.value ?? []), ...page.lines] : page.lines
-    next.value = page.next
-    refusal.value = undefined
-    if (!more) chosen.value = page.lines.filter(open).map((it) => it.member)
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
+const {
+  items: lines,
+  first,
+  next,
+  refusal,
+  load,
+  more,
+} = usePaged(
+  async (_, from) => {
+    const page = await readCensusLines(props.census.census.id, list.value, undefined, from)
+    return { items: page.lines, next: page.next }
+  },
+  { key: () => [props.census.census.id, list.value] },
+)
+watch(first, (page) => (chosen.value = page?.items.filter(open).map((it) => it.member) ?? []))
 const open = (it: CensusLine) => it.answer !== undefined && it.answer !== it.register && !it.applied
 
-async function act(run: () => Promise<void>) {
-  busy.value = true
-  wrong.value = undefined
-  try {
-    await run()
-    await load()
-    emit('changed')
-  } catch (error) {
-    wrong.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
+const {
+  busy,
+  refusal: wrong,
+  submit: act,
+} = useCommand(async (run: () => Promise<void>) => {
+  await run()
+  await load()
+  emit('changed')
+})
 const fill = (it: CensusLine, event: Event) => {
   const answer = (event.target as HTMLSelectElement).value as Relation | ''
   if (answer)
@@ -71,13 +60,10 @@ const fill = (it: CensusLine, event: Event) => {
 function apply() {
   if (!chosen.value.length) return void (told.value = t('fault.choose'))
   return act(async () => {
-    const done = await applyCensus(props.census.census.id, request, chosen.value.slice(0, 200))
-    request = `r-${randomId()}`
+    const done = await applyCensus(props.census.census.id, chosen.value.slice(0, 200))
     told.value = t('census.applied', { n: count(done.applied), skipped: count(done.skipped) })
   })
 }
-onMounted(load)
-watch(list, () => void load())
 </script>
 
 <template>
@@ -129,7 +115,7 @@ watch(list, () => void load())
         <span v-else class="small quiet">{{ term('relation', it.register) }}</span>
       </li>
     </ul>
-    <button v-if="next" type="button" class="button slim" @click="load(true)">{{ t('act.more') }}</button>
+    <button v-if="next" type="button" class="button slim" @click="more">{{ t('act.more') }}</button>
     <RefusalNote v-if="wrong" :refusal="wrong" />
     <p aria-live="polite" data-testid="census-told">{{ told }}</p>
     <button

@@ -11,8 +11,8 @@ const DAY_MS = 86_400_000
 const asking = ref(false)
 const closes = ref(toField(Math.max(props.closesAt, Date.now() + DAY_MS)))
 
-async function reopen(requestId: string) {
-  await post('/api/censuses/{id}/reopen', { requestId, closesAt: fromField(closes.value) }, { id: props.id })
+async function reopen() {
+  await post('/api/censuses/{id}/reopen', { closesAt: fromField(closes.value) }, { id: props.id })
   asking.value = false
   emit('done')
 }

@@ -1,9 +1,7 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef, watch } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { readAudit } from '@/member/registry/data/api'
 import type { AuditEntry, AuditPage } from '@/member/registry/data/api'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -11,6 +9,7 @@ import { fromField } from '@/shared/format/time'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
 import { useAuditWords } from './useAuditWords'
 
@@ -18,45 +17,42 @@ import { useAuditWords } from './useAuditWords'
 const { t, second, date, dayClock } = useFormat()
 const { action, kinds, detail, subject } = useAuditWords()
 const page = shallowRef<AuditPage>()
-const entries = shallowRef<AuditEntry[]>([])
-const names = shallowRef<Record<string, string>>({})
 const open = shallowRef<AuditEntry>()
 const wide = useWide(1100)
 /** Where there is room for both, the first is open until another is chosen. */
 const shown = computed(() => open.value ?? (wide.value ? entries.value[0] : undefined))
-const refusal = ref<Refusal>()
-const busy = ref(false)
-const node = ref('')
+const chosen = ref('')
+const node = computed({
+  get: () => chosen.value || (page.value?.node ?? ''),
+  set: (id) => (chosen.value = id),
+})
 const kind = ref('')
 const from = ref('')
 const to = ref('')
 
 const search = () => ({
-  node: node.value || undefined,
+  node: chosen.value || undefined,
   kind: kind.value || undefined,
   from: from.value ? fromField(`${from.value}T00:00`) : undefined,
   to: to.value ? fromField(`${to.value}T00:00`) + 86_400_000 : undefined,
 })
 
-async function load(before?: string) {
-  busy.value = true
-  refusal.value = undefined
-  try {
+const { items, pages, first, next, busy, refusal, load, more } = usePaged(
+  async (_, before) => {
     const read = await readAudit(search(), before)
-    entries.value = before ? [...entries.value, ...read.entries] : read.entries
-    if (!before) open.value = undefined
-    names.value = { ...names.value, ...read.names }
-    page.value = read
-    node.value ||= read.node
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
-onMounted(() => load())
-watch([kind, from, to], () => load())
-watch(node, (_now, was) => was && load())
+    return { ...read, items: read.entries }
+  },
+  { key: search },
+)
+const entries = computed(() => items.value ?? [])
+const names = computed((): Record<string, string> =>
+  Object.assign({}, ...(pages.value ?? []).map((it) => it.names)),
+)
+watch(first, (read) => {
+  open.value = undefined
+  // The filters stay while other entries are read.
+  page.value = read ?? page.value
+})
 
 const actor = (it: AuditEntry) =>
   it.removed ? '—' : ['hub', 'clock', ''].includes(it.actor) ? t('data.audit.hub') : it.actor
@@ -116,12 +112,12 @@ const session = useSession()
           </li>
         </ol>
         <button
-          v-if="page.next"
+          v-if="next"
           type="button"
           class="button"
           :disabled="busy"
           data-testid="audit-more"
-          @click="load(page.next)"
+          @click="more"
         >
           {{ t('data.audit.more') }}
         </button>

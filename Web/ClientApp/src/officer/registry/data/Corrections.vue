@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { decideCorrection, readCorrectionDesk, type Correction } from '@/member/registry/data/api'
 import CorrectionCard from '@/member/registry/data/CorrectionCard.vue'
+import { usePaged } from '@/shared/reading/usePaged'
 import FigureForm from './FigureForm.vue'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -9,23 +10,23 @@ import Either from '@/shared/pages/Either.vue'
 import ListPage from '@/shared/pages/ListPage.vue'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import { useDataWords } from '@/member/registry/data/dataWords'
-import { useList } from '@/shared/pages/useList'
 import { useFormat } from '@/shared/format/useFormat'
-import { requestId } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
 
 /** The desk that decides corrections: the one that is due first stands first. */
 const { t } = useFormat()
 const { value, field, was } = useDataWords()
 const closed = ref(false)
-const deciding = ref<{ item: Correction; apply: boolean; requestId: string }>()
-const list = useList(async () => ({ items: (await readCorrectionDesk(closed.value)).corrections }), [closed])
+const deciding = ref<{ item: Correction; apply: boolean }>()
+const list = usePaged(async () => ({ items: (await readCorrectionDesk(closed.value)).corrections }), {
+  key: () => closed.value,
+})
 
 const decide = (answer: string) => {
-  const { item, apply, requestId } = deciding.value!
-  return decideCorrection(item.id, requestId, apply, answer).then(list.load)
+  const { item, apply } = deciding.value!
+  return decideCorrection(item.id, apply, answer).then(list.load)
 }
-const begin = (item: Correction, apply: boolean) => (deciding.value = { item, apply, requestId: requestId() })
+const begin = (item: Correction, apply: boolean) => (deciding.value = { item, apply })
 const done = () => (deciding.value = undefined)
 useNotice(['correction'], list.load)
 const change = (it: Correction) =>

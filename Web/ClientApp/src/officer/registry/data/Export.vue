@@ -1,22 +1,18 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { readRolls } from '@/member/registry/data/api'
-import type { RollNode } from '@/member/registry/data/api'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 
 /** Tree and rolls as files. */
 const { t } = useFormat()
 const session = useSession()
-const nodes = shallowRef<RollNode[]>()
 const chosen = ref('')
 const numbers = ref(false)
-const refusal = ref<Refusal>()
 const node = computed(() => nodes.value?.find((it) => it.id === chosen.value))
 const tail = computed(() => (numbers.value && node.value?.numbers ? '?numbers=true' : ''))
 const files = computed(() => [
@@ -26,16 +22,8 @@ const files = computed(() => [
   ...(session.has('enterprises') ? [{ key: 'enterprises', to: 'enterprises.csv' }] : []),
 ])
 
-async function load() {
-  refusal.value = undefined
-  try {
-    nodes.value = (await readRolls()).nodes
-    chosen.value = nodes.value[0]?.id ?? ''
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
+const { data: nodes, refusal, load } = useReader(async () => (await readRolls()).nodes)
+watch(nodes, (all) => (chosen.value = all?.[0]?.id ?? ''))
 </script>
 
 <template>

@@ -1,23 +1,25 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { decideCorrection, readDisputed, type Correction } from '@/member/registry/data/api'
 import HourEvents from '@/member/study/training/HourEvents.vue'
 import { get } from '@/shared/api/http'
-import type { HourFigure, MonthLine } from '@/shared/api/schema'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useReader } from '@/shared/reading/useReader'
 
 /** Decides about a disputed figure, with the line that it stands in. */
 const props = defineProps<{ item: Correction; title: string }>()
 const emit = defineEmits<{ close: []; decided: [] }>()
 const REASON_MOST = 500
 const { t } = useFormat()
-const line = shallowRef<MonthLine>()
-const hours = shallowRef<HourFigure>()
-const fault = ref<Refusal>()
+const { data: line, refusal: noLine } = useReader(() => readDisputed(props.item.id), {
+  when: () => props.item.field === 'figure',
+})
+const { data: hours, refusal: noHours } = useReader(
+  () => get('/api/corrections/{id}/hours', { id: props.item.id }),
+  { when: () => props.item.field === 'hours' },
+)
 const current = computed(() => hours.value?.hours ?? Number(props.item.was))
 const figure = ref(current.value)
 watch(current, (value) => (figure.value = value))
@@ -25,18 +27,9 @@ const answer = ref('')
 const others = computed(() =>
   line.value?.figures.filter((it) => !props.item.about.toLowerCase().endsWith(`/${it.figure}`)),
 )
-onMounted(async () => {
-  try {
-    if (props.item.field === 'hours')
-      hours.value = await get('/api/corrections/{id}/hours', { id: props.item.id })
-    else if (props.item.field === 'figure') line.value = await readDisputed(props.item.id)
-  } catch (error) {
-    fault.value = refusalOf(error)
-  }
-})
-async function decide(requestId: string) {
+async function decide() {
   const apply = figure.value !== current.value
-  await decideCorrection(props.item.id, requestId, apply, answer.value, apply ? figure.value : undefined)
+  await decideCorrection(props.item.id, apply, answer.value, apply ? figure.value : undefined)
   emit('decided')
 }
 </script>
@@ -46,7 +39,7 @@ async function decide(requestId: string) {
     :title="title"
     :confirm="t(figure === current ? 'data.desk.keep' : 'data.desk.apply')"
     testid="ask-confirm"
-    :fault="fault"
+    :fault="noLine ?? noHours"
     :run="decide"
     @close="emit('close')"
   >

@@ -6,13 +6,13 @@ import type { TreeNode } from '@/officer/organisation/tree/api'
 import NodePicker from '@/officer/organisation/tree/NodePicker.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useReader } from '@/shared/reading/useReader'
 import { saveText } from './save'
 
 /** A roster into the hub: look at how it was read, confirm, keep the codes. */
 const { t, count } = useFormat()
-const { data, refusal } = useLoaded(readRolls)
+const { data, refusal } = useReader(readRolls)
 const under = shallowRef<TreeNode>()
 const choosing = ref(false)
 const done = shallowRef<ImportCounts>()

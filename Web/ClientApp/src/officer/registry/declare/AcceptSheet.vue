@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { acceptDeclaration, find, type DeclarationLine, type Found } from '@/member/organisation/rights/api'
-import type { Category, Refusal, Relation } from '@/shared/api/wire'
+import { computed, ref, watch } from 'vue'
+import { acceptDeclaration, find, type DeclarationLine } from '@/member/organisation/rights/api'
+import type { Category, Relation } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useReader } from '@/shared/reading/useReader'
 
 /** Takes a person into a branch, in the standing that the officer has seen proof of. */
 const props = defineProps<{ line: DeclarationLine }>()
@@ -13,31 +13,18 @@ const CATEGORIES: Category[] = ['full', 'probationary', 'candidate', 'activist',
 const RELATIONS: Relation[] = ['unknown', 'temporaryLetter', 'pocket']
 const { t, term } = useFormat()
 const words = ref('')
-const branches = shallowRef<Found[]>([])
 const branch = ref('')
 const category = ref<Category>(props.line.category)
 const relation = ref<Relation>('unknown')
-const fault = ref<Refusal>()
 
-let asked = 0
+const { data, failure: fault, load: search } = useReader(() => find('organisation', words.value.trim(), ''))
+const branches = computed(
+  () => data.value?.items.filter((it) => ['branch', 'jointBranch', 'group'].includes(it.sort)) ?? [],
+)
+watch(branches, (found) => (branch.value = found[0]?.id ?? ''))
 
-async function search() {
-  const mine = ++asked
-  fault.value = undefined
-  try {
-    const { items } = await find('organisation', words.value.trim(), '')
-    // An earlier search may be answered later; its first branch would be chosen for the person.
-    if (mine !== asked) return
-    branches.value = items.filter((it) => ['branch', 'jointBranch', 'group'].includes(it.sort))
-    branch.value = branches.value[0]?.id ?? ''
-  } catch (error) {
-    if (mine === asked) fault.value = refusalOf(error)
-  }
-}
-
-async function submit(requestId: string) {
+async function submit() {
   await acceptDeclaration(props.line.id, {
-    requestId,
     branch: branch.value,
     category: category.value,
     relation: relation.value,
@@ -45,7 +32,6 @@ async function submit(requestId: string) {
   emit('done')
   emit('close')
 }
-onMounted(search)
 </script>
 
 <template>

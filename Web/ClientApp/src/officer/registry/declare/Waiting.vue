@@ -1,15 +1,13 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
+import { shallowRef } from 'vue'
 import { answerDeclaration, readDeclarations, type DeclarationLine } from '@/member/organisation/rights/api'
-import { requestId } from '@/shared/live/ids'
-import type { Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import AcceptSheet from './AcceptSheet.vue'
@@ -17,28 +15,17 @@ import AcceptSheet from './AcceptSheet.vue'
 /** People who declared that they have no organisation, the longest waiting first; looking is on record. */
 const { t, term } = useFormat()
 const session = useSession()
-const lines = shallowRef<DeclarationLine[]>()
-const refusal = ref<Refusal>()
+const { data: lines, refusal, load } = useReader(async () => (await readDeclarations()).lines)
 const accepting = shallowRef<DeclarationLine>()
-const answering = shallowRef<{ line: DeclarationLine; request: string }>()
-
-async function load() {
-  try {
-    lines.value = (await readDeclarations()).lines
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
+const answering = shallowRef<DeclarationLine>()
 useNodeNotices(() => [...new Set(session.me?.offices.map((it) => it.node) ?? [])], ['declarations'], load)
 
 const answer = async (text: string) => {
-  await answerDeclaration(answering.value!.line.id, { requestId: answering.value!.request, text })
+  await answerDeclaration(answering.value!.id, { text })
   await load()
 }
 function answerInstead() {
-  answering.value = { line: accepting.value!, request: requestId() }
+  answering.value = accepting.value
   accepting.value = undefined
 }
 const about = (it: DeclarationLine) =>
@@ -91,7 +78,7 @@ const about = (it: DeclarationLine) =>
     <ConfirmSheet
       v-if="answering"
       :title="t('declare.answer')"
-      :text="answering.line.name"
+      :text="answering.name"
       :ask="t('declare.answerText')"
       :limit="500"
       :confirm="t('declare.answer')"

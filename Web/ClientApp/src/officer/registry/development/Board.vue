@@ -1,8 +1,6 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { readBoard, type DevelopmentBoard, type DevelopmentLine } from '@/member/organisation/rights/api'
-import type { Refusal } from '@/shared/api/wire'
+import { computed, shallowRef, watch } from 'vue'
+import { readBoard, type DevelopmentLine } from '@/member/organisation/rights/api'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -10,6 +8,7 @@ import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
 import { useDeskNode } from '@/officer/organisation/offices/useDeskNode'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useReader } from '@/shared/reading/useReader'
 import Person from './Person.vue'
 import { daysTo } from './due'
 
@@ -17,26 +16,16 @@ import { daysTo } from './due'
 const STAGES = ['applicant', 'activist', 'candidate', 'probationary'] as const
 const { t, term, date } = useFormat()
 const desk = useDeskNode()
-const board = shallowRef<DevelopmentBoard>()
-const refusal = ref<Refusal>()
 const open = shallowRef<DevelopmentLine>()
 
-async function load() {
-  if (!desk.node.value) return
-  const id = desk.node.value
-  try {
-    const read = await readBoard(id)
-    if (id !== desk.node.value) return
-    board.value = read
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-watch(desk.node, () => {
-  board.value = open.value = undefined
-  void load()
+const {
+  data: board,
+  refusal,
+  load,
+} = useReader(async () => (desk.node.value ? readBoard(desk.node.value) : undefined), {
+  key: () => desk.node.value,
 })
+watch(desk.node, () => (open.value = undefined))
 useNodeNotices(() => (desk.node.value ? [desk.node.value] : []), ['development'], load)
 
 function done() {

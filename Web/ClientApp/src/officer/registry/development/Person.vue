@@ -1,20 +1,13 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef, watch } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import {
-  readFile,
-  takeStep,
-  type DevelopmentFile,
-  type DevelopmentLine,
-  type Step,
-} from '@/member/organisation/rights/api'
+import { computed, ref, watch } from 'vue'
+import { readFile, takeStep, type DevelopmentLine, type Step } from '@/member/organisation/rights/api'
 import type { PaperHistory, PastVote } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import FileSteps from '@/member/registry/development/FileSteps.vue'
 import NumberFields from '@/member/gatherings/votes/NumberFields.vue'
+import { useForm } from '@/shared/forms/useForm'
+import { useReader } from '@/shared/reading/useReader'
 import Review from './Review.vue'
 import Withdrawals from '@/officer/organisation/remedies/Withdrawals.vue'
 
@@ -29,7 +22,11 @@ const NEXT: Record<string, Step[]> = {
 }
 const COUNTS = ['base', 'present', 'ayes'] as const
 const { t, term } = useFormat()
-const file = shallowRef<DevelopmentFile>()
+const {
+  data: file,
+  refusal: fault,
+  load,
+} = useReader(() => readFile(props.line.member), { key: () => props.line.member })
 const needsVote = (it: Step) =>
   it === 'admitted' || (props.line.stage === 'probationary' && it !== 'recorded')
 /** Steps that need a vote appear only when the approving committee enters history from paper. */
@@ -44,34 +41,21 @@ const day = ref(props.today)
 const evidence = ref('')
 const reason = ref('')
 const months = ref(6)
-const fault = ref<Refusal>()
 const needsReason = computed(() => ['extended', 'steppedBack', 'ended'].includes(step.value))
 const forAbove = computed(() => file.value?.above === false && props.line.stage === 'probationary')
 watch(steps, ([first]) => (step.value = first ?? 'ended'))
 
-const { busy, refusal, submit, renew } = useSubmit(
-  async (requestId) => {
-    await takeStep(props.line.member, {
-      requestId,
-      step: step.value,
-      day: day.value,
-      evidence: evidence.value.trim(),
-      reason: needsReason.value ? reason.value.trim() : '',
-      months: step.value === 'extended' ? months.value : 0,
-      paper: history.value ? (paper.value as PaperHistory) : undefined,
-    })
-    emit('done')
-  },
-  { staysFilled: true },
-)
-async function load() {
-  try {
-    file.value = await readFile(props.line.member)
-  } catch (error) {
-    fault.value = refusalOf(error)
-  }
-}
-onMounted(load)
+const { busy, refusal, submit, attach } = useForm(async () => {
+  await takeStep(props.line.member, {
+    step: step.value,
+    day: day.value,
+    evidence: evidence.value.trim(),
+    reason: needsReason.value ? reason.value.trim() : '',
+    months: step.value === 'extended' ? months.value : 0,
+    paper: history.value ? (paper.value as PaperHistory) : undefined,
+  })
+  emit('done')
+})
 </script>
 
 <template>
@@ -101,7 +85,7 @@ onMounted(load)
       </template>
     </template>
     <RefusalNote :refusal="fault" />
-    <form v-if="steps.length" class="stack" @submit.prevent="submit" @input="renew">
+    <form v-if="steps.length" :ref="attach" class="stack" @submit.prevent="submit">
       <div class="field">
         <label for="step">{{ t('development.step') }}</label>
         <select id="step" v-model="step" class="input" data-testid="step">

@@ -14,19 +14,15 @@ const id = props.file.member
 const naming = ref<{ first?: MemberLine; second?: MemberLine }>()
 const recording = ref<{ day: string; evidence: string }>()
 
-async function name(requestId: string) {
+async function name() {
   const { first, second } = naming.value!
-  await post(
-    '/api/members/{id}/introducers',
-    { requestId, introducers: [first!.member, second!.member] },
-    { id },
-  )
+  await post('/api/members/{id}/introducers', { introducers: [first!.member, second!.member] }, { id })
   naming.value = undefined
   emit('changed')
 }
 
-async function record(requestId: string) {
-  await post('/api/members/{id}/review', { requestId, ...recording.value! }, { id })
+async function record() {
+  await post('/api/members/{id}/review', recording.value!, { id })
   recording.value = undefined
   emit('changed')
 }

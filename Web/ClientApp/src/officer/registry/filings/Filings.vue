@@ -1,13 +1,11 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
-import { get, link } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { MonthFigure, ReceivedFilings } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
+import { link } from '@/shared/api/http'
+import type { MonthFigure } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useGet } from '@/shared/reading/useGet'
 
 /** What was filed with the officer's organisations: months as sums, and transfers. */
 const FIGURES: readonly MonthFigure[] = [
@@ -23,18 +21,7 @@ const FIGURES: readonly MonthFigure[] = [
   'attended',
 ]
 const { t, term, count, date, yearMonth } = useFormat()
-const page = shallowRef<ReceivedFilings>()
-const refusal = ref<Refusal>()
-
-async function load() {
-  try {
-    page.value = await get('/api/filings')
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
+const { data: page, refusal, load } = useGet('/api/filings')
 </script>
 
 <template>

@@ -1,8 +1,6 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
+import { computed } from 'vue'
 import { readCards, type Card } from '@/member/registry/transfer/api'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -10,24 +8,14 @@ import { useNotice } from '@/shared/live/useNotice'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import CardRow from '@/member/registry/transfer/CardRow.vue'
+import { useReader } from '@/shared/reading/useReader'
 
 /** Cards of the officer's own branch: given by it, and guests at it. */
 const { t } = useFormat()
-const cards = shallowRef<Card[]>()
-const refusal = ref<Refusal>()
+const { data: cards, refusal, load } = useReader(async () => (await readCards()).cards)
 const asks = (it: Card) => it.state === 'requested' && it.as === 'home'
 const waiting = computed(() => cards.value?.filter(asks) ?? [])
 const others = computed(() => cards.value?.filter((it) => !asks(it)) ?? [])
-
-async function load() {
-  try {
-    cards.value = (await readCards()).cards
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
 useNotice(['card'], load)
 </script>
 

@@ -5,14 +5,16 @@ import TransferRow from '@/member/registry/transfer/TransferRow.vue'
 import Either from '@/shared/pages/Either.vue'
 import ListPage from '@/shared/pages/ListPage.vue'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
-import { useList } from '@/shared/pages/useList'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
+import { usePaged } from '@/shared/reading/usePaged'
 
 /** What waits for me, the earliest deadline first and so what is late on top; or every case of my nodes. */
 const { t } = useFormat()
 const all = ref(false)
-const list = useList(async () => ({ items: (await readTransferDesk(all.value)).transfers }), [all])
+const list = usePaged(async () => ({ items: (await readTransferDesk(all.value)).transfers }), {
+  key: () => all.value,
+})
 useNotice(['transfer'], list.load)
 const way = (it: Transfer) => `${it.sourceName || t('transfer.outside')} → ${it.targetName}`
 </script>

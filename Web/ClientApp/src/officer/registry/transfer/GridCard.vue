@@ -2,16 +2,15 @@
 import { computed } from 'vue'
 import { sharedOrigin } from '@/shared/pages/https'
 import QrCode from '@/shared/pages/QrCode.vue'
-import { get } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** The card that a grid's volunteers carry, on paper or as a picture. */
 const props = defineProps<{ id: string }>()
 const { t } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/transfers/pocket/grids', { node: props.id }))
+const { data, refusal, load } = useGet('/api/transfers/pocket/grids', () => ({ node: props.id }))
 const address = computed(() => `${sharedOrigin()}/declare?grid=${props.id}`)
 const print = () => window.print()
 </script>

@@ -12,8 +12,8 @@ const emit = defineEmits<{ close: []; done: [] }>()
 const { t } = useFormat()
 const branch = shallowRef<TreeNode>()
 
-async function send(requestId: string) {
-  await invite(props.member, requestId, branch.value!.id)
+async function send() {
+  await invite(props.member, branch.value!.id)
   emit('done')
 }
 </script>

@@ -6,8 +6,8 @@ import TargetPicker from '@/member/registry/transfer/TargetPicker.vue'
 import { post } from '@/shared/api/http'
 import type { LetterRead } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useForm } from '@/shared/forms/useForm'
 
 /** Where the QR code of another installation's letter or receipt leads. Nothing changes before the officer has read it. */
 const { t, term, date } = useFormat()
@@ -15,9 +15,9 @@ const router = useRouter()
 const text = ref(useRoute().hash)
 const read = shallowRef<LetterRead>()
 const target = ref<Target>()
-const { busy, refusal, submit } = useSubmit(async (requestId) => {
+const { busy, refusal, submit, attach } = useForm(async () => {
   if (!read.value) return (read.value = await post('/api/letters/read', { text: text.value }))
-  const taken = await post('/api/letters/take', { requestId, text: text.value, target: target.value?.id })
+  const taken = await post('/api/letters/take', { text: text.value, target: target.value?.id })
   return router.replace(`/transfer/${taken.transfer}`)
 })
 onMounted(() => text.value && submit())
@@ -28,7 +28,7 @@ onMounted(() => text.value && submit())
     <h1>
       {{ t(read ? (read.letter ? 'transfer.signed.out' : 'transfer.signed.in') : 'transfer.signed.read') }}
     </h1>
-    <form v-if="!read" class="card stack" @submit.prevent="submit">
+    <form v-if="!read" :ref="attach" class="card stack" @submit.prevent="submit">
       <label class="field">
         <span>{{ t('transfer.signed.paste') }}</span>
         <textarea v-model="text" class="input" rows="4" required data-testid="letter-text" />

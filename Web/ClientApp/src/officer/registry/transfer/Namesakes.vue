@@ -5,20 +5,21 @@ import { get, post } from '@/shared/api/http'
 import type { Namesake } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { requestId } from '@/shared/live/ids'
-import { useList } from '@/shared/pages/useList'
 import Withdrawals from '@/officer/organisation/remedies/Withdrawals.vue'
+import { usePaged } from '@/shared/reading/usePaged'
 
 /** Members who share name and phone with somebody on another roster. */
 const props = defineProps<{ node: string }>()
 const { t, term } = useFormat()
-const lines = useList((_, after) => get('/api/transfers/pocket/namesakes', { node: props.node, after }))
+const lines = usePaged((_, after) => get('/api/transfers/pocket/namesakes', { node: props.node, after }), {
+  key: () => props.node,
+})
 const asked = shallowRef<Namesake>()
 /** Their line is gone from the list, so the way back stands above it. */
 const told = shallowRef<Namesake>()
 
 async function tellApart() {
-  await post('/api/members/{id}/apart', { requestId: requestId() }, { id: asked.value!.member! })
+  await post('/api/members/{id}/apart', {}, { id: asked.value!.member! })
   told.value = asked.value
   await lines.load()
 }

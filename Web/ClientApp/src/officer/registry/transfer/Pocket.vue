@@ -1,9 +1,7 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef, watch } from 'vue'
+import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
-import { readPocket, type Pocket } from '@/member/registry/transfer/api'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
+import { readPocket } from '@/member/registry/transfer/api'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import Chart from '@/officer/core/charts/Chart.vue'
@@ -13,6 +11,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import Figure from '@/shared/pages/Figure.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useReader } from '@/shared/reading/useReader'
 import Grids from './Grids.vue'
 import Namesakes from './Namesakes.vue'
 import { pocketBars } from './pocketChart'
@@ -22,8 +21,6 @@ import Sought from './Sought.vue'
 /** Members whose relation is not registered, and the letters that the hub issued and nobody presented. */
 const LISTS = { sought: Sought, grids: Grids, namesakes: Namesakes }
 const { t, count, day, dayClock } = useFormat()
-const pocket = shallowRef<Pocket>()
-const refusal = ref<Refusal>()
 const node = useQuery('node')
 const list = useQuery('list', 'people')
 const lists = computed(() =>
@@ -43,16 +40,11 @@ const figures = computed(() => {
   ]
 })
 
-async function load() {
-  try {
-    pocket.value = await readPocket(node.value || undefined)
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(load)
-watch(node, load)
+const {
+  data: pocket,
+  refusal,
+  load,
+} = useReader(() => readPocket(node.value || undefined), { key: () => node.value })
 useNotice(['transfer'], load)
 </script>
 

@@ -91,8 +91,7 @@ const visitsOf = (it: PocketLine) =>
         .join(' · ')
     : t('transfer.notSought')
 /** After a refusal too: the line then says who was first. */
-const inviteNow = (member: string, requestId: string) =>
-  invite(member, requestId).finally(() => emit('changed'))
+const inviteNow = (member: string) => invite(member).finally(() => emit('changed'))
 function sought() {
   seeking.value = inviting.value = undefined
   emit('changed')
@@ -148,7 +147,7 @@ function sought() {
               :word="t('transfer.invite.send')"
               :about="it.name"
               testid="pocket-invite"
-              :run="(id) => inviteNow(it.member!, id)"
+              :run="() => inviteNow(it.member!)"
             />
             <button v-else type="button" class="button slim" @click="inviting = it">
               {{ t('transfer.invite.send') }}

@@ -11,8 +11,8 @@ const { t } = useFormat()
 const way = ref<Way>('visit')
 const note = ref('')
 
-async function save(requestId: string) {
-  await noteOutreach(props.member, requestId, way.value, note.value)
+async function save() {
+  await noteOutreach(props.member, way.value, note.value)
   emit('done')
 }
 </script>

@@ -2,12 +2,14 @@
 import Lines from '@/officer/supervision/coverage/Lines.vue'
 import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 
 /** Who was invited or visited, and who of them was found again. */
 const props = defineProps<{ node: string }>()
 const { t, date } = useFormat()
-const lines = useList((_, after) => get('/api/transfers/pocket/sought', { node: props.node, after }))
+const lines = usePaged((_, after) => get('/api/transfers/pocket/sought', { node: props.node, after }), {
+  key: () => props.node,
+})
 </script>
 
 <template>

@@ -1,49 +1,29 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, shallowRef } from 'vue'
 import { useRouter } from 'vue-router'
-import { beginUnit, previewUnit, type Target, type UnitPreview } from '@/member/registry/transfer/api'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
+import { beginUnit, previewUnit, type Target } from '@/member/registry/transfer/api'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId, transferId } from '@/shared/live/ids'
+import { useCommand } from '@/shared/forms/useCommand'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import TargetPicker from '@/member/registry/transfer/TargetPicker.vue'
+import { useReader } from '@/shared/reading/useReader'
 
 /** A whole branch to another one: first what it would do, then the same as one case. */
 const { t, count } = useFormat()
 const router = useRouter()
-const id = transferId()
-const requestId = randomId()
 const source = shallowRef<Target>()
 const target = shallowRef<Target>()
-const preview = shallowRef<UnitPreview>()
-const refusal = ref<Refusal>()
-const busy = ref(false)
 const step = computed(() => (!source.value ? 'source' : !target.value ? 'target' : 'preview'))
 
-watch([source, target], async () => {
-  preview.value = undefined
-  refusal.value = undefined
-  if (!source.value || !target.value) return
-  try {
-    preview.value = await previewUnit(source.value.id, target.value.id)
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
+const { data: preview, refusal: unread } = useReader(() => previewUnit(source.value!.id, target.value!.id), {
+  key: () => [source.value?.id, target.value?.id],
+  when: () => source.value && target.value,
 })
-async function submit() {
-  busy.value = true
-  refusal.value = undefined
-  try {
-    await beginUnit({ requestId, id, source: source.value!.id, target: target.value!.id, note: '' })
-    await router.replace(`/transfer/${id}`)
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
+const { busy, refusal, submit } = useCommand(async () => {
+  const { id } = await beginUnit({ source: source.value!.id, target: target.value!.id, note: '' })
+  await router.replace(`/transfer/${id}`)
+})
 </script>
 
 <template>
@@ -84,7 +64,7 @@ async function submit() {
           {{ t(preview.possible ? 'transfer.unitPossible' : 'transfer.unitImpossible') }}
         </p>
       </template>
-      <RefusalNote :refusal="refusal" />
+      <RefusalNote :refusal="unread ?? refusal" />
       <button
         v-if="preview"
         type="button"

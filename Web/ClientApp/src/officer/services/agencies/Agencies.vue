@@ -5,22 +5,22 @@ import type { AgencyKind, AgenciesView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import AgencyCard from './AgencyCard.vue'
 
 /** The directory of the reader's committees. */
 const { t } = useFormat()
 const KINDS: AgencyKind[] = ['agency', 'desk', 'unit']
 const directory = ref<AgenciesView>()
-const list = useList(async () => {
+const list = usePaged(async () => {
   directory.value = await get('/api/agencies')
   return { items: directory.value.agencies.filter((it) => it.mayKeep) }
 })
 const form = ref<{ node: string; kind: AgencyKind; name: string }>()
 const added = ref<string>()
 
-async function add(requestId: string) {
-  added.value = (await post('/api/agencies', { requestId, ...form.value! })).id
+async function add() {
+  added.value = (await post('/api/agencies', form.value!)).id
   form.value = undefined
   await list.load()
 }

@@ -4,8 +4,8 @@ import { post } from '@/shared/api/http'
 import type { AgencyContact, AgencyView, ChangeAgency, OfferedService } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import ContactSheet from './ContactSheet.vue'
 import LinkSheet from './LinkSheet.vue'
 import ServiceSheet from './ServiceSheet.vue'
@@ -27,11 +27,11 @@ function done() {
   sheet.value = undefined
   emit('changed')
 }
-const change = (asked: Omit<ChangeAgency, 'requestId'>) => async (requestId: string) => {
-  await post('/api/agencies/{id}', { requestId, ...asked }, { id })
+const change = (asked: Omit<ChangeAgency, 'requestId'>) => async () => {
+  await post('/api/agencies/{id}', asked, { id })
   done()
 }
-const { refusal, submit: moveUp } = useSubmit(change({ movesUp: true }))
+const { refusal, submit: moveUp } = useCommand(change({ movesUp: true }))
 </script>
 
 <template>

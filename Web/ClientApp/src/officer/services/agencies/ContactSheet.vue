@@ -7,7 +7,7 @@ import EntrySheet from './EntrySheet.vue'
 const props = defineProps<{ agency: string; contact?: AgencyContact }>()
 const { id, name = '', phone = '' } = props.contact ?? {}
 const form = reactive({ id, name, phone })
-const save = (asked: { requestId: string; removed: boolean }) =>
+const save = (asked: { removed: boolean }) =>
   post('/api/agencies/{id}/contacts', { ...asked, ...form }, { id: props.agency })
 </script>
 

@@ -6,13 +6,13 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 const props = defineProps<{
   title: string
   exists: boolean
-  save: (asked: { requestId: string; removed: boolean }) => Promise<unknown>
+  save: (asked: { removed: boolean }) => Promise<unknown>
 }>()
 const emit = defineEmits<{ close: [] }>()
 const removed = ref(false)
 
-async function run(requestId: string) {
-  await props.save({ requestId, removed: removed.value })
+async function run() {
+  await props.save({ removed: removed.value })
   emit('close')
 }
 </script>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import { sharedOrigin } from '@/shared/pages/https'
 import QrCode from '@/shared/pages/QrCode.vue'
 import { newReceipt } from '@/member/organisation/rights/api'
@@ -8,21 +9,20 @@ import type { AgencyContact } from '@/shared/api/schema'
 import CopyField from '@/shared/components/CopyField.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 
 /** A contact's personal link. This device makes it and the hub keeps a hash, so it is shown only once. */
 const props = defineProps<{ agency: string; contact: AgencyContact }>()
 const emit = defineEmits<{ close: [] }>()
 const code = newReceipt()
 const address = ref<string>()
-const link = (requestId: string, code?: string) =>
-  post('/api/agencies/{id}/links', { requestId, contact: props.contact.id, code }, { id: props.agency })
-const making = useSubmit(async (requestId) => {
-  await link(requestId, code)
+const link = (code?: string) =>
+  post('/api/agencies/{id}/links', { contact: props.contact.id, code }, { id: props.agency })
+const making = useCommand(async () => {
+  await link(code)
   address.value = `${sharedOrigin()}/services/agency#${code}`
 })
-const revoking = useSubmit(async (requestId) => {
-  await link(requestId)
+const revoking = useCommand(async () => {
+  await link()
   emit('close')
 })
 </script>

@@ -2,16 +2,16 @@
 import { get } from '@/shared/api/http'
 import type { Pool } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { useNotice } from '@/shared/live/useNotice'
-import { useList } from '@/shared/pages/useList'
 import { atLeast } from '@/officer/org/matters'
+import { usePaged } from '@/shared/reading/usePaged'
 import { settlePool } from './settlePool'
 
 /** 请公安来讲一次？ One tap opens a summons that is filled in. */
 const { t } = useFormat()
-const { items, load } = useList(() => get('/api/service-pools'))
+const { items, load } = usePaged(() => get('/api/service-pools'))
 useNotice(['desk'], load)
 const summons = (it: Pool) => ({
   path: '/summon',
@@ -23,7 +23,7 @@ const summons = (it: Pool) => ({
 })
 
 let passed = ''
-const { refusal, submit } = useSubmit(() => settlePool(passed).finally(load))
+const { refusal, submit } = useCommand(() => settlePool(passed).finally(load))
 function pass(it: Pool) {
   passed = it.service
   void submit()

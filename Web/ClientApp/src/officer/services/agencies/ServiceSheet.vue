@@ -9,7 +9,7 @@ const props = defineProps<{ agency: AgencyView; service?: OfferedService; others
 const { id, name = '', usualDays = 3, partners = [] } = props.service ?? {}
 const form = reactive({ id, name, usualDays, partners: [...partners] })
 const papers = ref(props.service?.papers.join('\n') ?? '')
-const save = (asked: { requestId: string; removed: boolean }) =>
+const save = (asked: { removed: boolean }) =>
   post(
     '/api/agencies/{id}/services',
     { ...asked, ...form, papers: papers.value.split('\n') },

@@ -5,16 +5,15 @@ import UnitSelect from '@/later/services/UnitSelect.vue'
 import Pending from '@/shared/pages/Pending.vue'
 import Board from '@/later/services/rota/Board.vue'
 import { officers } from '@/later/services/rota/door'
-import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useGet } from '@/shared/reading/useGet'
 import RotaSheet from './RotaSheet.vue'
 
 /** The duty of the directories that the officer keeps, and the way to venues. */
 const { t } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/rotas'))
+const { data, refusal, load } = useGet('/api/rotas')
 useOpenPage(['slots'], load)
 const [chosen, planning] = [ref<string>(), ref(false)]
 const kept = computed(() => data.value?.boards.filter((it) => it.agencies.length) ?? [])

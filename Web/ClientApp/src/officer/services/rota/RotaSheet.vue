@@ -11,8 +11,8 @@ const emit = defineEmits<{ close: [] }>()
 const { id, version, rota } = props.board
 const plan = reactive({ weekdays: [...(rota?.weekdays ?? [2, 4])], hours: usualHours(props.board) })
 
-async function send(requestId: string) {
-  await post('/api/nodes/{id}/rota', { requestId, version, plan }, { id }).finally(props.reload)
+async function send() {
+  await post('/api/nodes/{id}/rota', { version, plan }, { id }).finally(props.reload)
   emit('close')
 }
 </script>

@@ -6,25 +6,24 @@ import { hoursOf } from '@/later/services/volunteering/hours'
 import { get, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** The yearly quotas of the officer's units and how long a stint has to be, with every version. */
 const { t } = useFormat()
-const { data, load } = useLoaded(() => get('/api/volunteering/quotas'))
+const { data, load } = useGet('/api/volunteering/quotas')
 const [editing, unit] = [ref<'quota' | 'policy'>(), ref<Choice[]>([])]
 const form = reactive({ stints: 2, hours: 2, later: 1, source: '' })
 const find = async (q?: string) => (await get('/api/volunteering/quotas', { q })).units
 
-async function save(requestId: string) {
+async function save() {
   const { year, quotas, policy } = data.value!
   const { stints, hours, later, source } = form
   const node = unit.value[0]?.id ?? ''
   const version = quotas.filter((it) => it.node === node).length
   await (
     editing.value === 'quota'
-      ? post('/api/volunteering/quotas', { requestId, node, version, year: year + later, stints, source })
+      ? post('/api/volunteering/quotas', { node, version, year: year + later, stints, source })
       : post('/api/volunteering/policy', {
-          requestId,
           version: policy.version,
           year: year + 1,
           minutes: Math.round(hours * 60),

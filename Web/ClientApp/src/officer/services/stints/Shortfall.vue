@@ -1,14 +1,13 @@
 <script setup lang="ts">
 import { watch } from 'vue'
 import { compareNames } from '@/shared/pages/names'
-import { get } from '@/shared/api/http'
 import type { ShortPerson } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** Who still lacks a stint, for the secretary of their own branch. */
 const props = defineProps<{ confirmed: number }>()
-const { data, refusal, load } = useLoaded(() => get('/api/volunteering/short'))
+const { data, refusal, load } = useGet('/api/volunteering/short')
 watch(() => props.confirmed, load)
 // The hub orders names by their bytes; people look for them by sound.
 const byName = (people: ShortPerson[]) => [...people].sort((a, b) => compareNames(a.name, b.name))

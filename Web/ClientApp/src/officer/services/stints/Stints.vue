@@ -2,35 +2,34 @@
 import { computed, ref } from 'vue'
 import ReasonSheet, { type Reasoned } from '@/later/services/ReasonSheet.vue'
 import StintLine from '@/later/services/volunteering/StintLine.vue'
+import { useCommands } from '@/shared/forms/useCommand'
 import Pending from '@/shared/pages/Pending.vue'
-import { useAction } from '@/shared/pages/requests'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { Stint } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useGet } from '@/shared/reading/useGet'
 import Quotas from './Quotas.vue'
 import Shortfall from './Shortfall.vue'
 
 /** Stints that the officer's units host. */
 const { t } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/volunteering/hosted'))
-const { act, fault } = useAction(load)
+const { data, refusal, load } = useGet('/api/volunteering/hosted')
+const { act, fault } = useCommands(load)
 useNotice(['desk'], load)
 const step = ref<Reasoned>()
 const waiting = computed(() => data.value?.stints.filter((it) => it.state === 'reported') ?? [])
 const confirmed = computed(() => data.value?.stints.filter((it) => it.state === 'confirmed') ?? [])
 
 const confirm = (id: string) =>
-  act((requestId) => post('/api/volunteering/stints/{id}/decide', { requestId, confirm: true }, { id }))
+  act(() => post('/api/volunteering/stints/{id}/decide', { confirm: true }, { id }))
 function refuse({ id, name, work }: Stint) {
   step.value = {
     title: `${name} · ${work}`,
     hint: t('volunteering.refuseHint'),
-    send: (requestId, reason) =>
-      post('/api/volunteering/stints/{id}/decide', { requestId, confirm: false, reason }, { id }),
+    send: (reason) => post('/api/volunteering/stints/{id}/decide', { confirm: false, reason }, { id }),
   }
 }
 </script>

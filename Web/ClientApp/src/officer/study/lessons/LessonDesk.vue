@@ -9,8 +9,8 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
+import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
 
 /** Lessons to review, and the organisation's calls for lessons. */
@@ -18,15 +18,17 @@ const { t } = useFormat()
 const session = useSession()
 const nodes = computed(() => publishes(session.me?.offices ?? []))
 const waiting = ref(true)
-const list = useList((_, after) => get('/api/lessons/desk', { waiting: waiting.value, after }), [waiting])
-const { data: calls, load: loadCalls } = useLoaded(() => get('/api/lesson-calls'))
+const list = usePaged((_, after) => get('/api/lessons/desk', { waiting: waiting.value, after }), {
+  key: () => waiting.value,
+})
+const { data: calls, load: loadCalls } = useGet('/api/lesson-calls')
 useNotice(['lesson'], () => void Promise.all([list.load(), loadCalls()]))
 const calling = ref(false)
 const cancelling = ref<string>()
 const form = reactive({ node: nodes.value[0]?.node ?? '', topic: '', lastDay: '' })
 
-async function call(requestId: string) {
-  await post('/api/lesson-calls', { requestId, ...form })
+async function call() {
+  await post('/api/lesson-calls', form)
   calling.value = false
   form.topic = ''
   await loadCalls()
@@ -70,6 +72,7 @@ const cancel = () => del('/api/lesson-calls/{id}', { id: cancelling.value! }).th
         :title="t('lessons.desk.call')"
         :confirm="t('lessons.desk.call')"
         testid="call-send"
+        draft
         :run="call"
         @close="calling = false"
       >

@@ -2,16 +2,17 @@
 import { computed, ref, watch } from 'vue'
 import Purpose from '@/member/registry/data/Purpose.vue'
 import { monthsBack } from '@/member/study/month/months'
+import { useCommands } from '@/shared/forms/useCommand'
 import { compareNames } from '@/shared/pages/names'
 import Pending from '@/shared/pages/Pending.vue'
-import { useAction, useResource } from '@/shared/pages/requests'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { ExemptionGround } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
 import NodeSelect from './NodeSelect.vue'
 import { useNode } from './useNode'
@@ -21,11 +22,11 @@ const GROUNDS = ['age', 'illness'] as const
 const { t, term, dayClock, yearMonth } = useFormat()
 const { node } = useNode()
 const month = ref<string>()
-const { data, refusal, load } = useResource(
-  () => get('/api/nodes/{id}/training/month', { id: node.value, month: month.value }),
-  [node, month],
-)
-const { act, fault } = useAction(load)
+const { data, refusal, load } = useGet('/api/nodes/{id}/training/month', () => ({
+  id: node.value,
+  month: month.value,
+}))
+const { act, fault } = useCommands(load)
 const people = computed(() =>
   [...(data.value?.belowTarget ?? [])].sort((a, b) => compareNames(a.name, b.name)),
 )
@@ -35,22 +36,22 @@ const offering = ref<string>()
 const exempting = ref<{ member: string; ground: ExemptionGround }>()
 watch(data, () => (chosen.value = []))
 
-async function offer(requestId: string) {
+async function offer() {
   await post(
     '/api/nodes/{id}/training/offers',
-    { requestId, class: offering.value!, members: recipients.value },
+    { class: offering.value!, members: recipients.value },
     { id: node.value },
   )
   await load()
   offering.value = undefined
 }
-async function exempt(requestId: string) {
-  await post('/api/nodes/{id}/training/exemptions', { requestId, ...exempting.value! }, { id: node.value })
+async function exempt() {
+  await post('/api/nodes/{id}/training/exemptions', exempting.value!, { id: node.value })
   await load()
   exempting.value = undefined
 }
 const endExemption = (member: string) =>
-  act((requestId) => post('/api/nodes/{id}/training/exemptions', { requestId, member }, { id: node.value }))
+  act(() => post('/api/nodes/{id}/training/exemptions', { member }, { id: node.value }))
 const session = useSession()
 </script>
 

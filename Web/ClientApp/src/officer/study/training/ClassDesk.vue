@@ -2,14 +2,15 @@
 import { computed, onUnmounted, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import ClassFacts from '@/member/study/training/ClassFacts.vue'
+import { useCommands } from '@/shared/forms/useCommand'
 import Pending from '@/shared/pages/Pending.vue'
-import { useAction, useResource } from '@/shared/pages/requests'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
+import { useGet } from '@/shared/reading/useGet'
 import ParticipantList from './ParticipantList.vue'
 
 /** One class for its organiser: places, waiting list, the code for the hall, certificates. */
@@ -17,8 +18,8 @@ const props = defineProps<{ id: string }>()
 const { t, clock, dayClock } = useFormat()
 const router = useRouter()
 const at = { id: props.id }
-const { data, refusal, load } = useResource(() => get('/api/training/classes/{id}/desk', at))
-const { act, busy, fault } = useAction(load)
+const { data, refusal, load } = useGet('/api/training/classes/{id}/desk', () => at)
+const { act, busy, fault } = useCommands(load)
 const places = ref<number>()
 const reason = ref<string>()
 const isDraft = computed(() => data.value?.brief.state === 'draft')
@@ -41,15 +42,14 @@ function loadSoon() {
 useNotice(['class-desk'], loadSoon, () => props.id)
 onUnmounted(() => clearTimeout(reload))
 
-const open = () =>
-  busy.value || act((requestId) => post('/api/training/classes/{id}/open', { requestId }, at))
-async function resize(requestId: string) {
-  await post('/api/training/classes/{id}/places', { requestId, places: places.value! }, at)
+const open = () => busy.value || act(() => post('/api/training/classes/{id}/open', {}, at))
+async function resize() {
+  await post('/api/training/classes/{id}/places', { places: places.value! }, at)
   await load()
   places.value = undefined
 }
-async function cancel(requestId: string) {
-  await post('/api/training/classes/{id}/cancel', { requestId, reason: reason.value! }, at)
+async function cancel() {
+  await post('/api/training/classes/{id}/cancel', { reason: reason.value! }, at)
   await router.replace('/org/classes')
 }
 </script>

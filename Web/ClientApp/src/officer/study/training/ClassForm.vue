@@ -1,17 +1,19 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
+import DraftNote from '@/shared/forms/DraftNote.vue'
+import { useCommand } from '@/shared/forms/useCommand'
+import { useForm } from '@/shared/forms/useForm'
 import Pending from '@/shared/pages/Pending.vue'
-import { useResource } from '@/shared/pages/requests'
 import Questions from '@/officer/study/Questions.vue'
 import { get, post } from '@/shared/api/http'
 import type { ClassPlan, QuizQuestion } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import TooLong from '@/shared/components/TooLong.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
+import { useReader } from '@/shared/reading/useReader'
 import { useNode } from './useNode'
 
 /** Plans a class or an online course. A draft needs only a title. */
@@ -38,19 +40,25 @@ const plan = ref<ClassPlan>({
 const questions = ref<QuizQuestion[] | undefined>([])
 const schedule = ref<{ starts: string; ends: string }[]>([])
 
-const { data, refusal, load } = useResource(async () => {
-  const desk = props.id ? await get('/api/training/classes/{id}/desk', { id: props.id }) : undefined
-  node.value = desk?.node ?? String(query.node ?? node.value)
-  if (desk) {
-    plan.value = desk.plan
-    questions.value = desk.questions
-    schedule.value = desk.plan.halfDays.map((it) => ({
-      starts: toField(it.startsAt),
-      ends: toField(it.endsAt),
-    }))
-  }
-  return { version: desk?.version ?? 0, ...(await get('/api/nodes/{id}/training/bases', { id: node.value })) }
-})
+const { data, refusal, load } = useReader(
+  async () => {
+    const desk = props.id ? await get('/api/training/classes/{id}/desk', { id: props.id }) : undefined
+    node.value = desk?.node ?? String(query.node ?? node.value)
+    if (desk) {
+      plan.value = desk.plan
+      questions.value = desk.questions
+      schedule.value = desk.plan.halfDays.map((it) => ({
+        starts: toField(it.startsAt),
+        ends: toField(it.endsAt),
+      }))
+    }
+    return {
+      version: desk?.version ?? 0,
+      ...(await get('/api/nodes/{id}/training/bases', { id: node.value })),
+    }
+  },
+  { key: () => props.id },
+)
 
 /** Suggests the afternoon after a morning, and otherwise the next morning. */
 function addHalfDay() {
@@ -63,27 +71,29 @@ function addHalfDay() {
   })
 }
 
-const showKey = useSubmit(async (requestId) => {
+const showKey = useCommand(async () => {
   const at = { id: props.id! }
-  await post('/api/training/classes/{id}/show-key', { requestId }, at)
+  await post('/api/training/classes/{id}/show-key', {}, at)
   questions.value = (await get('/api/training/classes/{id}/desk', at)).questions
 })
 
-const save = useSubmit(async (requestId) => {
-  const halfDays = schedule.value.map((it) => ({
-    startsAt: fromField(it.starts),
-    endsAt: fromField(it.ends),
-  }))
-  const body = {
-    requestId,
-    version: data.value!.version,
-    plan: { ...plan.value, halfDays },
-    questions: questions.value,
-  }
-  if (props.id) await post('/api/training/classes/{id}', body, { id: props.id })
-  const id = props.id || (await post('/api/nodes/{id}/training/classes', body, { id: node.value })).id
-  await router.replace(`/org/classes/${id}`)
-})
+const save = useForm(
+  async () => {
+    const halfDays = schedule.value.map((it) => ({
+      startsAt: fromField(it.starts),
+      endsAt: fromField(it.ends),
+    }))
+    const body = {
+      version: data.value!.version,
+      plan: { ...plan.value, halfDays },
+      questions: questions.value,
+    }
+    if (props.id) await post('/api/training/classes/{id}', body, { id: props.id })
+    const id = props.id || (await post('/api/nodes/{id}/training/classes', body, { id: node.value })).id
+    await router.replace(`/org/classes/${id}`)
+  },
+  { draft: props.id ? undefined : 'class' },
+)
 </script>
 
 <template>
@@ -92,7 +102,8 @@ const save = useSubmit(async (requestId) => {
       {{ t(id ? 'training.desk.edit' : plan.online ? 'training.desk.newCourse' : 'training.desk.newClass') }}
     </h1>
     <Pending v-if="!data" :refusal="refusal" @retry="load" />
-    <form v-else class="stack" @submit.prevent="save.submit" @input="save.renew">
+    <form v-else :ref="save.attach" class="stack" @submit.prevent="save.submit">
+      <DraftNote :draft="save.draft" />
       <label class="field"
         ><span>{{ t('training.fields.title') }}</span
         ><input v-model="plan.title" class="input" required data-testid="plan-title" /><TooLong

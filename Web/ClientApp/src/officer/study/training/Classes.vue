@@ -3,12 +3,12 @@ import { ref } from 'vue'
 import BaseForm from '@/member/study/training/BaseForm.vue'
 import ClassRows from '@/member/study/training/ClassRows.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useResource } from '@/shared/pages/requests'
 import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useList } from '@/shared/pages/useList'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { usePaged } from '@/shared/reading/usePaged'
+import { useReader } from '@/shared/reading/useReader'
 import NodeSelect from './NodeSelect.vue'
 import PolicyCard from './PolicyCard.vue'
 import { useNode } from './useNode'
@@ -23,16 +23,16 @@ const {
   refusal,
   load,
   more,
-} = useList(
+} = usePaged(
   async (_, from) => {
     const page = await get('/api/nodes/{id}/training/classes', { id: node.value, offset: Number(from ?? 0) })
     return { items: [page], next: page.next?.toString() }
   },
-  [node],
+  { key: () => node.value },
 )
-const { data: bases, load: loadBases } = useResource(
+const { data: bases, load: loadBases } = useReader(
   async () => (await get('/api/nodes/{id}/training/bases', { id: node.value })).bases,
-  [node],
+  { key: () => node.value },
 )
 const adding = ref(false)
 </script>

@@ -3,20 +3,23 @@ import { computed, onUnmounted, watch } from 'vue'
 import { sharedOrigin } from '@/shared/pages/https'
 import QrCode from '@/shared/pages/QrCode.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useResource } from '@/shared/pages/requests'
 import { get } from '@/shared/api/http'
 import Countdown from '@/shared/components/Countdown.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
+import { useReader } from '@/shared/reading/useReader'
 
 /** The check-in code for the hall's screen. It names nobody. */
 const REFRESH_MS = 5_000
 const props = defineProps<{ id: string }>()
 const { t, clock, dayClock } = useFormat()
-const { data, refusal, load } = useResource(async () => {
-  const hall = await get('/api/training/classes/{id}/code', { id: props.id })
-  return { ...hall, changesAt: serverNow() + hall.changesIn }
-})
+const { data, refusal, load } = useReader(
+  async () => {
+    const hall = await get('/api/training/classes/{id}/code', { id: props.id })
+    return { ...hall, changesAt: serverNow() + hall.changesIn }
+  },
+  { key: () => props.id },
+)
 const address = computed(() => `${sharedOrigin()}/study/classes/${props.id}?code=${data.value?.code}`)
 
 // The interval keeps the count fresh and recovers from a lost connection. The timeout changes the code on the second.

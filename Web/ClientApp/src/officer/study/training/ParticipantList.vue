@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import CertificateTag from '@/member/study/training/CertificateTag.vue'
+import { useCommands } from '@/shared/forms/useCommand'
 import { compareNames } from '@/shared/pages/names'
-import { useAction } from '@/shared/pages/requests'
 import { post } from '@/shared/api/http'
 import type { ClassDesk, Participant } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -14,7 +14,7 @@ import { useNow } from '@/shared/live/clock'
 const EARLY_CHECK_IN_MS = 30 * 60_000
 const props = defineProps<{ desk: ClassDesk; isOpen: boolean; reload: () => Promise<void> }>()
 const { t, clock, dayClock } = useFormat()
-const { act, fault } = useAction(props.reload)
+const { act, fault } = useCommands(props.reload)
 const now = useNow()
 const at = { id: props.desk.brief.id }
 const started = computed(() =>
@@ -36,7 +36,7 @@ const shown = computed(() =>
 function toggle(it: Participant) {
   chosen.value = it
   const body = { member: it.member, halfDay: halfDay.value, present: !isPresent(it) }
-  return act((requestId) => post('/api/training/classes/{id}/attendance', { requestId, ...body }, at))
+  return act(() => post('/api/training/classes/{id}/attendance', body, at))
 }
 function ask(it: Participant, action: typeof sheet.value) {
   chosen.value = it
@@ -44,8 +44,8 @@ function ask(it: Participant, action: typeof sheet.value) {
   fault.value = undefined
   reason.value = ''
 }
-async function confirm(requestId: string) {
-  const body = { requestId, member: chosen.value!.member }
+async function confirm() {
+  const body = { member: chosen.value!.member }
   if (sheet.value === 'remove') await post('/api/training/classes/{id}/remove', body, at)
   else await post('/api/training/classes/{id}/revoke', { ...body, reason: reason.value }, at)
   await props.reload()

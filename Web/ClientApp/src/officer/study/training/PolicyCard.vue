@@ -1,21 +1,21 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useResource } from '@/shared/pages/requests'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
+import { useGet } from '@/shared/reading/useGet'
 
 /** The officers' target and the validity of certificates. The root's secretary can change them. */
 const { t, date } = useFormat()
-const { data, load } = useResource(() => get('/api/training/policy'))
+const { data, load } = useGet('/api/training/policy')
 const today = toField(serverNow()).slice(0, 10)
 const draft = () => ({ ...data.value!.policy, reason: '', source: '', since: today })
 const form = ref<ReturnType<typeof draft>>()
 
-async function save(requestId: string) {
-  await post('/api/training/policy', { ...form.value!, requestId })
+async function save() {
+  await post('/api/training/policy', form.value!)
   await load()
   form.value = undefined
 }

@@ -31,15 +31,14 @@ const { data, refusal, load } = useView(
     node.value
       ? get('/api/nodes/{id}/assessment', { id: node.value, period: period.value, from: from.value })
       : undefined,
-  [node, period, from],
+  { key: () => [node.value, period.value, from.value] },
 )
 const open = ref<'confirm' | 'announce' | 'decline'>()
 const pathOf = (id: string) => `/org/assessment/${id}?period=${data.value!.period}`
 
-const confirm = (requestId: string) =>
-  post('/api/nodes/{id}/assessment/confirm', { requestId, period: data.value!.period }, { id: node.value! })
-const decline = (requestId: string) =>
-  post('/api/nodes/{id}/assessment/decline-audit', { requestId }, { id: node.value! })
+const confirm = () =>
+  post('/api/nodes/{id}/assessment/confirm', { period: data.value!.period }, { id: node.value! })
+const decline = () => post('/api/nodes/{id}/assessment/decline-audit', {}, { id: node.value! })
 
 const remarks = (it: Assessed) =>
   [

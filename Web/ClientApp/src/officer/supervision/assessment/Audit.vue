@@ -13,19 +13,18 @@ import StepSheet from './StepSheet.vue'
 /** One audit with its findings. */
 const props = defineProps<{ id: string }>()
 const { t, date } = useFormat()
-const { data, refusal, load } = useView(
-  () => get('/api/branch-audits/{id}', { id: props.id }),
-  [() => props.id],
-)
+const { data, refusal, load } = useView(() => get('/api/branch-audits/{id}', { id: props.id }), {
+  key: () => props.id,
+})
 const open = ref<'raise' | 'report' | 'cancel' | 'replace'>()
 const major = ref(false)
 
-const send = (requestId: string, text: string) =>
+const send = (text: string) =>
   open.value === 'raise'
-    ? post('/api/branch-audits/{id}/findings', { requestId, major: major.value, text }, { id: props.id })
+    ? post('/api/branch-audits/{id}/findings', { major: major.value, text }, { id: props.id })
     : post(
         open.value === 'report' ? '/api/branch-audits/{id}/report' : '/api/branch-audits/{id}/cancel',
-        { requestId, text },
+        { text },
         { id: props.id },
       )
 </script>

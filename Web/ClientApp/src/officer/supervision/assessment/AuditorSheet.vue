@@ -3,22 +3,25 @@ import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { get, post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import StepSheet from './StepSheet.vue'
 
 /** Announces an audit, or gives one that exists to another auditor. Only people who may audit the organisation are offered. */
 const props = defineProps<{ node: string; audit?: string }>()
 const router = useRouter()
 const [auditor, day, earliest] = [ref(''), ref(''), ref('')]
-const { word, items, refusal } = useList(async (name) => {
-  const found = await get('/api/nodes/{id}/auditors', { id: props.node, name })
-  earliest.value = found.earliest
-  day.value ||= found.earliest
-  return { items: found.auditors }
-})
+const { word, items, refusal } = usePaged(
+  async (name) => {
+    const found = await get('/api/nodes/{id}/auditors', { id: props.node, name })
+    earliest.value = found.earliest
+    day.value ||= found.earliest
+    return { items: found.auditors }
+  },
+  { key: () => props.node },
+)
 
-async function send(requestId: string) {
-  const asked = { requestId, auditor: auditor.value }
+async function send() {
+  const asked = { auditor: auditor.value }
   if (props.audit) return post('/api/branch-audits/{id}/auditor', asked, { id: props.audit })
   const { id } = await post('/api/nodes/{id}/branch-audits', { ...asked, day: day.value }, { id: props.node })
   await router.push(`/org/audits/${id}`)

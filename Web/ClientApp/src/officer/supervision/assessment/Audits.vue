@@ -3,17 +3,17 @@ import { computed } from 'vue'
 import { useRoute } from 'vue-router'
 import { get } from '@/shared/api/http'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import AuditLine from './AuditLine.vue'
 import { paged, useReload } from './pages'
 
 /** The audits at the officer's posts and those that they conduct, or all at and below one organisation. */
 const route = useRoute()
 const node = computed(() => route.query.node as string | undefined)
-const list = useList(
+const list = usePaged(
   async (_, from) =>
     paged(await get('/api/branch-audits', { node: node.value, from: Number(from ?? 0) }), from),
-  [node],
+  { key: () => node.value },
 )
 useReload(list.load)
 </script>

@@ -14,10 +14,9 @@ const { t, say } = useFormat()
 const { criterion, half } = useWords()
 const route = useRoute()
 const sector = computed(() => route.query.sector as string | undefined)
-const { data, refusal, load } = useView(
-  () => get('/api/assessment/criteria', { sector: sector.value }),
-  [sector],
-)
+const { data, refusal, load } = useView(() => get('/api/assessment/criteria', { sector: sector.value }), {
+  key: () => sector.value,
+})
 const running = computed(() => data.value?.versions.find((it) => it.since <= data.value!.running))
 const editing = ref(false)
 const basis = (ids: string[]) =>

@@ -23,11 +23,10 @@ function choose(it: Criterion, nth: number, event: Event) {
   it.figures[nth] = (event.target as HTMLSelectElement).value
   it.figures = [...new Set(it.figures.filter(Boolean))]
 }
-const save = (requestId: string, source: string) =>
+const save = (source: string) =>
   post(
     '/api/assessment/criteria',
     {
-      requestId,
       version: last?.version ?? 0,
       criteria: criteria.value,
       stars: stars.value,

@@ -20,10 +20,10 @@ const late = computed(() => props.view.isMine && props.view.due <= now.value)
 const chosen = ref<{ step: FindingView['steps'][number]; version: number }>()
 const [cause, day] = [ref(''), ref('')]
 
-const send = (requestId: string, text: string) =>
+const send = (text: string) =>
   post(
     '/api/findings/{id}/steps',
-    { requestId, ...chosen.value!, text, cause: cause.value, day: day.value || undefined },
+    { ...chosen.value!, text, cause: cause.value, day: day.value || undefined },
     { id: finding.value.id },
   )
 const WAYS_BACK = { findingWithdrawn: 'withdraw', findingReopened: 'reopen', star: 'return-star' } as const

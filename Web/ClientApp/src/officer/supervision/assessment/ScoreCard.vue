@@ -28,11 +28,10 @@ function open(it: CriterionScore) {
   judging.value = it
   given.value = it.judgement?.score
 }
-const judge = (requestId: string, fact: string) =>
+const judge = (fact: string) =>
   post(
     '/api/nodes/{id}/assessment/judgements',
     {
-      requestId,
       period: props.period,
       criterion: judging.value!.name,
       version: judging.value!.judgement?.version ?? 0,

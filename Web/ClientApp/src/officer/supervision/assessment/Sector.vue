@@ -15,7 +15,7 @@ const { points } = useWords()
 const [period, from] = [ref<string>(), ref(0)]
 const { data, refusal, load } = useView(
   () => get('/api/nodes/{id}/sector-scores', { id: props.id, period: period.value, from: from.value }),
-  [period, from],
+  { key: () => [period.value, from.value, props.id] },
 )
 </script>
 

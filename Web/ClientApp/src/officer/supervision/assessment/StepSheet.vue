@@ -9,14 +9,14 @@ const props = defineProps<{
   confirm?: string
   /** Label of the text; without it there is none. */
   ask?: string
-  run: (requestId: string, text: string) => Promise<unknown>
+  run: (text: string) => Promise<unknown>
 }>()
 const emit = defineEmits<{ close: []; changed: [] }>()
 const text = ref('')
 
-async function submit(requestId: string) {
+async function submit() {
   try {
-    await props.run(requestId, text.value)
+    await props.run(text.value)
     emit('close')
   } finally {
     emit('changed')

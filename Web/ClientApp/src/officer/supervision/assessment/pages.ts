@@ -1,8 +1,9 @@
-import { computed, onUnmounted, type WatchSource } from 'vue'
+import { onUnmounted } from 'vue'
 import { toField } from '@/shared/format/time'
 import { serverNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
-import { useList, type Page } from '@/shared/pages/useList'
+import type { Page } from '@/shared/reading/usePaged'
+import { useReader, type ReaderOptions } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 
 const PAGE = 50
@@ -44,10 +45,10 @@ export function useReload(load: () => unknown) {
 }
 
 /** One view that follows changes. While it is read again, or if that fails, the old one stays. */
-export function useView<T>(read: () => Promise<T>, filters: WatchSource[] = []) {
-  const { items, refusal, load } = useList(async () => ({ items: [await read()] }), filters)
-  useReload(load)
-  return { data: computed(() => items.value?.[0]), refusal, load }
+export function useView<T>(read: () => Promise<T>, options?: ReaderOptions) {
+  const reader = useReader(read, options)
+  useReload(reader.load)
+  return reader
 }
 
 /** The page with the facts behind a figure of an organisation. */

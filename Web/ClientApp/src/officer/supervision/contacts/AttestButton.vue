@@ -19,10 +19,9 @@ async function preview() {
   if (link)
     shown.value = await post('/api/enterprise-contact/attestations/preview', { link }).catch(() => undefined)
 }
-const ask = (requestId: string) =>
+const ask = () =>
   post(props.link ? '/api/enterprise-contact/attestations/ask' : '/api/attestations', {
     ...form,
-    requestId,
     link: props.link,
     enterprise: props.enterprise,
   })

@@ -19,10 +19,10 @@ const state = computed(() => {
 const end = computed(() =>
   props.line.state === 'valid' ? 'revoke' : props.line.mayConsent ? 'refuse' : 'takeBack',
 )
-const take = (step: 'consent' | 'revoke') => (requestId: string) =>
+const take = (step: 'consent' | 'revoke') => () =>
   post(
     `/api/${props.link ? 'enterprise-contact/' : ''}attestations/{id}/${step}`,
-    { requestId, link: props.link },
+    { link: props.link },
     { id: props.line.id },
   )
 </script>

@@ -40,16 +40,11 @@ const decided = computed(() => props.desk.post.state === 'open' && props.line.co
 const said = (yes?: boolean) =>
   t(`contacts.selections.${yes === undefined ? 'undecided' : yes ? 'yes' : 'no'}`)
 
-const give = (requestId: string) =>
-  post(`/api/selections/{id}/${scoring.value!}`, { requestId, application, score: score.value! }, { id })
-const decide = (yes: boolean) => (requestId: string) =>
-  post('/api/selections/{id}/decide', { requestId, application, yes }, { id })
-const answer = (part: ScorePart) => (requestId: string) =>
-  post(
-    '/api/selections/{id}/dispute',
-    { requestId, application, part, text: text.value, score: score.value },
-    { id },
-  )
+const give = () =>
+  post(`/api/selections/{id}/${scoring.value!}`, { application, score: score.value! }, { id })
+const decide = (yes: boolean) => () => post('/api/selections/{id}/decide', { application, yes }, { id })
+const answer = (part: ScorePart) => () =>
+  post('/api/selections/{id}/dispute', { application, part, text: text.value, score: score.value }, { id })
 </script>
 
 <template>

@@ -8,7 +8,7 @@ import type { GivenLink } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import { randomId } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import AttestationRow from './AttestationRow.vue'
 import AttestButton from './AttestButton.vue'
 import DayField from './DayField.vue'
@@ -18,7 +18,7 @@ import OpenButton from './OpenButton.vue'
 /** An enterprise's contact, and what is done with them. It is there only for those who keep the files. */
 const { id } = defineProps<{ id: string }>()
 const { t, date } = useFormat()
-const { data, load } = useLoaded(async () => ({
+const { data, load } = useReader(async () => ({
   ...(await get('/api/enterprises/{id}/contact', { id })),
   attestations: await get('/api/attestations', { enterprise: id }),
 }))
@@ -27,12 +27,11 @@ const current = computed(() => data.value?.links.find((it) => it.isValid))
 const form = reactive({ name: '', lastDay: inDays(364), link: '' })
 const given = ref(false)
 
-async function give(requestId: string) {
-  await post('/api/enterprises/{id}/contact', { ...form, requestId }, { id })
+async function give() {
+  await post('/api/enterprises/{id}/contact', form, { id })
   given.value = true
 }
-const revoke = (contact: string) => (requestId: string) =>
-  post('/api/enterprises/{id}/contact/revoke', { requestId, contact }, { id })
+const revoke = (contact: string) => () => post('/api/enterprises/{id}/contact/revoke', { contact }, { id })
 const stateOf = (it: GivenLink) =>
   t(`contacts.card.${it.isValid ? 'valid' : it.revokedAt ? 'revoked' : 'ended'}`, {
     day: date(it.revokedAt ?? it.until - 1),

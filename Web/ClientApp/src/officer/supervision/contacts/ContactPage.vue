@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import ActButton from '@/shared/pages/ActButton.vue'
-import { usePolled } from '@/shared/pages/usePolled'
+import { usePolled } from '@/shared/reading/usePolled'
 import { post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -16,19 +15,17 @@ import { useLink } from './useLinked'
 /** The one page of an enterprise's contact. Without a session there is no live connection, so it asks twice a second. */
 const { t, date } = useFormat()
 const link = useLink()
-let last: { link: string; page: ReturnType<typeof read>; isOver?: boolean } | undefined
-const read = () => post('/api/enterprise-contact', { link: link.value })
-const { data, refusal, load } = usePolled(() => {
-  // A hidden page asks nothing, and neither does one whose link has ended.
-  if (last?.link === link.value && (document.hidden || last.isOver)) return last.page
-  const now: typeof last = (last = { link: link.value, page: read() })
-  now.page.catch((error) => (now.isOver = refusalOf(error).rule === 'link.invalid'))
-  return now.page
-})
+// A hidden page asks nothing, and neither does one whose link has ended.
+const rests = (): boolean => document.hidden || refusal.value?.rule === 'link.invalid'
+const { data, refusal, load } = usePolled(
+  () => post('/api/enterprise-contact', { link: link.value }),
+  rests,
+  () => link.value,
+)
 const page = computed(() => (refusal.value?.rule === 'link.invalid' ? undefined : data.value))
 
-const choose = (application: string, yes: boolean) => (requestId: string) =>
-  post('/api/enterprise-contact/choice', { requestId, link: link.value, application, yes })
+const choose = (application: string, yes: boolean) => () =>
+  post('/api/enterprise-contact/choice', { link: link.value, application, yes })
 </script>
 
 <template>

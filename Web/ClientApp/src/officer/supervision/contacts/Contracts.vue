@@ -28,8 +28,8 @@ const text = ref('')
 const whoOf = (it: ContractLine) => `${it.nodeName} ${it.secretary ?? it.filing.named}`
 const byOf = ({ enterprise, contact }: ContractLine) =>
   t(contact ? 'contacts.contracts.byContact' : 'contacts.contracts.bySecretary', { enterprise, contact })
-const answer = (id: string, objects: boolean) => (requestId: string) =>
-  post('/api/contract-filings/{id}/answer', { requestId, objects, text: text.value }, { id })
+const answer = (id: string, objects: boolean) => () =>
+  post('/api/contract-filings/{id}/answer', { objects, text: text.value }, { id })
 </script>
 
 <template>

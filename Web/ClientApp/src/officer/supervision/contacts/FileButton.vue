@@ -19,8 +19,8 @@ const blank = () => ({ kind: 'change' as ContractKind, effectiveOn: '', text: ''
 const change = ref(blank())
 const name = ref('')
 
-async function file(requestId: string) {
-  const body = { requestId, change: change.value }
+async function file() {
+  const body = { change: change.value }
   if (props.link)
     await post('/api/enterprise-contact/filings', { ...body, link: props.link, name: name.value })
   else await post('/api/contract-filings', body)

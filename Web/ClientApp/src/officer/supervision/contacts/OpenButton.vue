@@ -14,8 +14,8 @@ const props = defineProps<{ enterprise: string }>()
 const router = useRouter()
 const form = reactive({ title: '', text: '', lastDay: inDays(10), questions: [] as QuizQuestion[] })
 
-async function open(requestId: string) {
-  const { id } = await post('/api/selections', { ...form, requestId, enterprise: props.enterprise })
+async function open() {
+  const { id } = await post('/api/selections', { ...form, enterprise: props.enterprise })
   await router.push(`/org/selections/${id}`)
 }
 </script>
@@ -25,6 +25,7 @@ async function open(requestId: string) {
     :label="$t('contacts.selections.open')"
     :confirm="$t('contacts.selections.publish')"
     testid="select"
+    :draft="enterprise"
     :run="open"
   >
     <TextField

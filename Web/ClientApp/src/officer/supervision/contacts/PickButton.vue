@@ -9,11 +9,11 @@ const props = defineProps<{
   label: string
   testid: string
   node: string
-  run: (requestId: string, member?: string) => Promise<unknown>
+  run: (member?: string) => Promise<unknown>
 }>()
 const emit = defineEmits<{ done: [] }>()
 const person = ref<MemberLine>()
-const send = (requestId: string) => props.run(requestId, person.value?.member)
+const send = () => props.run(person.value?.member)
 </script>
 
 <template>

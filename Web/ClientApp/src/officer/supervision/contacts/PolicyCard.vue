@@ -3,18 +3,18 @@ import { ref } from 'vue'
 import TextField from '@/shared/pages/TextField.vue'
 import NumberField from '@/member/elections/NumberField.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import DayField from './DayField.vue'
 import { inDays } from './days'
 
 /** The pass mark and the time to answer a filing, with every version. The root's secretary can change them. */
 const { t, date } = useFormat()
-const { data, load } = useLoaded(() => get('/api/enterprise-contact/policy'))
+const { data, load } = useGet('/api/enterprise-contact/policy')
 const draft = () => ({ ...data.value!.versions[0]!, reason: '', source: '', since: inDays(0) })
 const form = ref<ReturnType<typeof draft>>()
-const save = (requestId: string) => post('/api/enterprise-contact/policy', { ...form.value!, requestId })
+const save = () => post('/api/enterprise-contact/policy', form.value!)
 </script>
 
 <template>

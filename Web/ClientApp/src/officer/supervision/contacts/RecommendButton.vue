@@ -33,9 +33,9 @@ function reset() {
   person.value = undefined
   sent.value = false
 }
-async function recommend(requestId: string) {
+async function recommend() {
   const whom = known.value ? { member: person.value?.member, statement: form.statement } : form
-  await post('/api/selections/{id}/recommend', { ...whom, requestId }, { id: props.id })
+  await post('/api/selections/{id}/recommend', whom, { id: props.id })
   sent.value = true
 }
 </script>

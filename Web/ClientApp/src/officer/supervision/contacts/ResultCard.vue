@@ -34,14 +34,13 @@ const results = computed(() =>
   (['appointment', 'candidacy'] as const).map((it) => [it, t(`contacts.result.${it}`)] as const),
 )
 
-const end = (requestId: string) =>
+const end = () =>
   post(
     '/api/selections/{id}/end',
-    { ...form, requestId, application: form.application === NOBODY ? undefined : form.application },
+    { ...form, application: form.application === NOBODY ? undefined : form.application },
     { id },
   )
-const install = (requestId: string, member?: string) =>
-  post('/api/selections/{id}/install', { requestId, member }, { id })
+const install = (member?: string) => post('/api/selections/{id}/install', { member }, { id })
 </script>
 
 <template>

@@ -8,7 +8,7 @@ import type { ScorePart } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useNotice } from '@/shared/live/useNotice'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import CandidateRow from './CandidateRow.vue'
 import PickButton from './PickButton.vue'
@@ -19,14 +19,14 @@ import ResultCard from './ResultCard.vue'
 const { id } = defineProps<{ id: string }>()
 const PAGE = 50
 const session = useSession()
-const { data, refusal, load } = useLoaded(async () => {
+const { data, refusal, load } = useReader(async () => {
   const desk = await get('/api/selections/{id}', { id }).catch((error) => {
     if (refusalOf(error).rule !== 'request.not-found') throw error
   })
   return { desk, post: desk?.post ?? (await get('/api/vacancies/{id}', { id })) }
 })
 useNotice(['contact'], load, () => id)
-const nodes = useLoaded(async () => (session.governs ? readDeskNodes() : []))
+const nodes = useReader(async () => (session.governs ? readDeskNodes() : []))
 const node = computed(() => nodes.data.value?.[0]?.id)
 const desk = computed(() => data.value?.desk)
 const shown = ref(PAGE)
@@ -38,8 +38,8 @@ const examiners = computed(() =>
   ),
 )
 
-const name = (part: ScorePart) => (requestId: string, member?: string) =>
-  post('/api/selections/{id}/examiner', { requestId, part, member: member! }, { id })
+const name = (part: ScorePart) => (member?: string) =>
+  post('/api/selections/{id}/examiner', { part, member: member! }, { id })
 </script>
 
 <template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 
 /** A button that does its work at one tap, and says beside it why it was refused. */
 const props = defineProps<{
@@ -9,11 +9,11 @@ const props = defineProps<{
   about?: string
   testid?: string
   bare?: boolean
-  run: (requestId: string) => Promise<unknown>
+  run: () => Promise<unknown>
 }>()
 const emit = defineEmits<{ done: [] }>()
-const { busy, refusal, submit } = useSubmit(async (requestId) => {
-  await props.run(requestId)
+const { busy, refusal, submit } = useCommand(async () => {
+  await props.run()
   emit('done')
 })
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import Lines from './Lines.vue'
 import { useOwner } from './useOwner'
 
@@ -9,7 +9,9 @@ import { useOwner } from './useOwner'
 const props = defineProps<{ node: string }>()
 const { t } = useFormat()
 const owner = useOwner()
-const lines = useList((_, after) => get('/api/gaps/branches', { node: props.node, after }))
+const lines = usePaged((_, after) => get('/api/gaps/branches', { node: props.node, after }), {
+  key: () => props.node,
+})
 </script>
 
 <template>

@@ -35,7 +35,7 @@ const sheet = ref<'tie' | 'mass'>()
           bare
           :word="t('coverage.untie')"
           :about="it.name"
-          :run="(id) => endTie(it.id, id)"
+          :run="() => endTie(it.id)"
           @done="emit('changed')"
         />
       </li>
@@ -53,7 +53,7 @@ const sheet = ref<'tie' | 'mass'>()
       <Act
         v-if="visits"
         :word="t('coverage.visitedToday')"
-        :run="(id) => recordVisit(unit.id, id)"
+        :run="() => recordVisit(unit.id)"
         @done="emit('changed')"
       />
     </div>
@@ -77,7 +77,7 @@ const sheet = ref<'tie' | 'mass'>()
           bare
           :word="t('coverage.withdraw')"
           :about="t(`coverage.mass.${it.kind}`)"
-          :run="(id) => setMass(unit.id, id, it.kind)"
+          :run="() => setMass(unit.id, it.kind)"
           @done="emit('changed')"
         />
       </li>

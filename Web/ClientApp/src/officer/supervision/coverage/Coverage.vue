@@ -1,6 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
-import { get } from '@/shared/api/http'
+import { computed } from 'vue'
 import type { CoverageRow } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -8,7 +7,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
 import Figure from '@/shared/pages/Figure.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import BranchGaps from './BranchGaps.vue'
 import Choices from './Choices.vue'
 import Frame from './Frame.vue'
@@ -23,8 +22,7 @@ const { period } = useCoverageWords()
 const node = useQuery('node')
 const list = useQuery('list', 'a')
 const kind = useQuery('kind', 'all')
-const { data, refusal, load } = useLoaded(() => get('/api/coverage', { node: node.value }))
-watch(node, load)
+const { data, refusal, load } = useGet('/api/coverage', () => ({ node: node.value }))
 useNodeNotices(() => (data.value ? [data.value.node] : []), ['coverage', 'duties'], load)
 
 const kindOf = (it: CoverageRow) => it.kind ?? (it.large ? 'large' : 'all')

@@ -4,7 +4,7 @@ import { get } from '@/shared/api/http'
 import type { Tie } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import Act from './Act.vue'
 import { endTie, tie } from './api'
 import Lines from './Lines.vue'
@@ -14,7 +14,10 @@ import TieSheet from './TieSheet.vue'
 const props = defineProps<{ node: string }>()
 const emit = defineEmits<{ changed: [] }>()
 const { t } = useFormat()
-const lines = useList(async () => ({ items: await get('/api/instructors/handovers', { node: props.node }) }))
+const lines = usePaged(
+  async () => ({ items: await get('/api/instructors/handovers', { node: props.node }) }),
+  { key: () => props.node },
+)
 useNotice(['desk'], lines.load)
 const open = shallowRef<Tie>()
 
@@ -47,7 +50,7 @@ function changed() {
         v-if="it.offeredTo[0]"
         :word="t('coverage.handTo', { name: it.offeredTo[0].name })"
         :about="it.tie.enterpriseName"
-        :run="(id) => tie(it.tie.enterprise, it.offeredTo[0]!, id)"
+        :run="() => tie(it.tie.enterprise, it.offeredTo[0]!)"
         @done="changed"
       />
       <button v-else type="button" class="button slim" @click="open = it.tie">
@@ -57,7 +60,7 @@ function changed() {
         bare
         :word="t('coverage.untie')"
         :about="it.tie.enterpriseName"
-        :run="(id) => endTie(it.tie.id, id)"
+        :run="() => endTie(it.tie.id)"
         @done="changed"
       />
     </template>

@@ -4,7 +4,7 @@ import { get } from '@/shared/api/http'
 import type { TieHolder } from '@/shared/api/schema'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import Act from './Act.vue'
 import { endTie, tie } from './api'
 import Lines from './Lines.vue'
@@ -16,15 +16,15 @@ const emit = defineEmits<{ close: []; changed: [] }>()
 const { t } = useFormat()
 const { unit, lastVisit } = useCoverageWords()
 const { node, member } = props.holder
-const ties = useList(async () => ({ items: await get('/api/instructors/ties', { node, member }) }))
-const found = useList(async (q) => ({
+const ties = usePaged(async () => ({ items: await get('/api/instructors/ties', { node, member }) }))
+const found = usePaged(async (q) => ({
   items: q ? (await get('/api/enterprises', { q, state: 'active' })).enterprises : [],
 }))
 const { word } = found
 const overloaded = ref(props.holder.overloaded)
 
-async function add(id: string, requestId: string) {
-  overloaded.value = (await tie(id, props.holder, requestId)).overloaded
+async function add(id: string) {
+  overloaded.value = (await tie(id, props.holder)).overloaded
   word.value = ''
 }
 function changed() {
@@ -50,7 +50,7 @@ function changed() {
             :word="t('coverage.assign')"
             :about="it.name"
             testid="tie"
-            :run="(id) => add(it.id, id)"
+            :run="() => add(it.id)"
             @done="changed"
           />
         </template>
@@ -69,7 +69,7 @@ function changed() {
               bare
               :word="t('coverage.untie')"
               :about="it.enterpriseName"
-              :run="(id) => endTie(it.id, id)"
+              :run="() => endTie(it.id)"
               @done="changed"
             />
           </template>

@@ -3,7 +3,7 @@ import { shallowRef } from 'vue'
 import { get } from '@/shared/api/http'
 import type { TieHolder } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import HolderSheet from './HolderSheet.vue'
 import Lines from './Lines.vue'
 
@@ -11,9 +11,9 @@ import Lines from './Lines.vue'
 const props = defineProps<{ node: string; missing: boolean }>()
 const emit = defineEmits<{ changed: [] }>()
 const { t } = useFormat()
-const lines = useList(
+const lines = usePaged(
   (_, after) => get('/api/instructors/people', { node: props.node, missing: props.missing, after }),
-  [() => props.missing],
+  { key: () => [props.missing, props.node] },
 )
 const open = shallowRef<TieHolder>()
 const lacks = (it: TieHolder) =>

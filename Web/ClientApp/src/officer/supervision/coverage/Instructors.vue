@@ -1,6 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
-import { get } from '@/shared/api/http'
+import { computed } from 'vue'
 import type { TieKind } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -8,7 +7,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
 import Figure from '@/shared/pages/Figure.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import Choices from './Choices.vue'
 import Frame from './Frame.vue'
 import Handovers from './Handovers.vue'
@@ -26,8 +25,7 @@ const { t, count } = useFormat()
 const { period } = useCoverageWords()
 const node = useQuery('node')
 const list = useQuery('list', 'people')
-const { data, refusal, load } = useLoaded(() => get('/api/instructors', { node: node.value }))
-watch(node, load)
+const { data, refusal, load } = useGet('/api/instructors', () => ({ node: node.value }))
 useNodeNotices(() => (data.value ? [data.value.node] : []), ['coverage', 'offices'], load)
 
 const lists = computed(() => LISTS.map((id) => ({ id, word: t(`coverage.list.${id}`) })))

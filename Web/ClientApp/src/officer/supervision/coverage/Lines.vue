@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import type { List } from '@/shared/pages/useList'
+import type { List } from '@/shared/reading/usePaged'
 
 /** A list that comes page by page. Lines that follow each other under one heading stand together. */
 const props = defineProps<{ list: List<T>; empty: string; heading?: (it: T) => string }>()

@@ -14,8 +14,8 @@ const kind = ref<string>('union')
 const day = ref('')
 const kinds = MASS_KINDS.map((id) => ({ id, word: t(`coverage.mass.${id}`) }))
 
-async function save(requestId: string) {
-  await setMass(props.id, requestId, kind.value as MassKind, day.value)
+async function save() {
+  await setMass(props.id, kind.value as MassKind, day.value)
   emit('changed')
   emit('close')
 }

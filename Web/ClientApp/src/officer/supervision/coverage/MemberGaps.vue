@@ -2,7 +2,7 @@
 import { get } from '@/shared/api/http'
 import type { MemberGap } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import Lines from './Lines.vue'
 import { useOwner } from './useOwner'
 
@@ -10,7 +10,9 @@ import { useOwner } from './useOwner'
 const props = defineProps<{ node: string }>()
 const { t, term } = useFormat()
 const owner = useOwner()
-const lines = useList((_, after) => get('/api/gaps/members', { node: props.node, after }))
+const lines = usePaged((_, after) => get('/api/gaps/members', { node: props.node, after }), {
+  key: () => props.node,
+})
 // A registered member moves into a branch by a transfer; the others are invited into one.
 const pathOf = ({ why, relation, node, branch }: MemberGap) =>
   why === 'noSecretary'

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { CoveragePolicy, Cycle } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import Frame from './Frame.vue'
 
 /** The versions of the policy on visits and ties, and the form for the next. */
@@ -18,13 +18,12 @@ const NUMBERS = [
   { key: 'massMonths', min: 0, max: 60 },
 ] as const
 const { t, date } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/coverage/policy'))
+const { data, refusal, load } = useGet('/api/coverage/policy')
 const draft = ref<CoveragePolicy>()
 
-async function save(requestId: string) {
+async function save() {
   const { version, tiesMost, visitEvery, largeTies, socialTies, massMonths, source } = draft.value!
   await post('/api/coverage/policy', {
-    requestId,
     version,
     tiesMost,
     visitEvery,

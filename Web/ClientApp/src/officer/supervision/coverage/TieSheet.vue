@@ -4,7 +4,7 @@ import { get } from '@/shared/api/http'
 import type { TieHolder } from '@/shared/api/schema'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import Act from './Act.vue'
 import { tie } from './api'
 import Lines from './Lines.vue'
@@ -13,11 +13,14 @@ import Lines from './Lines.vue'
 const props = defineProps<{ id: string; name: string }>()
 const emit = defineEmits<{ close: []; changed: [] }>()
 const { t } = useFormat()
-const holders = useList(async () => ({ items: await get('/api/enterprises/{id}/holders', { id: props.id }) }))
+const holders = usePaged(
+  async () => ({ items: await get('/api/enterprises/{id}/holders', { id: props.id }) }),
+  { key: () => props.id },
+)
 const warning = ref('')
 
-async function choose(it: TieHolder, requestId: string) {
-  const { overloaded } = await tie(props.id, it, requestId)
+async function choose(it: TieHolder) {
+  const { overloaded } = await tie(props.id, it)
   emit('changed')
   if (overloaded) warning.value = t('coverage.nowOverloaded', { name: it.name, n: it.enterprises + 1 })
   else emit('close')
@@ -39,7 +42,7 @@ async function choose(it: TieHolder, requestId: string) {
             <p class="small quiet">{{ it.nodeName }} · {{ t('coverage.load', { n: it.enterprises }) }}</p>
           </template>
           <template #act="{ it }">
-            <Act :word="t('coverage.assign')" :about="it.name" testid="tie" :run="(id) => choose(it, id)" />
+            <Act :word="t('coverage.assign')" :about="it.name" testid="tie" :run="() => choose(it)" />
           </template>
         </Lines>
         <RouterLink class="link" to="/org/offices">{{ t('coverage.appoint') }}</RouterLink>

@@ -3,7 +3,7 @@ import { shallowRef } from 'vue'
 import { get } from '@/shared/api/http'
 import type { UnitGap, UnitKind } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import Lines from './Lines.vue'
 import MassSheet from './MassSheet.vue'
 import TieSheet from './TieSheet.vue'
@@ -16,9 +16,9 @@ const emit = defineEmits<{ changed: [] }>()
 const { t } = useFormat()
 const { unit, lastVisit } = useCoverageWords()
 const owner = useOwner()
-const lines = useList(
+const lines = usePaged(
   (_, after) => get('/api/gaps/enterprises', { ...props, large: props.large || undefined, after }),
-  [() => props.node, () => props.list, () => props.kind, () => props.large],
+  { key: () => [props.node, props.list, props.kind, props.large] },
 )
 const open = shallowRef<UnitGap>()
 const pathOf = ({ step, id, node }: UnitGap) =>

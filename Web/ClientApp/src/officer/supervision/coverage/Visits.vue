@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { get } from '@/shared/api/http'
 import type { Tie } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
 import Act from './Act.vue'
 import { recordVisit, tie } from './api'
@@ -17,7 +16,7 @@ import { useCoverageWords } from './useCoverageWords'
 /** The reader's own enterprises, the one that has gone longest without a visit first. A visit is one tap. */
 const { t, date } = useFormat()
 const { unit, lastVisit } = useCoverageWords()
-const { data, refusal, load } = useLoaded(() => get('/api/me/enterprises'))
+const { data, refusal, load } = useGet('/api/me/enterprises')
 useNotice(['coverage', 'desk', 'me'], load)
 const isVisited = (it: Tie) => !!it.ownVisit && it.ownVisit >= data.value!.first
 const visited = computed(() => data.value?.ties.filter(isVisited).length)
@@ -44,7 +43,7 @@ const session = useSession()
               :word="t('coverage.take')"
               :about="it.tie.enterpriseName"
               testid="take"
-              :run="(id) => tie(it.tie.enterprise, it.offeredTo[0]!, id)"
+              :run="() => tie(it.tie.enterprise, it.offeredTo[0]!)"
               @done="load"
             />
           </li>
@@ -72,7 +71,7 @@ const session = useSession()
                   bare
                   :word="t('coverage.withdraw')"
                   :about="it.enterpriseName"
-                  :run="(id) => recordVisit(it.enterprise, id, it.ownVisit)"
+                  :run="() => recordVisit(it.enterprise, it.ownVisit)"
                   @done="load"
                 />
               </p>
@@ -82,7 +81,7 @@ const session = useSession()
               :word="t('coverage.visitedToday')"
               :about="it.enterpriseName"
               testid="visit"
-              :run="(id) => recordVisit(it.enterprise, id)"
+              :run="() => recordVisit(it.enterprise)"
               @done="load"
             />
           </li>

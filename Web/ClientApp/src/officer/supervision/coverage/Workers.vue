@@ -7,7 +7,7 @@ import NodePicker from '@/officer/organisation/tree/NodePicker.vue'
 import { get, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
 import Act from './Act.vue'
 import Lines from './Lines.vue'
@@ -16,7 +16,9 @@ import Lines from './Lines.vue'
 const props = defineProps<{ node: string }>()
 const emit = defineEmits<{ changed: [] }>()
 const { t, date } = useFormat()
-const lines = useList((_, after) => get('/api/instructors/workers', { node: props.node, after }))
+const lines = usePaged((_, after) => get('/api/instructors/workers', { node: props.node, after }), {
+  key: () => props.node,
+})
 const adding = ref(false)
 const person = shallowRef<MemberLine>()
 const place = shallowRef<TreeNode>()
@@ -25,8 +27,8 @@ const rosters = useSession().me?.offices.find((it) =>
   ['secretary', 'deputy', 'organisation'].includes(it.role),
 )
 
-async function set(id: string, member: string, requestId: string, ended?: boolean) {
-  await post('/api/nodes/{id}/workers', { requestId, member, ended }, { id })
+async function set(id: string, member: string, ended?: boolean) {
+  await post('/api/nodes/{id}/workers', { member, ended }, { id })
   adding.value = false
   person.value = undefined
   void lines.load()
@@ -41,12 +43,7 @@ async function set(id: string, member: string, requestId: string, ended?: boolea
       <p class="small quiet">{{ t('coverage.since', { day: date(it.since) }) }}</p>
     </template>
     <template #act="{ it }">
-      <Act
-        bare
-        :word="t('coverage.endWorker')"
-        :about="it.name"
-        :run="(id) => set(it.node, it.member, id, true)"
-      />
+      <Act bare :word="t('coverage.endWorker')" :about="it.name" :run="() => set(it.node, it.member, true)" />
     </template>
   </Lines>
   <button type="button" class="button" data-testid="worker-add" @click="adding = true">
@@ -57,7 +54,7 @@ async function set(id: string, member: string, requestId: string, ended?: boolea
     :title="t('coverage.addWorker')"
     :confirm="t('act.save')"
     testid="worker-save"
-    :run="(id) => set(place!.id, person!.member, id)"
+    :run="() => set(place!.id, person!.member)"
     @close="adding = false"
   >
     <PersonPicker v-model="person" :node="rosters?.node ?? node" />

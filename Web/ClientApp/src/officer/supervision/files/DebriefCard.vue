@@ -9,10 +9,10 @@ import type { DebriefWords, SecretaryFile } from '@/shared/api/schema'
 const props = defineProps<{ file: SecretaryFile }>()
 const emit = defineEmits<{ changed: [] }>()
 const editing = ref<DebriefWords>()
-const save = (requestId: string) =>
+const save = () =>
   post(
     '/api/secretary-files/{id}/debrief',
-    { requestId, year: props.file.year, ...editing.value! },
+    { year: props.file.year, ...editing.value! },
     { id: props.file.member },
   )
 </script>

@@ -19,7 +19,7 @@ const [route, router] = [useRoute(), useRouter()]
 const year = computed(() => Number(route.query.year) || undefined)
 const { data, refusal, load } = useView(
   () => get('/api/secretary-files/{id}', { id: props.id, year: year.value }),
-  [year, () => props.id],
+  { key: () => [year.value, props.id] },
 )
 const led = computed(() => data.value?.terms.findLast((it) => it.role === 'secretary')?.node ?? '')
 const GRADES = ['excellent', 'qualified', 'basically', 'unqualified']

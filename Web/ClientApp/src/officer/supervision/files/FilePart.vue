@@ -13,14 +13,14 @@ const objections = computed(() => props.file.objections.filter((it) => it.figure
 const waiting = computed(() => objections.value.find((it) => !it.answer))
 const open = ref(false)
 
-const send = (requestId: string, text: string) =>
+const send = (text: string) =>
   props.file.isOwn
     ? post(
         '/api/secretary-files/{id}/objections',
-        { requestId, year: props.file.year, figure: props.figure, text },
+        { year: props.file.year, figure: props.figure, text },
         { id: props.file.member },
       )
-    : post('/api/file-objections/{id}/answer', { requestId, text }, { id: objections.value[0]!.id })
+    : post('/api/file-objections/{id}/answer', { text }, { id: objections.value[0]!.id })
 const action = computed(() => t(props.file.isOwn ? 'files.object' : 'files.answer'))
 </script>
 

@@ -2,11 +2,11 @@
 import { paged } from '@/officer/supervision/assessment/pages'
 import { get } from '@/shared/api/http'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import TermLine from './TermLine.vue'
 
 /** The reader's own file, and those of the secretaries and instructors under them. */
-const list = useList(async (name, from) =>
+const list = usePaged(async (name, from) =>
   paged(await get('/api/secretary-files', { name, from: Number(from ?? 0) }), from),
 )
 </script>

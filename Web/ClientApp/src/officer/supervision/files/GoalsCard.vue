@@ -26,17 +26,17 @@ const mark = ref<(typeof MARKS)[number]>()
 const node = ref<string>()
 const proof = ref<ProofPlan>({ kind: 'account' })
 
-const propose = (requestId: string, text: string) =>
+const propose = (text: string) =>
   post(
     '/api/secretary-files/{id}/goals',
-    { requestId, node: node.value!, year: props.file.year, text, proof: proof.value },
+    { node: node.value!, year: props.file.year, text, proof: proof.value },
     { id: props.file.member },
   )
-function send(requestId: string, text: string) {
+function send(text: string) {
   const { goal, step } = chosen.value!
   return post(
     '/api/goals/{id}/steps',
-    { requestId, version: goal.version, step, text, mark: mark.value },
+    { version: goal.version, step, text, mark: mark.value },
     { id: goal.id },
   )
 }

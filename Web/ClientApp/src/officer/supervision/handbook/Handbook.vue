@@ -9,7 +9,7 @@ import { get, link } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useResource } from '@/shared/pages/requests'
+import { useReader } from '@/shared/reading/useReader'
 import Gaps from './Gaps.vue'
 import Pack from './Pack.vue'
 
@@ -25,9 +25,9 @@ const id = computed({
   set: (node: string) => (desk.node.value = node),
 })
 const asked = computed(() => ({ id: id.value, from: from.value || undefined, to: to.value || undefined }))
-const { data, refusal, load } = useResource(
+const { data, refusal, load } = useReader(
   async () => (id.value ? get('/api/nodes/{id}/handbook', asked.value) : undefined),
-  [id, from, to],
+  { key: () => asked.value },
 )
 const isYear = (year: string) => from.value === `${year}-01-01` && to.value === `${year}-12-31`
 const choose = (year: string) =>

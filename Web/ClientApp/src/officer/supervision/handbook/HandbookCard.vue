@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { get, link } from '@/shared/api/http'
+import { link } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
-import { useResource } from '@/shared/pages/requests'
+import { useGet } from '@/shared/reading/useGet'
 import Gaps from './Gaps.vue'
 
 /** The year's handbook beside a record. It shows nothing to somebody who may not have it, nor above the branches. */
@@ -10,7 +10,7 @@ const props = defineProps<{ node: string; year: number }>()
 const SHOWN = 3
 const { t, count } = useFormat()
 const asked = computed(() => ({ id: props.node, from: `${props.year}-01-01`, to: `${props.year}-12-31` }))
-const { data } = useResource(() => get('/api/nodes/{id}/handbook', asked.value))
+const { data } = useGet('/api/nodes/{id}/handbook', () => asked.value)
 </script>
 
 <template>

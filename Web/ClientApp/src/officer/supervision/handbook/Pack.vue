@@ -1,24 +1,23 @@
 <script setup lang="ts">
 import { computed, onUnmounted, watch } from 'vue'
-import { del, get, link, post } from '@/shared/api/http'
+import { del, link, post } from '@/shared/api/http'
 import type { HandbookView } from '@/shared/api/schema'
 import Bar from '@/shared/components/Bar.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useAction, useResource } from '@/shared/pages/requests'
+import { useCommands } from '@/shared/forms/useCommand'
+import { useGet } from '@/shared/reading/useGet'
 
 /** The handbooks of all branches as one zip. The hub goes on with it when the page is left. */
 const props = defineProps<{ view: HandbookView }>()
 const ASK_AGAIN_MS = 1500
 const { t, count, date, dayClock } = useFormat()
 const id = props.view.node
-const { data, refusal, load } = useResource(() => get('/api/nodes/{id}/handbooks', { id }))
-const { act, busy, fault } = useAction(load)
+const { data, refusal, load } = useGet('/api/nodes/{id}/handbooks', () => ({ id }))
+const { act, busy, fault } = useCommands(load)
 const job = computed(() => data.value?.job)
 const start = () =>
-  act((requestId) =>
-    post('/api/nodes/{id}/handbooks', { requestId, from: props.view.from, to: props.view.to }, { id }),
-  )
+  act(() => post('/api/nodes/{id}/handbooks', { from: props.view.from, to: props.view.to }, { id }))
 const drop = () => act(() => del('/api/nodes/{id}/handbooks', { id }))
 
 let timer: ReturnType<typeof setTimeout> | undefined

@@ -4,9 +4,8 @@ import { useRouter } from 'vue-router'
 import { get, post } from '@/shared/api/http'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
+import { useCommand } from '@/shared/forms/useCommand'
 import BulletinEditor from './BulletinEditor.vue'
 import BulletinFacts from './BulletinFacts.vue'
 import Stale from '@/shared/pages/Stale.vue'
@@ -22,13 +21,13 @@ const { data, refusal, load } = useRecord(
 )
 const withdrawing = ref(false)
 let agreed = false
-const consent = useSubmit(() => post('/api/bulletins/{id}/name', { agreed }, { id: props.id }).then(load))
+const consent = useCommand(() => post('/api/bulletins/{id}/name', { agreed }, { id: props.id }).then(load))
 function answer(yes: boolean) {
   agreed = yes
   void consent.submit()
 }
 async function withdraw() {
-  await post('/api/bulletins/{id}/withdraw', { requestId: `r-${randomId()}` }, { id: props.id })
+  await post('/api/bulletins/{id}/withdraw', {}, { id: props.id })
   await router.push(`/org/bulletins?node=${data.value!.node}`)
 }
 const wordOf = (said?: boolean) => t(`work.names.${said ?? 'asked'}`)

@@ -4,8 +4,8 @@ import { post } from '@/shared/api/http'
 import type { BulletinView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import TooLong from '@/shared/components/TooLong.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useForm } from '@/shared/forms/useForm'
 
 /** The officer's words for a draft. */
 const props = defineProps<{ bulletin: BulletinView; reload: () => Promise<unknown> }>()
@@ -14,11 +14,10 @@ const [title, words, saved] = [ref(props.bulletin.title), ref(props.bulletin.wor
 // The version that these words began from, whatever is read meanwhile.
 let version = props.bulletin.version
 let publish = false
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
-  const asked = { requestId, version, title: title.value, words: words.value, publish }
+const { busy, refusal, submit, attach } = useForm(async () => {
+  const asked = { version, title: title.value, words: words.value, publish }
   await post('/api/bulletins/{id}', asked, { id: props.bulletin.id })
   version++
-  renew()
   saved.value = true
   await props.reload()
 })
@@ -28,12 +27,11 @@ function send(event: SubmitEvent) {
 }
 function typed() {
   saved.value = false
-  renew()
 }
 </script>
 
 <template>
-  <form class="stack" @submit.prevent="send" @input="typed">
+  <form :ref="attach" class="stack" @submit.prevent="send" @input="typed">
     <label class="field">
       <span>{{ t('records.forms.title') }}</span>
       <input v-model="title" class="input" required />

@@ -4,11 +4,11 @@ import { useRouter } from 'vue-router'
 import BulletinRows from '@/member/supervision/work/BulletinRows.vue'
 import { get, post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useForm } from '@/shared/forms/useForm'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { pageOf } from '@/shared/pages/offsets'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import PeriodField from './PeriodField.vue'
 import RecordsNode from './RecordsNode.vue'
 import { periodOf } from './periods'
@@ -19,17 +19,13 @@ const { t } = useFormat()
 const router = useRouter()
 const node = useNode()
 const period = ref(periodOf('quarter'))
-const list = useList(
+const list = usePaged(
   async (_, from) =>
     pageOf(await get('/api/nodes/{id}/bulletins', { id: node.value, offset: Number(from ?? 0) }), from),
-  [node],
+  { key: () => node.value },
 )
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
-  const { id } = await post(
-    '/api/nodes/{id}/bulletins',
-    { requestId, period: period.value },
-    { id: node.value },
-  )
+const { busy, refusal, submit, attach } = useForm(async () => {
+  const { id } = await post('/api/nodes/{id}/bulletins', { period: period.value }, { id: node.value })
   await router.push(`/bulletins/${id}`)
 })
 </script>
@@ -43,7 +39,7 @@ const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
   >
     <template #above><RecordsNode /></template>
     <template #filters>
-      <form class="stack" @submit.prevent="submit" @input="renew">
+      <form :ref="attach" class="stack" @submit.prevent="submit">
         <PeriodField v-model="period" />
         <RefusalNote :refusal="refusal" />
         <button class="button primary" :aria-busy="busy" data-testid="bulletin-draft">

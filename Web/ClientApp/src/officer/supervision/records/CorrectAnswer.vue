@@ -12,7 +12,7 @@ const question = ref(0)
 const answer = ref('')
 
 const fill = () => (answer.value = props.report.questions[question.value]?.answer ?? '')
-const correct = (asked: { requestId: string; reason: string }) =>
+const correct = (asked: { reason: string }) =>
   post(
     '/api/forms/{id}/reports/{branch}/correct',
     { ...asked, question: question.value, answer: answer.value },

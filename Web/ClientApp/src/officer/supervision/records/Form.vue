@@ -3,7 +3,6 @@ import { ref } from 'vue'
 import { get, post } from '@/shared/api/http'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
 import Adjustments from './Adjustments.vue'
 import FigureList from './FigureList.vue'
 import FormHead from './FormHead.vue'
@@ -19,8 +18,7 @@ const { data, refusal, load } = useRecord(
   () => get('/api/forms/{id}', { id: props.id, offset: offset.value }),
   () => `${props.id} ${offset.value}`,
 )
-const withdraw = () =>
-  post('/api/forms/{id}/withdraw', { requestId: `r-${randomId()}` }, { id: props.id }).then(load)
+const withdraw = () => post('/api/forms/{id}/withdraw', {}, { id: props.id }).then(load)
 const said = (answer: string, at: number) =>
   data.value?.questions[at]?.kind === 'yesNo' ? t(`records.forms.${answer}`) : answer
 </script>

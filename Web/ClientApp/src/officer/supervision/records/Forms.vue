@@ -6,7 +6,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { pageOf } from '@/shared/pages/offsets'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import IssueSheet from './IssueSheet.vue'
 import RecordsNode from './RecordsNode.vue'
 import { usePeriodName } from './usePeriodName'
@@ -17,13 +17,13 @@ const { t, day } = useFormat()
 const nameOf = usePeriodName()
 const node = useNode()
 const [mayIssue, issuing] = [ref(false), ref(false)]
-const list = useList(
+const list = usePaged(
   async (_, from) => {
     const read = await get('/api/nodes/{id}/forms', { id: node.value, offset: Number(from ?? 0) })
     mayIssue.value = read.mayIssue
     return pageOf(read, from)
   },
-  [node],
+  { key: () => node.value },
 )
 useNotice(['desk'], list.load)
 function stateOf(it: FormLine) {

@@ -27,9 +27,9 @@ const form = reactive({
   questions: [] as { text: string; kind: QuestionKind }[],
   repeats: true,
 })
-async function issue(requestId: string) {
+async function issue() {
   const questions = form.questions.filter((it) => it.text.trim())
-  const { id } = await post('/api/nodes/{id}/forms', { requestId, ...form, questions }, { id: props.node })
+  const { id } = await post('/api/nodes/{id}/forms', { ...form, questions }, { id: props.node })
   await router.push(`/org/forms/${id}`)
 }
 </script>
@@ -39,6 +39,7 @@ async function issue(requestId: string) {
     :title="t('records.forms.issue')"
     :confirm="t('records.forms.issueNow')"
     testid="form-issue"
+    :draft="node"
     :run="issue"
     @close="emit('close')"
   >

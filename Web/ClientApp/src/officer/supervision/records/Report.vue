@@ -3,8 +3,8 @@ import { computed, ref } from 'vue'
 import { get, post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import TooLong from '@/shared/components/TooLong.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useForm } from '@/shared/forms/useForm'
 import Adjustments from './Adjustments.vue'
 import CorrectAnswer from './CorrectAnswer.vue'
 import FigureList from './FigureList.vue'
@@ -23,17 +23,12 @@ const { data, refusal, load } = useRecord(
 const typed = ref<string[]>([])
 const asks = computed(() => data.value?.questions.some((it) => it.answer === undefined))
 // Whatever refused it, the page shows what is true now: other figures, or who was first.
-const sending = useSubmit(
-  (requestId) => {
-    const answers = data.value!.questions.map((_, at) => typed.value[at] ?? '')
-    return post(
-      '/api/forms/{id}/reports/{branch}',
-      { requestId, answers, seen: data.value!.stamp },
-      { ...props },
-    ).finally(load)
-  },
-  { staysFilled: true },
-)
+const sending = useForm(() => {
+  const answers = data.value!.questions.map((_, at) => typed.value[at] ?? '')
+  return post('/api/forms/{id}/reports/{branch}', { answers, seen: data.value!.stamp }, { ...props }).finally(
+    load,
+  )
+})
 </script>
 
 <template>
@@ -68,7 +63,7 @@ const sending = useSubmit(
         :node="branch"
         :as-of="Date.now()"
       />
-      <form class="stack" @submit.prevent="sending.submit" @input="sending.renew">
+      <form :ref="sending.attach" class="stack" @submit.prevent="sending.submit">
         <div v-for="(it, at) in data.questions" :key="at" class="field">
           <span :id="`question-${at}`">{{ it.text }}</span>
           <p v-if="it.answer !== undefined">

@@ -3,37 +3,31 @@ import { ref } from 'vue'
 import ResultRow from '@/member/supervision/work/ResultRow.vue'
 import ResultSheet from '@/member/supervision/work/ResultSheet.vue'
 import { get, post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { randomId } from '@/shared/live/ids'
+import { useCommand } from '@/shared/forms/useCommand'
 import { useNotice } from '@/shared/live/useNotice'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { pageOf } from '@/shared/pages/offsets'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import RecordsNode from './RecordsNode.vue'
 import { useNode } from './useRecords'
 
 /** An organisation's results; those that wait for the secretary come first. */
 const { t } = useFormat()
 const node = useNode()
-const list = useList(
+const list = usePaged(
   async (_, from) =>
     pageOf(await get('/api/nodes/{id}/results', { id: node.value, offset: Number(from ?? 0) }), from),
-  [node],
+  { key: () => node.value },
 )
 useNotice(['desk'], list.load, () => node.value)
-const [entering, returning, refusal] = [ref(false), ref(''), ref<Refusal>()]
-const decide = (id: string, state: 'confirmed' | 'returned', requestId: string, reason?: string) =>
-  post('/api/results/{id}/decide', { requestId, state, reason }, { id }).finally(list.load)
-// A result is confirmed once, so its id makes a double tap the same command.
-const confirm = (id: string) =>
-  decide(id, 'confirmed', id).then(
-    () => (refusal.value = undefined),
-    (error) => (refusal.value = refusalOf(error)),
-  )
+const [entering, returning] = [ref(false), ref('')]
+const decide = (id: string, state: 'confirmed' | 'returned', reason?: string) =>
+  post('/api/results/{id}/decide', { state, reason }, { id }).finally(list.load)
+
+const { refusal, submit: confirm } = useCommand((id: string) => decide(id, 'confirmed'))
 </script>
 
 <template>
@@ -79,7 +73,7 @@ const confirm = (id: string) =>
         :ask="t('records.results.why')"
         :limit="500"
         :confirm="t('records.results.return')"
-        :run="(reason) => decide(returning, 'returned', `r-${randomId()}`, reason)"
+        :run="(reason) => decide(returning, 'returned', reason)"
         @close="returning = ''"
       />
     </template>

@@ -1,7 +1,7 @@
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useNotice } from '@/shared/live/useNotice'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 
 /** A choice that is kept in the address, so that a link or a reload leads back to it. */
@@ -19,14 +19,14 @@ export function useNode() {
 }
 
 /**
- * Reads again when `key` changes or a fact behind the desk does. Until the answer is there, the old one stays.
+ * Reads again when `key` changes or a fact behind the desk does.
  * @param node Follows only this node's changes, where each reading is put on record.
  */
 export function useRecord<T>(read: () => Promise<T>, key: () => string, node?: () => string) {
-  const [loaded, route] = [useLoaded(read), useRoute()]
+  const route = useRoute()
   const page = route.matched[0]
   // While another page opens, the address is no longer this one's.
-  watch(key, () => route.matched[0] === page && loaded.load())
+  const loaded = useReader(read, { key, when: () => route.matched[0] === page })
   useNotice(['desk', 'funds', 'paid', 'bulletin', 'duties'], loaded.load, node)
-  return loaded
+  return { ...loaded, refusal: loaded.failure }
 }

@@ -16,7 +16,9 @@ import MeasureSheet from './MeasureSheet.vue'
 /** A task book: areas, their tasks, and the measures from which all progress is counted. */
 const props = defineProps<{ id: string }>()
 const { t, term, dayClock } = useFormat()
-const { data, refusal, load } = useView(() => get('/api/task-books/{id}', { id: props.id }), [() => props.id])
+const { data, refusal, load } = useView(() => get('/api/task-books/{id}', { id: props.id }), {
+  key: () => props.id,
+})
 const open = ref<'add' | 'import'>()
 const title = ref('')
 const tasks = computed(() => data.value?.areas.flatMap((it) => it.tasks) ?? [])
@@ -63,7 +65,7 @@ const isShort = computed(() => !!data.value && data.value.progress.base <= SHORT
             :label="t('tasks.rename')"
             :confirm="t('act.save')"
             testid="book-rename"
-            :run="(requestId) => post('/api/task-books/{id}/rename', { requestId, title }, { id })"
+            :run="() => post('/api/task-books/{id}/rename', { title }, { id })"
             @open="title = data.book.title"
             @done="load"
           >

@@ -6,24 +6,20 @@ import StepSheet from '@/officer/supervision/assessment/StepSheet.vue'
 import { get, post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import ListPage from '@/shared/pages/ListPage.vue'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 
 /** The task books that the officer has issued or has a part in. */
 const { t, date, term } = useFormat()
 const router = useRouter()
-const list = useList(async (_, from) =>
+const list = usePaged(async (_, from) =>
   paged(await get('/api/task-books', { from: Number(from ?? 0) }), from),
 )
 useReload(list.load)
 const posts = postsOf(['secretary', 'deputy', 'organisation'])
 const [opening, title, node] = [ref(false), ref(''), ref([...posts.keys()][0] ?? '')]
 
-async function open(requestId: string) {
-  const { id } = await post(
-    '/api/nodes/{id}/task-books',
-    { requestId, title: title.value },
-    { id: node.value },
-  )
+async function open() {
+  const { id } = await post('/api/nodes/{id}/task-books', { title: title.value }, { id: node.value })
   await router.push(`/org/tasks/${id}`)
 }
 </script>

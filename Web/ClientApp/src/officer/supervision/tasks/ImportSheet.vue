@@ -2,7 +2,7 @@
 import { computed, shallowRef } from 'vue'
 import TableImport from '@/member/core/tables/TableImport.vue'
 import { useTable } from '@/member/core/tables/useTable'
-import { link, post } from '@/shared/api/http'
+import { link, post, storeFile } from '@/shared/api/http'
 import type { TaskImport } from '@/shared/api/schema'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -16,8 +16,8 @@ const table = useTable((body) => post('/api/task-books/{id}/import', body, { id:
 const checked = table.checked
 const read = computed(() => checked.value?.preview.sheets.reduce((sum, it) => sum + it.records, 0))
 
-async function write(requestId: string) {
-  checked.value = await post('/api/task-books/{id}/import', table.body(), { id: props.id, requestId })
+async function write() {
+  checked.value = await storeFile('/api/task-books/{id}/import', table.body(), { id: props.id })
   if (checked.value.problems.length) return
   done.value = checked.value
   emit('changed')

@@ -19,10 +19,10 @@ const earlier = computed(() => props.measure.history.flatMap((it) => it.day ?? [
 const postOf = (it: MeasurePost) =>
   `${it.nodeName} ${term('role', it.role)} ${it.vacant ? t('tasks.vacant', { name: it.holders.join(' ') }) : it.holders.join(' ')}`
 
-const send = (requestId: string, text: string) =>
+const send = (text: string) =>
   post(
     '/api/measures/{id}/steps',
-    { requestId, ...chosen.value!, text, day: day.value || undefined },
+    { ...chosen.value!, text, day: day.value || undefined },
     { id: props.measure.id },
   )
 </script>

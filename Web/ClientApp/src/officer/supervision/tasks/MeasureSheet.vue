@@ -4,7 +4,7 @@ import { today } from '@/officer/supervision/assessment/pages'
 import StepSheet from '@/officer/supervision/assessment/StepSheet.vue'
 import { get, post } from '@/shared/api/http'
 import type { ProofPlan, TaskBookView, TaskPost } from '@/shared/api/schema'
-import { useList } from '@/shared/pages/useList'
+import { usePaged } from '@/shared/reading/usePaged'
 import PostFields from './PostFields.vue'
 import ProofFields from './ProofFields.vue'
 
@@ -25,7 +25,7 @@ const form = ref({
 const tasks = computed(() => props.view.areas.find((it) => it.title === form.value.area)?.tasks ?? [])
 // What a search finds joins the list, so that an organisation chosen before stays in it.
 const known = new Map<string, string>()
-const { word, items } = useList(async (name) => {
+const { word, items } = usePaged(async (name) => {
   const found = await get('/api/task-books/{id}/nodes', { id, name })
   found.forEach((it) => known.set(it.id, it.name))
   const chosen = [form.value.lead, ...form.value.support].filter((it) =>
@@ -38,8 +38,7 @@ const { word, items } = useList(async (name) => {
     ],
   }
 })
-const send = (requestId: string) =>
-  post('/api/task-books/{id}/measures', { requestId, measures: [form.value] }, { id })
+const send = () => post('/api/task-books/{id}/measures', { measures: [form.value] }, { id })
 </script>
 
 <template>

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { ref, watchEffect } from 'vue'
-import { get } from '@/shared/api/http'
 import type { ProofPlan } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** Chooses the fact that will prove something. A written account comes last: it is for what Hub does not hold. */
 const plan = defineModel<ProofPlan>({ required: true })
@@ -17,7 +16,7 @@ const GATHERINGS = [
 ]
 const COUNTS = ['results', 'bulletins', 'visits']
 const { t, say, term } = useFormat()
-const { data: ratios } = useLoaded(() => get('/api/task-books/ratios'))
+const { data: ratios } = useGet('/api/task-books/ratios')
 const [choice, target] = [ref(''), ref(1)]
 
 watchEffect(() => {

@@ -15,11 +15,11 @@ const moving = ref(false)
 
 // After a refusal the list says who was first.
 const close = (sent: Promise<unknown>) => sent.finally(props.reload).then(() => emit('close'))
-const send = (requestId: string) =>
+const send = () =>
   close(
     post(
       '/api/unseen/{id}/answer',
-      { requestId, answer: answer.value, until: answer.value === 'leave' ? until.value : undefined },
+      { answer: answer.value, until: answer.value === 'leave' ? until.value : undefined },
       { id: props.member },
     ),
   )

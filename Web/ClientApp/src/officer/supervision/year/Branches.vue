@@ -7,35 +7,26 @@ import type { BranchStanding } from '@/shared/api/schema'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
-import { useList } from '@/shared/pages/useList'
 import Stale from '@/shared/pages/Stale.vue'
+import { usePaged } from '@/shared/reading/usePaged'
 
 /** The branches below, in the order of the tree. No column sorts. */
 const props = defineProps<{ node: string; year: number }>()
 const { t, dayClock } = useFormat()
 const isPast = String(props.year) < periodOf('year')
 const help = ref(false)
-const asOf = ref(0)
 // Whoever has read on keeps their place when something changes.
-const { items, next, refusal, load, more } = useList<BranchStanding>(
-  async (_, after) => {
-    const shown: number = after ? 0 : (items.value?.length ?? 0)
-    const read = (from?: string) =>
-      get('/api/nodes/{id}/duties/branches', {
-        id: props.node,
-        year: props.year,
-        help: help.value,
-        after: from,
-      })
-    let page = await read(after)
-    while (page.next && page.items.length < shown) {
-      const rest = await read(page.next)
-      page = { ...rest, items: [...page.items, ...rest.items] }
-    }
-    asOf.value = page.asOf
-    return page
-  },
-  [help],
+const {
+  items,
+  first,
+  next,
+  failure: refusal,
+  load,
+  more,
+} = usePaged(
+  (_, after) =>
+    get('/api/nodes/{id}/duties/branches', { id: props.node, year: props.year, help: help.value, after }),
+  { key: () => [help.value, props.node, props.year] },
 )
 const gapsOf = (it: BranchStanding) => ({
   ...(it.leaderless && { leaderless: `/org/offices?node=${it.id}` }),
@@ -56,7 +47,7 @@ useNotice(['duties'], load)
     <Pending v-if="!items" :refusal="refusal" @retry="load" />
     <StateBlock v-else-if="!items.length" :text="t(help ? 'year.branches.noHelp' : 'year.branches.none')" />
     <template v-else>
-      <Stale look="line" :refusal="refusal" :as-of="asOf" />
+      <Stale look="line" :refusal="refusal" :as-of="first?.asOf" />
       <table>
         <thead>
           <tr>
@@ -93,7 +84,7 @@ useNotice(['duties'], load)
         </tbody>
       </table>
       <button v-if="next" type="button" class="button" @click="more">{{ t('year.branches.more') }}</button>
-      <p class="small quiet">{{ t('year.branches.means', { t: dayClock(asOf) }) }}</p>
+      <p class="small quiet">{{ t('year.branches.means', { t: dayClock(first!.asOf) }) }}</p>
     </template>
   </section>
 </template>

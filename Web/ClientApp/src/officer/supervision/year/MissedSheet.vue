@@ -4,9 +4,9 @@ import { post } from '@/shared/api/http'
 import type { DutyCell, DutyRow, DutyYear, MissedReason } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { serverNow } from '@/shared/live/clock'
 import AmendButton from '@/shared/pages/AmendButton.vue'
 
@@ -16,8 +16,8 @@ const emit = defineEmits<{ close: [] }>()
 const REASONS: MissedReason[] = ['busy', 'away', 'noOfficer', 'tooFew', 'overlooked']
 const { t, say, date } = useFormat()
 const reason = ref<MissedReason>('busy')
-const { refusal, submit } = useSubmit(async (requestId) => {
-  const asked = { requestId, duty: props.row.id, period: props.cell.period, reason: reason.value }
+const { refusal, submit } = useCommand(async () => {
+  const asked = { duty: props.row.id, period: props.cell.period, reason: reason.value }
   // After a refusal the page says who was first.
   await post('/api/nodes/{id}/duties/reason', asked, { id: props.year.node }).finally(props.reload)
   emit('close')

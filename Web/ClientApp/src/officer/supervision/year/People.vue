@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import Pending from '@/shared/pages/Pending.vue'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import type { DutyPerson } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
 import AmendButton from '@/shared/pages/AmendButton.vue'
 import { usePages } from './usePages'
@@ -19,13 +19,13 @@ import { nameOf } from '@/shared/pages/people'
 const props = defineProps<{ id: string; duty: string }>()
 const { t, date } = useFormat()
 const me = useSession().me?.member
-const { data, refusal, load } = useLoaded(() => get('/api/nodes/{id}/duties/people', { ...props }))
+const { data, refusal, load } = useGet('/api/nodes/{id}/duties/people', () => ({ ...props }))
 const { shown, hasMore, more } = usePages(() => data.value)
 const words = computed(() => `year.${props.duty === 'reviews' ? 'reviews' : 'talks'}`)
 const chosen = shallowRef<DutyPerson>()
 const text = ref('')
-const talk = useSubmit(async (requestId) => {
-  await post('/api/nodes/{id}/talks', { requestId, member: chosen.value!.member }, { id: props.id })
+const talk = useCommand(async () => {
+  await post('/api/nodes/{id}/talks', { member: chosen.value!.member }, { id: props.id })
   await load()
 })
 
@@ -33,11 +33,10 @@ function take(person: DutyPerson) {
   if (talk.busy.value) return
   chosen.value = person
   text.value = ''
-  talk.renew()
   if (props.duty === 'talks') void talk.submit()
 }
-async function review(requestId: string) {
-  const asked = { requestId, member: chosen.value!.member, text: text.value }
+async function review() {
+  const asked = { member: chosen.value!.member, text: text.value }
   await post('/api/nodes/{id}/activist-reviews', asked, { id: props.id })
   chosen.value = undefined
   await load()

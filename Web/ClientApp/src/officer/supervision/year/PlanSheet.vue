@@ -1,23 +1,21 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { summon } from '@/shared/api/gatherings'
-import { get } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
-import { gatheringId } from '@/shared/live/ids'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** 按上次安排: the proposed gathering, ready to be summoned with one tap. */
 const props = defineProps<{ node: string; duty: string; name: string }>()
 const emit = defineEmits<{ close: []; planned: [] }>()
 const { t, day, clock, date } = useFormat()
-const { data, refusal } = useLoaded(() =>
-  get('/api/nodes/{id}/duties/proposal', { id: props.node, duty: props.duty }),
-)
+const { data, refusal } = useGet('/api/nodes/{id}/duties/proposal', () => ({
+  id: props.node,
+  duty: props.duty,
+}))
 const form = ref({ start: '', topic: '', place: '', minutes: 60 })
 const withLesson = ref(false)
-const id = gatheringId()
 watch(data, (it) => {
   if (!it) return
   const { topic, place, minutes, opensAt } = it
@@ -28,7 +26,7 @@ async function send() {
   const { start, ...rest } = form.value
   const { node, type, agenda } = data.value!
   const items = withLesson.value ? [...agenda, { title: '党课' }] : agenda
-  await summon({ ...rest, id, node, type, agenda: items, subtree: true, opensAt: fromField(start) })
+  await summon({ ...rest, node, type, agenda: items, subtree: true, opensAt: fromField(start) })
   emit('planned')
 }
 </script>

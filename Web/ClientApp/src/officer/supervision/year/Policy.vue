@@ -1,10 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
 import type { OptionalPart } from '@/shared/api/schema'
 import PolicySheet from './PolicySheet.vue'
@@ -12,7 +11,7 @@ import { FIGURES } from './cells'
 
 /** The list of duties and its figures, in all versions. The root's secretary changes it. */
 const { t, say, date } = useFormat()
-const { data, refusal, load } = useLoaded(() => get('/api/duty-policy'))
+const { data, refusal, load } = useGet('/api/duty-policy')
 const versions = computed(() => [...(data.value?.versions ?? [])].reverse())
 const changing = ref(false)
 const RELIES_ON: Record<string, OptionalPart> = {

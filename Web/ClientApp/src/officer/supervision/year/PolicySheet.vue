@@ -23,8 +23,8 @@ const form = ref({
   duties: props.latest.duties.map((it) => ({ ...it })),
 })
 
-async function save(requestId: string) {
-  await post('/api/duty-policy', { ...form.value, requestId }).finally(props.reload)
+async function save() {
+  await post('/api/duty-policy', form.value).finally(props.reload)
   emit('close')
 }
 </script>

@@ -12,9 +12,9 @@ const declines = computed(() => props.view.policy?.declines ?? false)
 const change = computed(() => t(declines.value ? 'year.seen.accept' : 'year.seen.decline'))
 const source = ref<string>()
 
-async function save(requestId: string) {
+async function save() {
   const version = props.view.policy?.version ?? 0
-  const asked = { requestId, version, declines: !declines.value, source: source.value! }
+  const asked = { version, declines: !declines.value, source: source.value! }
   await post('/api/nodes/{id}/seen-policy', asked, { id: props.node }).finally(props.reload)
   source.value = undefined
 }

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { get, link, post } from '@/shared/api/http'
+import { link, post } from '@/shared/api/http'
 import type { UnseenMember } from '@/shared/api/schema'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import AmendButton from '@/shared/pages/AmendButton.vue'
@@ -19,7 +19,7 @@ const props = defineProps<{ id?: string }>()
 const node = props.id || (useSession().keeps ?? '')
 const { t, term, date } = useFormat()
 const me = useSession().me?.member
-const { data, refusal, load } = useLoaded(() => get('/api/nodes/{id}/unseen', { id: node }))
+const { data, refusal, load } = useGet('/api/nodes/{id}/unseen', () => ({ id: node }))
 const lines = usePages(() => data.value?.lines)
 const absent = usePages(() => data.value?.absent)
 const answering = shallowRef<{ member: string; name: string; onLine: boolean }>()

@@ -1,13 +1,12 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import Pending from '@/shared/pages/Pending.vue'
-import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
 import { useEvent } from '@/shared/live/useEvent'
 import Figure from '@/shared/pages/Figure.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
 import Branches from './Branches.vue'
 import Duties from './Duties.vue'
@@ -27,9 +26,14 @@ const posts = new Map(
 )
 const node = computed(() => props.id || ([...posts.keys()][0] ?? session.me?.node ?? ''))
 const asked = computed(() => Number(route.query.year) || undefined)
-const { data, refusal, load } = useLoaded(() =>
-  get('/api/nodes/{id}/duties', { id: node.value, year: asked.value }),
-)
+const {
+  data,
+  failure: refusal,
+  load,
+} = useGet('/api/nodes/{id}/duties', () => ({
+  id: node.value,
+  year: asked.value,
+}))
 const isBranch = computed(() => data.value?.kind === 'branch' || data.value?.kind === 'jointBranch')
 const years = computed(() => {
   const { firstYear = 0, asOf = 0 } = data.value ?? {}
@@ -75,7 +79,6 @@ async function summoned() {
   planning.value = undefined
   await (taken ? router.replace('/org') : load())
 }
-watch([node, asked], load)
 useNodeNotices(() => [node.value], ['duties'], load)
 useEvent('news', load)
 </script>

@@ -1,12 +1,11 @@
 <script setup lang="ts">
-import { get } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useI18n } from '@/shared/i18n'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useGet } from '@/shared/reading/useGet'
 
 /** The accessibility statement. It claims only what docs/promises.md backs. */
 const { t, tm } = useI18n()
-const { data: contact, refusal } = useLoaded(() => get('/api/contact'))
+const { data: contact, refusal } = useGet('/api/contact')
 </script>
 
 <template>

@@ -9,7 +9,7 @@ import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import ActButton from '@/shared/pages/ActButton.vue'
 import { deviceStorage } from '@/shared/storage'
 import GuestRoom from './GuestRoom.vue'
@@ -53,7 +53,7 @@ onUnmounted(() => {
   clearTimeout(timer)
 })
 
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit } = useCommand(async () => {
   await post('/api/guest/{id}/enter', { name: name.value, code: code.value }, { id: props.id })
   phase.value = 'inside'
   await follow()

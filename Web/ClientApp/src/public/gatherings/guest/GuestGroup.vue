@@ -11,9 +11,9 @@ import { isUnanswered } from '@/shared/api/refusal'
 import type { GuestRoom, HallGroups } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { countdown } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { useNow } from '@/shared/live/clock'
 import { groupPlace } from '@/shared/live/ids'
 import { useKeptText } from '@/shared/pages/useKeptText'
@@ -44,9 +44,9 @@ const people = computed(() =>
 )
 
 let lastSent = ''
-const say = useSubmit(async (clientId) => {
+const say = useCommand(async () => {
   const sent = (lastSent = text.value)
-  await post('/api/guest/{id}/breakouts/{group}/say', { clientId, text: sent }, { id, group })
+  await post('/api/guest/{id}/breakouts/{group}/say', { text: sent }, { id, group })
   if (text.value === sent) text.value = ''
   void follow()
 })
@@ -103,7 +103,7 @@ watch(trouble, (now) => !now && isUnanswered(say.refusal.value) && text.value ==
             <p class="said">{{ it.text }}</p>
           </article>
         </div>
-        <form @submit.prevent="say.submit" @input="say.renew">
+        <form @submit.prevent="say.submit">
           <RefusalNote :refusal="trouble ?? say.refusal.value" />
           <p v-if="hall.whyMuted" class="quiet">
             {{ t('room.mayNot') }} · {{ t('room.whyMuted', { reason: hall.whyMuted }) }}

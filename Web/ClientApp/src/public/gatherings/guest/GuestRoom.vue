@@ -5,8 +5,8 @@ import { isUnanswered } from '@/shared/api/refusal'
 import type { GuestRoom } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { withWords } from '@/shared/i18n'
 import { useKeptText } from '@/shared/pages/useKeptText'
 import { useScreenOn } from '@/member/gatherings/room/useScreenOn'
@@ -31,9 +31,9 @@ const lines = computed(() => [...props.room.messages, ...props.room.questions].s
 useFollowedLog(log, lines)
 
 let lastSent = ''
-const say = useSubmit(async (clientId) => {
+const say = useCommand(async () => {
   lastSent = text.value
-  const words = { clientId, text: text.value, question: question.value, rules: props.room.rules?.version }
+  const words = { text: text.value, question: question.value, rules: props.room.rules?.version }
   await post('/api/guest/{id}/say', words, { id: props.id })
   if (text.value === words.text) text.value = ''
   emit('changed')
@@ -43,7 +43,7 @@ watch(
   () => props.trouble,
   (now) => !now && isUnanswered(say.refusal.value) && text.value === lastSent && say.submit(),
 )
-const hand = useSubmit(async () => {
+const hand = useCommand(async () => {
   await post('/api/guest/{id}/hand', { up: !props.room.handUp }, { id: props.id })
   emit('changed')
 })
@@ -79,7 +79,7 @@ const hand = useSubmit(async () => {
         <p v-if="it.answer" class="small quiet">{{ t('room.question.answer', { text: it.answer }) }}</p>
       </article>
     </div>
-    <form class="stack" @submit.prevent="say.submit" @input="say.renew">
+    <form class="stack" @submit.prevent="say.submit">
       <RefusalNote :refusal="trouble ?? say.refusal.value ?? hand.refusal.value" />
       <p v-if="room.whyMuted" class="quiet">
         {{ t('room.mayNot') }} · {{ t('room.whyMuted', { reason: room.whyMuted }) }}

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import { enterAs, ROLES, type Role } from './enter'
 import { texts } from './texts'
 
 const props = defineProps<{ to: string }>()
 const pressed = ref<Role>('member')
 // Signing out leaves from 我, which is not where the next role wants to begin.
-const { busy, refusal, submit } = useSubmit(() =>
+const { busy, refusal, submit } = useCommand(() =>
   enterAs(pressed.value, /^\/me\b/.test(props.to) ? '/' : props.to),
 )
 

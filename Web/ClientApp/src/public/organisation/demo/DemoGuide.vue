@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { readPoints } from '@/shared/api/points'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import { tabStorage } from '@/shared/storage'
 import { useLive } from '@/shared/stores/live'
 import { useNowStore } from '@/shared/stores/now'
@@ -49,7 +49,7 @@ const {
   busy,
   refusal,
   submit: becomeSecretary,
-} = useSubmit(async () => {
+} = useCommand(async () => {
   // Or the console would name the member as disconnected.
   await connection.invoke('Leave', props.gathering).catch(() => undefined)
   await enterAs('secretary')

@@ -2,18 +2,20 @@
 import { computed, ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { ownPath } from '@/public/organisation/sign-in/ownPath'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useCommand } from '@/shared/forms/useCommand'
+import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
 import { askBrowser } from './passkey'
 
-const to = ownPath(useRoute().query.to)
+const props = defineProps<{ staysAt?: string }>()
+const emit = defineEmits<{ back: [] }>()
+const to = props.staysAt ?? ownPath(useRoute().query.to)
 const router = useRouter()
 const session = useSession()
-const { data: ways, refusal: gone } = useLoaded(() => get('/api/sign-in/second-step'))
+const { data: ways, refusal: gone } = useGet('/api/sign-in/second-step')
 const code = ref('')
 const lost = ref(false)
 const recovery = computed(() => lost.value || (!ways.value?.hasApp && !ways.value?.passkey))
@@ -23,8 +25,8 @@ async function finish(step: { code?: string; passkey?: string }) {
   await session.load()
   await router.replace(to)
 }
-const byCode = useSubmit(() => finish({ code: code.value }))
-const byPasskey = useSubmit(async () =>
+const byCode = useCommand(() => finish({ code: code.value }))
+const byPasskey = useCommand(async () =>
   finish({ passkey: await askBrowser('startAuthentication', ways.value!.passkey!) }),
 )
 </script>
@@ -78,6 +80,9 @@ const byPasskey = useSubmit(async () =>
         </button>
       </p>
     </template>
-    <RouterLink class="link" :to="{ path: '/sign-in', query: { to } }">{{ $t('factor.back') }}</RouterLink>
+    <button v-if="staysAt" type="button" class="link" @click="emit('back')">{{ $t('factor.back') }}</button>
+    <RouterLink v-else class="link" :to="{ path: '/sign-in', query: { to } }">{{
+      $t('factor.back')
+    }}</RouterLink>
   </div>
 </template>

@@ -4,8 +4,8 @@ import { useRoute } from 'vue-router'
 import { post } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useCommand } from '@/shared/forms/useCommand'
+import { useReader } from '@/shared/reading/useReader'
 import FirstPassword from './FirstPassword.vue'
 import { useClaim } from './useClaim'
 import Welcome from './Welcome.vue'
@@ -13,12 +13,14 @@ import Welcome from './Welcome.vue'
 /** The code from the group chat: name, phone and a password, then the wait for an officer. */
 const route = useRoute()
 const code = computed(() => route.hash.slice(1))
-const { data: inviting, refusal: dead } = useLoaded(() => post('/api/join/group', { code: code.value }))
+const { data: inviting, refusal: dead } = useReader(() => post('/api/join/group', { code: code.value }), {
+  key: () => code.value,
+})
 const { claim, make, forget } = useClaim()
 const name = ref('')
 const phone = ref('')
 const password = ref('')
-const { busy, refusal, submit } = useSubmit(() =>
+const { busy, refusal, submit } = useCommand(() =>
   make({ code: code.value, name: name.value, phone: phone.value, password: password.value }),
 )
 </script>

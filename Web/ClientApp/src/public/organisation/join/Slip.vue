@@ -5,7 +5,7 @@ import { post } from '@/shared/api/http'
 import type { InvitedView } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
+import { useCommand } from '@/shared/forms/useCommand'
 import FirstPassword from './FirstPassword.vue'
 import OwnNumber from './OwnNumber.vue'
 import { useEntry } from './useEntry'
@@ -19,7 +19,7 @@ const password = ref('')
 const invited = shallowRef<InvitedView>()
 const number = ref<string>()
 
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit } = useCommand(async () => {
   if (!invited.value) return (invited.value = await post('/api/join/slip', { code: code.value }))
   const me = await post('/api/join/slip/accept', { code: code.value, password: password.value, device })
   if (invited.value.hasPhone) await enter()

@@ -1,27 +1,27 @@
 <script setup lang="ts">
-import { onMounted, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
-import { get, post } from '@/shared/api/http'
+import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import { vFault } from '@/shared/components/faults'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { useSubmit } from '@/shared/components/useSubmit'
 import { digitsOf } from '@/shared/format/number'
+import { useCommand } from '@/shared/forms/useCommand'
+import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
 import NewPassword from './NewPassword.vue'
 
 const router = useRouter()
 const session = useSession()
 /** Assumed until the hub says otherwise, so that the form is there at once. */
-const bySms = ref(true)
+const { data: ways, failure } = useGet('/api/password/reset')
+const bySms = computed(() => (failure.value ? true : ways.value?.bySms))
 const phone = ref('')
 const sent = ref(false)
 const code = ref('')
 const next = ref('')
 
-onMounted(async () => (bySms.value = (await get('/api/password/reset').catch(() => null))?.bySms ?? true))
-
-const { busy, refusal, submit } = useSubmit(async () => {
+const { busy, refusal, submit } = useCommand(async () => {
   if (!sent.value) {
     await post('/api/password/reset/code', { phone: phone.value })
     sent.value = true

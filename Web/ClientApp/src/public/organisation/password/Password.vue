@@ -3,9 +3,8 @@ import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { ownPath } from '@/public/organisation/sign-in/ownPath'
 import { get } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import { useSession } from '@/shared/stores/session'
 import NewPassword from './NewPassword.vue'
 
@@ -13,8 +12,6 @@ const router = useRouter()
 const session = useSession()
 const current = ref('')
 const next = ref('')
-const busy = ref(false)
-const refusal = ref<Refusal>()
 const first = session.me?.mustChange === true
 /** Somebody whom the company has signed in has no password to type. */
 const none = ref(false)
@@ -24,19 +21,10 @@ if (!first)
     () => undefined,
   )
 
-async function submit() {
-  if (busy.value) return
-  busy.value = true
-  refusal.value = undefined
-  try {
-    await session.changePassword(current.value, next.value)
-    await router.replace(first ? ownPath(router.currentRoute.value.query.to) : '/me')
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
+const { busy, refusal, submit } = useCommand(async () => {
+  await session.changePassword(current.value, next.value)
+  await router.replace(first ? ownPath(router.currentRoute.value.query.to) : '/me')
+})
 </script>
 
 <template>

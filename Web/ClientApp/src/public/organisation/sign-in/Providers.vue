@@ -1,20 +1,19 @@
 <script setup lang="ts">
-import { onMounted, shallowRef } from 'vue'
+import { watch } from 'vue'
 import { useRoute } from 'vue-router'
-import { get } from '@/shared/api/http'
 import type { ProviderView } from '@/shared/api/schema'
+import { useGet } from '@/shared/reading/useGet'
 import { tabStorage } from '@/shared/storage'
 import { BY_HAND } from '@/shared/stores/session'
 
 /** A button for each of the company's sign-ins that is connected. In a provider's own app the sign-in starts by itself. */
 const props = defineProps<{ to: string }>()
 const { from, failed } = useRoute().query
-const providers = shallowRef<ProviderView[]>([])
+const { data: providers } = useGet('/api/sign-in/providers')
 const linkOf = (it: ProviderView) => `${it.entrance}?scan=true&to=${encodeURIComponent(props.to)}`
 
-onMounted(async () => {
-  providers.value = await get('/api/sign-in/providers').catch(() => [])
-  const app = providers.value.find((it) => it.isOwnApp)
+watch(providers, (all) => {
+  const app = all?.find((it) => it.isOwnApp)
   if (!app || from || failed || tabStorage.getItem(BY_HAND)) return
   // Once only: a sign-in that fails must not go round and round.
   tabStorage.setItem(BY_HAND, '1')
@@ -23,7 +22,7 @@ onMounted(async () => {
 </script>
 
 <template>
-  <div v-if="providers.length && !from" class="row">
+  <div v-if="providers?.length && !from" class="row">
     <a
       v-for="it in providers"
       :key="it.provider"

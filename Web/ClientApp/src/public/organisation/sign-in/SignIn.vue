@@ -16,6 +16,9 @@ import { DemoButtons } from '@/public/organisation/demo/lazy'
 import Providers from './Providers.vue'
 import { ownPath } from './ownPath'
 
+/** `staysAt`: the address of a page that waits behind this form, and must not be left. */
+const props = defineProps<{ staysAt?: string }>()
+const emit = defineEmits<{ secondStep: [] }>()
 const NUMBER_DIGITS = 19
 const MOBILE = /^(0086|86)?1[3-9]\d{9}$/
 /** Registration numbers from Hebei, Shanxi and Inner Mongolia begin like this too. */
@@ -34,8 +37,8 @@ const busy = ref(false)
 const refusal = ref<Refusal>()
 const wait = ref(0)
 /** Who came from a message on their phone for the first time need not type anything the next time. */
-const phone = ref(route.query.from !== undefined)
-const to = computed(() => ownPath(route.query.to))
+const phone = ref(!props.staysAt && route.query.from !== undefined)
+const to = computed(() => props.staysAt ?? ownPath(route.query.to))
 const missing = computed(() => NUMBER_DIGITS - digits.value.length)
 const grouped = (text: string) => (MAYBE_MOBILE.test(digits.value) ? text : spaced(text))
 let timer: ReturnType<typeof setInterval> | undefined
@@ -83,7 +86,9 @@ async function submit() {
     await router.replace(to.value)
   } catch (error) {
     if (refusalOf(error).rule === 'sign-in.second-step')
-      return await router.push({ path: '/second-step', query: { to: to.value } })
+      return props.staysAt
+        ? emit('secondStep')
+        : await router.push({ path: '/second-step', query: { to: to.value } })
     refusal.value = refusalOf(error)
     if (refusal.value.rule === 'sign-in.wrong') guesses++
     password.value = ''
@@ -110,13 +115,18 @@ get('/api/setup').then(
     </section>
     <form @submit.prevent="submit">
       <h1>{{ $t('signIn.title') }}</h1>
+      <slot />
       <!-- Nobody can sign in to an empty hub, so the page says where the way in is. -->
       <div v-if="setup?.needed" class="empty" role="status" data-testid="not-set-up">
         <b>{{ $t('signIn.empty') }}</b>
         <p class="small">{{ $t('signIn.emptyLine') }}</p>
       </div>
       <DemoButtons v-if="setup?.demo" :to="to" />
-      <p v-if="route.query.from || route.query.failed" role="status" data-testid="sign-in-outside">
+      <p
+        v-if="!staysAt && (route.query.from || route.query.failed)"
+        role="status"
+        data-testid="sign-in-outside"
+      >
         {{ $t(route.query.from ? 'signIn.once' : 'signIn.failed') }}
       </p>
       <div class="field">
@@ -164,7 +174,7 @@ get('/api/setup').then(
       <button class="button primary wide" :aria-busy="busy" :disabled="wait > 0" data-testid="sign-in-submit">
         {{ $t('signIn.submit') }}
       </button>
-      <Providers :to="to" />
+      <Providers v-if="!staysAt" :to="to" />
       <div class="small spread">
         <RouterLink class="link" to="/forgot" data-testid="sign-in-forgot">{{
           $t('signIn.forgot')

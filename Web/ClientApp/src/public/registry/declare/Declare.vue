@@ -1,19 +1,12 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
+import { computed, ref } from 'vue'
 import { useRoute } from 'vue-router'
-import { refusalOf } from '@/shared/api/refusal'
-import {
-  declare,
-  newReceipt,
-  readCounties,
-  readOwnDeclaration,
-  type County,
-  type DeclarationStatus,
-} from '@/member/organisation/rights/api'
-import { requestId } from '@/shared/live/ids'
-import type { Category, Refusal } from '@/shared/api/wire'
+import { declare, newReceipt, readCounties, readOwnDeclaration } from '@/member/organisation/rights/api'
+import type { Category } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useForm } from '@/shared/forms/useForm'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import AppealLink from '@/shared/pages/AppealLink.vue'
 import Status from './Status.vue'
@@ -24,8 +17,8 @@ const { t, term } = useFormat()
 const session = useSession()
 const { grid } = useRoute().query
 const member = computed(() => session.state === 'in')
-const counties = shallowRef<County[]>()
-const own = shallowRef<DeclarationStatus>()
+const { data: counties } = useReader(readCounties)
+const { data: own, load } = useReader(readOwnDeclaration, { when: () => member.value })
 const name = ref('')
 const category = ref<Category>('full')
 const joined = ref('')
@@ -34,42 +27,26 @@ const place = ref('')
 const employer = ref('')
 const phone = ref('')
 const note = ref('')
-const busy = ref(false)
 const sent = ref(false)
-const refusal = ref<Refusal>()
 // One for each form: sent again after a lost answer, it is the same declaration.
 const receipt = newReceipt()
-const request = requestId()
 const joins = computed(() => !member.value && ['full', 'probationary'].includes(category.value))
 
-async function submit() {
-  busy.value = true
-  refusal.value = undefined
-  try {
-    await declare({
-      ...(member.value ? { requestId: request } : { receipt }),
-      name: member.value ? (session.me?.name ?? '') : name.value,
-      category: member.value ? (session.me?.category ?? 'guest') : category.value,
-      joined: joins.value ? joined.value : undefined,
-      region: region.value || undefined,
-      place: place.value,
-      employer: employer.value,
-      phone: phone.value || undefined,
-      note: note.value,
-      grid: typeof grid === 'string' ? grid : undefined,
-    })
-    sent.value = true
-    if (member.value) own.value = await readOwnDeclaration()
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
-
-onMounted(async () => {
-  counties.value = await readCounties().catch(() => [])
-  if (member.value) own.value = await readOwnDeclaration().catch(() => undefined)
+const { busy, refusal, submit, attach } = useForm(async () => {
+  await declare({
+    ...(member.value ? {} : { receipt }),
+    name: member.value ? (session.me?.name ?? '') : name.value,
+    category: member.value ? (session.me?.category ?? 'guest') : category.value,
+    joined: joins.value ? joined.value : undefined,
+    region: region.value || undefined,
+    place: place.value,
+    employer: employer.value,
+    phone: phone.value || undefined,
+    note: note.value,
+    grid: typeof grid === 'string' ? grid : undefined,
+  })
+  sent.value = true
+  if (member.value) await load()
 })
 </script>
 
@@ -86,7 +63,7 @@ onMounted(async () => {
     </section>
     <template v-else>
       <p class="quiet">{{ t('declare.lead') }}</p>
-      <form class="card stack" @submit.prevent="submit">
+      <form :ref="attach" class="card stack" @submit.prevent="submit">
         <template v-if="!member">
           <div class="field">
             <label for="declare-name">{{ t('declare.name') }}</label>

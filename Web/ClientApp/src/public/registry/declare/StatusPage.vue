@@ -1,31 +1,21 @@
 <script setup lang="ts">
-import { ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { readStatus, type DeclarationStatus } from '@/member/organisation/rights/api'
-import type { Refusal } from '@/shared/api/wire'
+import { ref } from 'vue'
+import { readStatus } from '@/member/organisation/rights/api'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useReader } from '@/shared/reading/useReader'
 import Status from './Status.vue'
 
 /** Looks after a declaration by its receipt; nothing else leads to it. */
 const { t } = useFormat()
 const receipt = ref('')
-const status = shallowRef<DeclarationStatus>()
-const busy = ref(false)
-const refusal = ref<Refusal>()
 
-async function look() {
-  busy.value = true
-  refusal.value = undefined
-  try {
-    status.value = await readStatus(receipt.value)
-  } catch (error) {
-    status.value = undefined
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
+const {
+  data: status,
+  busy,
+  failure: refusal,
+  load: look,
+} = useReader(() => readStatus(receipt.value), { key: () => receipt.value, when: () => false })
 </script>
 
 <template>

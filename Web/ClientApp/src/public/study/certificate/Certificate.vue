@@ -4,16 +4,15 @@ import { sharedOrigin } from '@/shared/pages/https'
 import QrCode from '@/shared/pages/QrCode.vue'
 import CertificateTag from '@/member/study/training/CertificateTag.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useResource } from '@/shared/pages/requests'
-import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
+import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
 
 /** The page behind a certificate's QR code. It needs no sign-in, and still opens after the certificate is revoked. */
 const props = defineProps<{ id: string }>()
 const { t, date } = useFormat()
 const session = useSession()
-const { data, refusal, load } = useResource(() => get('/api/training/certificates/{id}', { id: props.id }))
+const { data, refusal, load } = useGet('/api/training/certificates/{id}', () => ({ id: props.id }))
 const address = computed(() => `${sharedOrigin()}/certificate/${props.id}`)
 const print = () => window.print()
 </script>

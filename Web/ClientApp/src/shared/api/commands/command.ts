@@ -8,10 +8,10 @@ export interface Reply {
 export interface Command {
   /** Where it goes. The next command to the same place may be this one's correction. */
   place: string
-  /** The id that its page gave it. */
-  id: string
-  /** What it says, without that id. */
+  /** What it says, without its id. */
   content: object
+  /** The same in the words of its form. */
+  shown?: string[]
   /** The id of what it makes, where its page chose one. Under that, only one version can ever be stored. */
   makes?: unknown
   /** A file may rightly take minutes, and is too large to repeat unasked. */
@@ -22,9 +22,9 @@ export interface Command {
 /** The hub holds an earlier command under the id of the present one. */
 export interface Earlier {
   isSame: boolean
-  /** Missing after a reload, because the device keeps only the id. */
-  stored?: object
-  present: object
+  /** What differs. Empty after a reload, because the device keeps only the id. */
+  stored: string[]
+  present: string[]
   /** Besides going back to the form: to store the present one too, or to go on with the stored one. */
   offer?: 'both' | 'stored'
 }

@@ -2,21 +2,21 @@ import { requestId } from '@/shared/live/ids'
 import { RefusedError, SAVED_BEFORE, SAVED_OTHERWISE, isDoubtful, refusalOf } from '../refusal'
 import { prompts, type Command, type Earlier, type Reply } from './command'
 import { confirmed } from './confirm'
+import { differences } from './differences'
+import { idOfPress, presses } from './press'
 import { giveBack, settle, take, type Unsettled } from './unsettled'
 
 /** Later than this, the same content may be meant a second time. */
 const RETRY_WITHIN_MS = 10 * 60_000
 
-/** Where a command went out under another id than its page's, a second press has to find that one. */
-const usedIds = new Map<string, string>()
-
 /**
  * Stores a command once, and resolves only if this version is the stored one, or the person chose to go on with the
- * stored one. After a lost answer the next command to the same place takes over the id, whichever its page gives it.
+ * stored one. After a lost answer the next command to the same place takes over the id.
  */
-export async function deliver(command: Command): Promise<unknown> {
-  const own = `${command.place} ${command.id}`
-  let slot = take(command.place, usedIds.get(own) ?? command.id)
+export async function deliver(sent: Command): Promise<unknown> {
+  const command = { ...sent, shown: presses[0]?.shown }
+  const own = idOfPress(command.place, command.content)
+  let slot = take(command.place, own.id)
   try {
     let reply = await send(command, slot)
     if (isEarlier(reply, command, slot)) {
@@ -24,8 +24,8 @@ export async function deliver(command: Command): Promise<unknown> {
       const isOnlyOne = !!command.makes && command.makes === (stored?.version ?? slot.versions[0])?.makes
       const earlier = {
         isSame: reply.repeat === 'same',
-        stored: stored?.version.content,
-        present: command.content,
+        stored: stored ? differences(stored.version, command) : [],
+        present: stored ? differences(command, stored.version) : [],
       }
       if (!isOnlyOne) {
         await ask({ ...earlier, offer: 'both' })
@@ -39,7 +39,7 @@ export async function deliver(command: Command): Promise<unknown> {
         reply = stored!.reply
       }
     }
-    if (slot.id !== command.id) usedIds.set(own, slot.id)
+    own.id = slot.id
     settle(slot)
     return reply.answer
   } finally {
@@ -72,7 +72,7 @@ function isEarlier({ repeat }: Reply, command: Command, slot: Unsettled): boolea
 /** The id is taken, so sending its versions again stores nothing, and the hub recognises the one that it has. */
 async function findStored(slot: Unsettled, present: Command) {
   // Without a request id, another thing of the same kind would be made by its repeat.
-  for (const version of slot.versions.filter((it) => present.id || it.makes === present.makes)) {
+  for (const version of slot.versions.filter((it) => it.makes === present.makes)) {
     const reply = await version.send(slot.id).catch(() => undefined)
     if (reply && (reply.repeat ?? 'same') === 'same') return { version, reply }
   }

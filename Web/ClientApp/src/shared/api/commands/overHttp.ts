@@ -1,44 +1,60 @@
-import type { Command, Reply } from './command'
+import type { Reply } from './command'
+import { deliver } from './deliver'
+import { makes } from './ownIds.json'
+import { idOfPress } from './press'
+
+/** From `scripts/commandIds.mjs`. */
+declare const __ID_PATHS__: Record<string, string>
+const ID_PATHS = __ID_PATHS__
+
+/** These make a thing under an `id` that begins with its kind's letter. */
+export type MakingRoute = keyof typeof makes
 
 /** Previews, secret ballots, and what its page saves in the background with retries of its own. */
-const SENT_PLAINLY = /\/(preview|draft|vote|form|record|exam\/answer)$|[?&]check=true/
-/** These have no request id, and their page needs the `id` or `receipt` that it chose. */
-const ONLY_MAKES = /^\/api\/(gatherings|consultations|censuses|lessons|declarations)$|\/replay\/lesson$/
-/** These make a thing under the `id` that their page chose. */
-const MAKES =
-  /^\/api\/(cards|transfers|transfers\/units|virtual-branches|life-groups|enterprises)$|\/transfer$/
-const ID_IN_QUERY = /([?&]requestId=)([^&]+)/
+const SENT_PLAINLY = /\/(preview|draft|vote|form|record|exam\/answer)$/
+/** The page chooses the `id` or `receipt`, because it needs that before it sends. */
+const NAMED_BY_PAGE = ['/api/consultations', '/api/lessons', '/api/declarations']
 
-type Send = (path: string, body: unknown) => Promise<Reply>
+type Content = Record<string, unknown>
+type Send = (body: object, isStrict?: boolean) => Promise<Reply>
 
-function idFieldOf(path: string): string {
-  if (/\/(say|breakouts\/notice)$/.test(path)) return 'clientId'
-  return path.endsWith('/votes') ? 'id' : 'requestId'
+function put(content: Content, [field, ...below]: string[], id: string): Content {
+  return field
+    ? { ...content, [field]: below.length ? put(content[field] as Content, below, id) : id }
+    : content
 }
 
-/** The command that a POST stands for; undefined where the hub could not recognise its repeat. */
-export function commandOf(path: string, body: unknown, send: Send): Command | undefined {
-  if (SENT_PLAINLY.test(path)) return undefined
-  const inQuery = ID_IN_QUERY.exec(path)?.[2]
-  if (inQuery) {
-    const under = (id: string) => path.replace(ID_IN_QUERY, (_, name: string) => name + id)
-    return { place: under(''), id: inQuery, content: {}, isFile: true, send: (id) => send(under(id), body) }
-  }
-
+/** Gives a POST the ids that its route takes, and delivers it as a command where the hub can recognise its repeat. */
+export async function sendJson(route: string, path: string, body: object, send: Send): Promise<unknown> {
   // A copy, because the form's own values change as the person types on.
-  const json = JSON.stringify(body ?? {})
-  const field = idFieldOf(path)
-  const under = (id?: string) =>
-    JSON.parse(json, (key, value: unknown) => (key === field ? id : value)) as Record<string, unknown>
-  const id = new RegExp(`"${field}":"([\\w-]+)"`).exec(json)?.[1]
-  const content = under(undefined)
-  if (id) {
-    const makes = MAKES.test(path) ? content.id : undefined
-    return { place: path, id, content, makes, send: (id) => send(path, under(id)) }
-  }
+  const content = JSON.parse(JSON.stringify(body)) as Content
+  const idPath = ID_PATHS[route] ?? 'requestId'
+  const letter = makes[route as MakingRoute]
+  const named = NAMED_BY_PAGE.includes(route) && (content.id ?? content.receipt)
+  const under = (id: string) => put(content, idPath.split('.'), id)
 
-  if (!ONLY_MAKES.test(path)) return undefined
+  if (!idPath && !letter && !named) return (await send(content)).answer
+  if (SENT_PLAINLY.test(route)) return (await send(under(idOfPress(path, content).id))).answer
   // A receipt is a secret, so it stays out of the place, which the tab stores.
-  const makes = content.id ?? content.receipt
-  return { place: `${path} ${content.id ?? ''}`, id: '', content, makes, send: () => send(path, content) }
+  if (named)
+    return deliver({
+      place: `${path} ${content.id ?? ''}`,
+      content,
+      makes: named,
+      send: () => send(content, true),
+    })
+  if (!letter) return deliver({ place: path, content, send: (id) => send(under(id), true) })
+
+  async function make(requestId: string): Promise<Reply> {
+    const id = letter + requestId.slice(1)
+    const { answer, repeat } = await send({ ...under(requestId), id }, true)
+    return { answer: { ...(answer as object), id }, repeat }
+  }
+  return deliver({ place: path, content, send: make })
+}
+
+/** Enough to tell one upload from another without reading it. */
+export function describeFile(body: Blob | FormData): object {
+  const parts = body instanceof Blob ? [body] : [...body.values()]
+  return { parts: parts.map((it) => (typeof it === 'string' ? it : [it.size, (it as File).lastModified])) }
 }

@@ -9,7 +9,7 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import { filmApi } from './api'
 
@@ -20,9 +20,9 @@ const MAX_FILE_BYTES = 200 * 1024 * 1024
 const PROGRESS_MS = 1_000
 const { t, say } = useFormat()
 const api = filmApi(props.id, props.isGuest)
-const { data, refusal: readRefusal, load } = useLoaded(api.read)
+const { data, refusal: readRefusal, load } = useReader(api.read)
 const hasLessons = !props.isGuest && useSession().has('study')
-const { data: lessons } = useLoaded(async () => {
+const { data: lessons } = useReader(async () => {
   const pages = hasLessons ? await Promise.all([get('/api/me/lessons'), get('/api/lessons')]) : []
   return new Map(
     pages.flatMap((it) => it.items).flatMap((it) => (it.withdrawnAt ? [] : [[it.id, it.title] as const])),

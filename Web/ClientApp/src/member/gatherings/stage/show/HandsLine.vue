@@ -1,17 +1,14 @@
 <script setup lang="ts">
-import { ref } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useCommand } from '@/shared/forms/useCommand'
 
 /** Raised hands for a chair, whose queue a picture has pushed aside. */
 const props = defineProps<{ room: RoomView }>()
 const { queue } = props.room
-const refusal = ref<Refusal>()
-async function giveFloor(member: string): Promise<void> {
-  refusal.value = await props.room.run('GiveFloor', member).then(() => undefined, refusalOf)
-}
+const { refusal, submit: giveFloor } = useCommand(async (member: string) => {
+  await props.room.run('GiveFloor', member)
+})
 </script>
 
 <template>

@@ -1,0 +1,1 @@
+export function splitOffIds(): { document: object; idPaths: Record<string, string> }

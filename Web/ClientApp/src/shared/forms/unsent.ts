@@ -1,0 +1,23 @@
+import { ref, type Ref } from 'vue'
+
+export interface OpenForm {
+  /** Something was typed that the hub does not have. */
+  hasText: () => boolean
+  /** That text is nowhere but on the screen. */
+  wouldLoseText: () => boolean
+}
+
+export const openForms = new Set<OpenForm>()
+/** Texts that their page keeps on the device by itself. */
+export const keptTexts = new Set<Ref<string>>()
+/** A session has ended under typed text. The page waits out of sight for the same person. */
+export const isHeld = ref(false)
+
+export const hasUnsentText = (): boolean => [...openForms].some((it) => it.hasText())
+export const wouldLoseText = (): boolean => [...openForms].some((it) => it.wouldLoseText())
+
+/** For another person. Only a new start is sure to forget all that the last one saw and typed. */
+export function startAnew(): void {
+  openForms.clear()
+  location.reload()
+}

@@ -1,0 +1,74 @@
+import { onScopeDispose, shallowRef, watch } from 'vue'
+import type { Press, SentIds } from '@/shared/api/commands/press'
+import { describe, fieldsOf, isText, type Field } from './fields'
+import { isHeld, keptTexts, openForms, type OpenForm } from './unsent'
+import { useCommand } from './useCommand'
+import { useFormDraft } from './useFormDraft'
+
+export interface FormOptions {
+  /**
+   * Keeps a draft on the device under this name, which tells the form from the page's others. Not for secrets, for
+   * other people's data, or for editing what is stored: without it the form asks before it loses text.
+   */
+  draft?: string
+}
+
+/** Sends a form and looks after what was typed into it: `<form :ref="attach" @submit.prevent="submit">`. */
+export function useForm(run: () => Promise<unknown>, options: FormOptions = {}) {
+  const element = shallowRef<HTMLFormElement>()
+  const draft = options.draft ? useFormDraft(element, options.draft) : undefined
+  /** The fields that the person has changed since the last success. */
+  const touched = new Set<Field>()
+  /** Until anything is changed, pressing again repeats the last success. */
+  let done: SentIds | undefined
+  let press: Press
+
+  const typed = () => fieldsOf(element.value).filter((it) => isText(it) && it.value.trim() && touched.has(it))
+  const isKeptByPage = (field: Field) => [...keptTexts].some((it) => it.value === field.value)
+  const open: OpenForm = {
+    hasText: () => typed().length > 0,
+    wouldLoseText: () => !draft?.isKept() && !typed().every(isKeptByPage),
+  }
+
+  function onInput({ target }: Event): void {
+    done = undefined
+    const field = target as Field
+    if (!element.value?.contains(field)) return
+    touched.add(field)
+    if (open.hasText() || draft?.isRestored.value) draft?.keep(touched)
+    else draft?.forget()
+  }
+
+  async function send(): Promise<void> {
+    // Success closes or clears the form, and would take along what is typed meanwhile.
+    const locked = fieldsOf(element.value)
+      .filter(isText)
+      .filter((it) => !it.readOnly)
+    for (const it of locked) it.readOnly = true
+    try {
+      await run()
+    } finally {
+      for (const it of locked) it.readOnly = false
+    }
+    done = press.sent
+    touched.clear()
+    draft?.forget()
+  }
+
+  const command = useCommand(send, (it) => {
+    press = it
+    it.repeats ??= done
+    it.shown = fieldsOf(element.value).map(describe).filter(Boolean)
+  })
+
+  // "You are not signed in" is no longer true.
+  watch(isHeld, (held) => held || (command.refusal.value = undefined))
+  openForms.add(open)
+  document.addEventListener('input', onInput)
+  onScopeDispose(() => {
+    openForms.delete(open)
+    document.removeEventListener('input', onInput)
+  })
+  const attach = (it: unknown) => void (element.value = (it as HTMLFormElement | null) ?? undefined)
+  return { ...command, ...open, attach, element, draft }
+}

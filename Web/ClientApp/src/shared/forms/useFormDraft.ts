@@ -1,0 +1,75 @@
+import { ref, watch, type Ref } from 'vue'
+import { draftKey } from '@/shared/live/outboxStore'
+import { deviceStorage } from '@/shared/storage'
+import { useSession } from '@/shared/stores/session'
+import { fieldsByName, fill, valueOf, type Field, type Value } from './fields'
+
+export interface FormDraft {
+  isRestored: Ref<boolean>
+  /** Whether the device really has it. */
+  isKept: () => boolean
+  keep: (touched: ReadonlySet<Field>) => void
+  forget: () => void
+  /** Forgets it, and puts the fields back as they were without it. */
+  discard: () => void
+}
+
+/** A consent is given anew each time. */
+const isConsent = (it: Field) => it.type === 'checkbox' && it.required
+
+/** Keeps what a member filled in, by page and `name`, and fills it in again when they next open that form. */
+export function useFormDraft(form: Ref<HTMLFormElement | undefined>, name: string): FormDraft | undefined {
+  const member = useSession().me?.member
+  if (!member) return undefined
+  const key = draftKey(member, `form.${location.pathname}${location.search}.${name}`)
+  const isRestored = ref(false)
+  /** Values whose field has not appeared yet. */
+  let waiting = new Map<string, Value>()
+  const blank = new Map<Field, Value>()
+
+  function restore(): void {
+    if (!waiting.size) return
+    const fields = fieldsByName(form.value)
+    for (const field of fields.values()) if (!blank.has(field)) blank.set(field, valueOf(field))
+    for (const [name, field] of fields)
+      if (waiting.has(name) && fill(field, waiting.get(name)!)) waiting.delete(name)
+  }
+
+  function keep(touched: ReadonlySet<Field>): void {
+    const filled = [...fieldsByName(form.value)].filter(([, it]) => touched.has(it) && !isConsent(it))
+    for (const [name] of filled) waiting.delete(name)
+    deviceStorage.setItem(
+      key,
+      JSON.stringify([...waiting, ...filled.map(([name, it]) => [name, valueOf(it)])]),
+    )
+  }
+
+  function forget(): void {
+    waiting.clear()
+    isRestored.value = false
+    deviceStorage.removeItem(key)
+  }
+
+  function discard(): void {
+    for (const field of fieldsByName(form.value).values())
+      if (blank.has(field)) fill(field, blank.get(field)!)
+    forget()
+  }
+
+  watch(
+    form,
+    (element, _, onCleanup) => {
+      waiting = new Map(JSON.parse(deviceStorage.getItem(key) ?? '[]') as [string, Value][])
+      isRestored.value = waiting.size > 0
+      if (!element || !waiting.size) return
+      const observer = new MutationObserver(restore)
+      observer.observe(element, { childList: true, subtree: true })
+      onCleanup(() => observer.disconnect())
+      // Once `v-model` has given the fields their first values.
+      void Promise.resolve().then(restore)
+    },
+    { flush: 'post' },
+  )
+  const isKept = () => deviceStorage.getItem(key) !== null && !deviceStorage.isInMemory(key)
+  return { isRestored, isKept, keep, forget, discard }
+}
