@@ -2,9 +2,9 @@
 import { defineAsyncComponent, onUnmounted, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import { useSession } from '@/shared/stores/session'
-import SignIn from './SignIn.vue'
 
 /** Signs in without leaving the address, so that the page that is held keeps what was typed. */
+const SignIn = defineAsyncComponent(() => import('./SignIn.vue'))
 const SecondStep = defineAsyncComponent(() => import('../factor/SecondStep.vue'))
 const { fullPath } = useRoute()
 const session = useSession()
