@@ -27,7 +27,7 @@ public sealed class LostAnswerTests(SmallHub hub) : IClassFixture<SmallHub>, IAs
     public async Task A_correction_is_neither_dropped_nor_doubled_unasked()
     {
         await WriteTopicAsync("班车改到七点");
-        await SendUnansweredAsync("topic-send");
+        await _phone.SendUnansweredAsync("topic-send");
         await _phone.At("topic-title").FillAsync("班车改到八点");
         await _phone.TapAsync("topic-send");
 
@@ -48,7 +48,7 @@ public sealed class LostAnswerTests(SmallHub hub) : IClassFixture<SmallHub>, IAs
     public async Task What_is_typed_again_after_a_reload_is_stored_once()
     {
         await WriteTopicAsync("班车改到七点");
-        await SendUnansweredAsync("topic-send");
+        await _phone.SendUnansweredAsync("topic-send");
 
         await WriteTopicAsync("班车改到七点");
         await _phone.TapAsync("topic-send");
@@ -63,25 +63,6 @@ public sealed class LostAnswerTests(SmallHub hub) : IClassFixture<SmallHub>, IAs
         await _phone.TapAsync("topic-new");
         await _phone.At("topic-title").FillAsync(title);
         await _phone.At("topic-text").FillAsync("大家觉得呢？");
-    }
-
-    private async Task SendUnansweredAsync(string button)
-    {
-        await _phone.Page.EvaluateAsync(
-            """
-            () => {
-              window.realFetch = fetch
-              window.fetch = async (address, request) => {
-                const response = await realFetch(address, request)
-                if (request?.method === 'POST') throw new TypeError('Failed to fetch')
-                return response
-              }
-            }
-            """
-        );
-        await _phone.TapAsync(button);
-        await Expect(_phone.At("refusal")).ToContainTextAsync("还不能确认是否已保存");
-        await _phone.Page.EvaluateAsync("() => { window.fetch = realFetch }");
     }
 
     private Task<IReadOnlyList<string>> TopicsAsync() =>

@@ -146,6 +146,26 @@ internal sealed partial class Visitor : IAsyncDisposable
         await Assertions.Expect(Page).ToHaveURLAsync(Gathering());
     }
 
+    /// <summary>Sends a form. The hub stores it, and no answer reaches the page.</summary>
+    public async Task SendUnansweredAsync(string button)
+    {
+        await Page.EvaluateAsync(
+            """
+            () => {
+              window.realFetch = fetch
+              window.fetch = async (address, request) => {
+                const response = await realFetch(address, request)
+                if (request?.method === 'POST') throw new TypeError('Failed to fetch')
+                return response
+              }
+            }
+            """
+        );
+        await TapAsync(button);
+        await Assertions.Expect(At("refusal")).ToContainTextAsync("还不能确认是否已保存");
+        await Page.EvaluateAsync("() => { window.fetch = realFetch }");
+    }
+
     /// <summary>Sends a message and waits until it stands in the room's log.</summary>
     public async Task SayAsync(string text)
     {

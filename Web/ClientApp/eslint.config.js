@@ -66,7 +66,7 @@ export default ts.config(
   },
   floor,
   {
-    // docs/retries.md: pages neither name their commands nor keep the state of a request by hand.
+    // docs/pages.md: pages neither name their commands nor keep the state of a request by hand.
     files: ['src/**/*.{ts,vue}'],
     ignores: ['src/shared/api/**'],
     rules: {

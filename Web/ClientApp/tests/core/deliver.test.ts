@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { prompts, type Earlier } from '@/shared/api/commands/command'
+import { prompts, type Earlier, type Offer } from '@/shared/api/commands/command'
 import { presses, type SentIds } from '@/shared/api/commands/press'
 import { post, storeFile } from '@/shared/api/http'
 import { SAVED_OTHERWISE, refusalOf } from '@/shared/api/refusal'
 
 const stored = new Map<string, string>()
 const texts = () => [...stored.values()]
-const ask = vi.fn<(earlier: Earlier) => Promise<boolean>>()
+const ask = vi.fn<(earlier: Earlier) => Promise<Offer | undefined>>()
 /** What becomes of the next requests. The last holds for all later ones. */
 let fates: ('answered' | 'answer lost' | 'request lost' | 'hangs' | 'signed out')[]
 
@@ -35,7 +35,7 @@ beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout'] })
   stored.clear()
   fates = ['answered']
-  prompts.earlier = ask.mockReset().mockResolvedValue(false)
+  prompts.earlier = ask.mockReset().mockResolvedValue(undefined)
   vi.stubGlobal('fetch', async (_: string, request: RequestInit) => {
     const fate = fates.length > 1 ? fates.shift() : fates[0]
     if (fate === 'signed out') return Response.json({ rule: 'session.over', zh: '', en: '' }, { status: 403 })
@@ -83,10 +83,10 @@ it('names which of several versions is stored, and stores another only when told
     isSame: false,
     stored: ['内容：七点'],
     present: ['内容：八点'],
-    offer: 'both',
+    offers: ['both'],
   })
 
-  ask.mockResolvedValue(true)
+  ask.mockResolvedValue('both')
   expect([await send('八点'), texts()]).toEqual(['八点', ['七点', '八点']])
   expect(sessionStorage.getItem('hub.unsettled')).toBeNull()
 })
@@ -94,16 +94,16 @@ it('names which of several versions is stored, and stores another only when told
 it('offers the stored version where its id can make only one thing', async () => {
   fates = ['answer lost']
   await send('七点', { id: 'q-1' }, '/api/consultations')
-  ask.mockResolvedValue(true)
+  ask.mockResolvedValue('stored')
   expect([await send('八点', { id: 'q-1' }, '/api/consultations'), texts()]).toEqual(['七点', ['七点']])
-  expect(ask.mock.calls.map(([it]) => it.offer)).toEqual(['stored'])
+  expect(ask.mock.calls.flatMap(([it]) => it.offers)).toEqual(['stored'])
 })
 
 it('does not take joining again after leaving for a repeat', async () => {
   fates = ['answer lost']
   await send('加入', undefined, '/api/join')
   await send('退出', undefined, '/api/leave')
-  ask.mockResolvedValue(true)
+  ask.mockResolvedValue('both')
   await send('加入', undefined, '/api/join')
   expect(texts()).toEqual(['加入', '退出', '加入'])
 })
@@ -131,6 +131,14 @@ it('makes one gathering of a summons that is filled in again, and answers its id
   await send('七点', {}, '/api/gatherings')
   expect(await send('七点', {}, '/api/gatherings')).toMatchObject({ id: [...stored.keys()][0] })
   expect([...stored.keys()]).toEqual([expect.stringMatching(/^g-[\w-]{22}$/)])
+})
+
+it('leads to what the earlier version made, if the person drops the correction', async () => {
+  fates = ['answer lost']
+  await send('七点', {}, '/api/gatherings')
+  ask.mockResolvedValue('stored')
+  expect(await send('八点', {}, '/api/gatherings')).toMatchObject({ id: [...stored.keys()][0] })
+  expect([texts(), ask.mock.calls[0]![0].offers]).toEqual([['七点'], ['stored', 'both']])
 })
 
 it.each([

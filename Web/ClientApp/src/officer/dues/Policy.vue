@@ -51,6 +51,7 @@ async function save() {
         <button
           type="button"
           class="button"
+          data-testid="policy-new"
           @click="
             policy = {
               ...data.policies.at(-1)!,
@@ -100,7 +101,12 @@ async function save() {
       :run="save"
       @close="policy = undefined"
     >
-      <TextField v-model="policy.source" :label="t('funds.policy.source')" autocomplete="off" />
+      <TextField
+        v-model="policy.source"
+        testid="policy-source"
+        :label="t('funds.policy.source')"
+        autocomplete="off"
+      />
       <MonthField v-model="policy.since" :label="t('dues.since')" :from="1" :to="13" />
       <MoneyField
         v-for="[key, min, max] in AMOUNTS"

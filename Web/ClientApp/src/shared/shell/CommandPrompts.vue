@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, shallowReactive } from 'vue'
-import { prompts, type Earlier } from '@/shared/api/commands/command'
+import { prompts, type Earlier, type Offer } from '@/shared/api/commands/command'
 import Sheet from '@/shared/components/Sheet.vue'
 
 /** What a person is told after a lost answer, above whichever form sent the command. */
 const waits = shallowReactive(new Set<() => void>())
-const questions = shallowReactive<{ earlier: Earlier; answer: (takes: boolean) => void }[]>([])
+const questions = shallowReactive<{ earlier: Earlier; answer: (taken?: Offer) => void }[]>([])
 
 prompts.confirming = (until) =>
   new Promise((resolve) => {
@@ -21,7 +21,7 @@ function stopWaiting() {
 }
 
 const earlier = computed(() => questions[0]?.earlier)
-const answer = (takes: boolean) => questions.shift()?.answer(takes)
+const answer = (taken?: Offer) => questions.shift()?.answer(taken)
 const versions = computed(() => {
   const { stored, present } = earlier.value!
   return [
@@ -36,24 +36,25 @@ const versions = computed(() => {
     <p role="status">{{ $t('saving.lost') }}</p>
     <button type="button" class="button" @click="stopWaiting">{{ $t('saving.stop') }}</button>
   </Sheet>
-  <Sheet v-if="earlier" :title="$t('saving.earlier')" data-testid="earlier" @close="answer(false)">
+  <Sheet v-if="earlier" :title="$t('saving.earlier')" data-testid="earlier" @close="answer()">
     <p>{{ $t(earlier.isSame ? 'saving.same' : 'saving.changed') }}</p>
     <div v-for="it in versions" :key="it.name" class="version" :data-testid="`earlier-${it.name}`">
       <b class="small quiet">{{ $t(`saving.${it.name}`) }}</b>
       <p v-for="(text, at) in it.texts" :key="at">{{ text }}</p>
     </div>
-    <p v-if="earlier.offer === 'both'" class="small quiet">{{ $t('saving.bothHint') }}</p>
-    <button type="button" class="button primary" data-testid="earlier-back" @click="answer(false)">
+    <p v-if="earlier.offers.includes('both')" class="small quiet">{{ $t('saving.bothHint') }}</p>
+    <button type="button" class="button primary" data-testid="earlier-back" @click="answer()">
       {{ $t('saving.back') }}
     </button>
     <button
-      v-if="earlier.offer"
+      v-for="offer in earlier.offers"
+      :key="offer"
       type="button"
       class="button"
-      data-testid="earlier-offer"
-      @click="answer(true)"
+      :data-testid="offer === 'both' ? 'earlier-offer' : 'earlier-open'"
+      @click="answer(offer)"
     >
-      {{ $t(`saving.offer.${earlier.offer}`) }}
+      {{ $t(`saving.offer.${offer}`) }}
     </button>
   </Sheet>
 </template>

@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { readPlace } from '@/member/organisation/rights/api'
+import { useReader } from '@/shared/reading/useReader'
 import { askCard, type Target } from './api'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
@@ -26,11 +27,12 @@ const until = computed(() => {
   return day.toISOString().slice(0, 10)
 })
 
-onMounted(async () => {
-  // Chosen on its card already; where it cannot be read it is chosen here.
-  const place = typeof asked === 'string' ? await readPlace(asked).catch(() => undefined) : undefined
-  if (place?.mayVisit) host.value = { id: place.id, name: place.name, kind: place.sort as Target['kind'] }
-})
+// Chosen on its card already; where it cannot be read it is chosen here.
+const { data: offered } = useReader(() => readPlace(String(asked)), { when: () => typeof asked === 'string' })
+watch(
+  offered,
+  (it) => it?.mayVisit && (host.value ??= { id: it.id, name: it.name, kind: it.sort as Target['kind'] }),
+)
 
 async function submit() {
   const { id } = await askCard({ host: host.value!.id, until: until.value, note: '' })

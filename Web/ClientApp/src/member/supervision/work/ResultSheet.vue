@@ -42,7 +42,6 @@ async function enter() {
     :confirm="t('work.send')"
     testid="result-send"
     :fault="refusal"
-    :draft="node ?? true"
     :run="enter"
     @close="emit('close')"
   >

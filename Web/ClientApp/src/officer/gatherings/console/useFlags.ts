@@ -1,7 +1,6 @@
-import { onMounted, onUnmounted, ref, shallowRef } from 'vue'
+import { computed, onUnmounted } from 'vue'
 import { readFlags } from '@/shared/api/gatherings'
-import { refusalOf } from '@/shared/api/refusal'
-import type { AppealView, Flagged, Refusal } from '@/shared/api/wire'
+import { useReader } from '@/shared/reading/useReader'
 
 /** Flags are no part of the room's log, so they are asked for as long as the officer looks. */
 const EVERY_MS = 5_000
@@ -13,30 +12,17 @@ export interface Judged {
 }
 
 export function useFlags(room: Judged) {
-  const flags = shallowRef<Flagged[]>([])
-  const appeals = shallowRef<AppealView[]>([])
-  const withheld = ref(false)
-  const refusal = ref<Refusal>()
-
-  let known: string | undefined
-
-  async function load() {
-    try {
-      const page = await readFlags(room.id, known)
-      // Nothing where nothing is new: each reading is put on record.
-      if (page) {
-        flags.value = page.flags
-        appeals.value = page.appeals
-        withheld.value = !!page.withheld
-        known = page.version
-      }
-      refusal.value = undefined
-    } catch (error) {
-      refusal.value = refusalOf(error)
-    }
-  }
-  const timer = setInterval(() => document.visibilityState === 'visible' && void load(), EVERY_MS)
-  onMounted(load)
+  // The hub answers nothing where nothing is new: each reading is put on record.
+  const read = async (): ReturnType<typeof readFlags> =>
+    (await readFlags(room.id, data.value?.version)) ?? data.value
+  const { data, failure: refusal, busy, load } = useReader(read, { isLive: true })
+  const flags = computed(() => data.value?.flags ?? [])
+  const appeals = computed(() => data.value?.appeals ?? [])
+  const withheld = computed(() => !!data.value?.withheld)
+  const timer = setInterval(
+    () => document.visibilityState === 'visible' && !busy.value && void load(),
+    EVERY_MS,
+  )
   onUnmounted(() => clearInterval(timer))
 
   async function run(method: string, ...args: unknown[]) {

@@ -125,7 +125,7 @@ watch(kind, (next) => {
 })
 watch(preview, (next) => {
   for (const named of [recorder, lecturer])
-    if (!next?.names.some((it) => it.member === named.value)) named.value = ''
+    if (next && !next.names.some((it) => it.member === named.value)) named.value = ''
 })
 const { data: material } = useReader(async () => (await get('/api/study')).items.filter((it) => it.title), {
   when: () => session.has('study'),
@@ -317,7 +317,7 @@ function shown(): Call {
         </div>
         <Delegation
           v-if="offer"
-          :node="offer.id"
+          :node="nodeId"
           :stand-ins="kind?.votes ? offer.standIns : undefined"
           :centre="offer.centre"
           @changed="offered.load()"

@@ -1,45 +1,43 @@
-import { computed, shallowRef, watch, type Ref } from 'vue'
+import { computed, watch, type Ref } from 'vue'
 import { get } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { MeetingOffer, MeetingPreview } from '@/shared/api/schema'
-import type { GatheringType, Refusal } from '@/shared/api/wire'
+import type { MeetingOffer } from '@/shared/api/schema'
+import type { GatheringType } from '@/shared/api/wire'
+import { useReader } from '@/shared/reading/useReader'
 
-/** What an organisation can hold, and who the chosen kind would call. The last answers stay on screen while new ones load. */
+/** What an organisation can hold, and who the chosen kind would call. */
 export function useOffer(
   node: Ref<string>,
   type: Ref<GatheringType>,
   subtree: Ref<boolean>,
   activists: Ref<boolean>,
 ) {
-  const offer = shallowRef<MeetingOffer & { id: string }>()
-  const preview = shallowRef<MeetingPreview>()
-  const refusal = shallowRef<Refusal>()
+  const kinds = useReader(() => get('/api/nodes/{id}/meeting-kinds', { id: node.value }), {
+    key: () => node.value,
+    when: () => node.value,
+  })
+  /** The last kinds stay while another organisation's are read, so that the form does. */
+  const offer = computed<MeetingOffer | undefined>((last) => kinds.data.value ?? last)
   const kind = computed(() => offer.value?.kinds.find((it) => it.type === type.value))
-  let turn = 0
-  let loading = Promise.resolve()
+  watch(kind, (chosen) => {
+    const instead = chosen?.refusal && offer.value!.kinds.find((it) => !it.refusal)
+    if (instead) type.value = instead.type
+  })
 
-  async function read(mine: number, again: boolean) {
-    const id = node.value
-    if (again || offer.value?.id !== id) {
-      const answer = await get('/api/nodes/{id}/meeting-kinds', { id })
-      if (mine !== turn) return
-      offer.value = { ...answer, id }
-    }
-    const instead = kind.value?.refusal && offer.value.kinds.find((it) => !it.refusal)
-    if (instead) return void (type.value = instead.type)
-    const scope = { type: type.value, subtree: subtree.value, activists: activists.value }
-    const answer = await get('/api/nodes/{id}/meeting-preview', { id, ...scope })
-    if (mine === turn) preview.value = answer
+  const scope = () => ({
+    id: node.value,
+    type: type.value,
+    subtree: subtree.value,
+    activists: activists.value,
+  })
+  const called = useReader(() => get('/api/nodes/{id}/meeting-preview', scope()), {
+    key: scope,
+    when: () => kinds.data.value,
+  })
+  const load = () => Promise.all([kinds.load(), called.load()])
+
+  async function settled(): Promise<void> {
+    if (!called.data.value) await load()
   }
-
-  function load(again = true) {
-    const mine = ++turn
-    refusal.value = undefined
-    loading = read(mine, again).catch((error) => {
-      if (mine === turn) refusal.value = refusalOf(error)
-    })
-  }
-
-  watch([node, type, subtree, activists], () => load(false))
-  return { offer, kind, preview, refusal, load, settled: () => loading }
+  const refusal = computed(() => kinds.failure.value ?? called.failure.value)
+  return { offer, kind, preview: called.data, refusal, load, settled }
 }

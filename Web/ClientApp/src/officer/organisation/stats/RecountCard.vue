@@ -1,34 +1,24 @@
 <script setup lang="ts">
-import { onMounted, onUnmounted, ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
+import { computed, onUnmounted, watch } from 'vue'
+import { useCommand } from '@/shared/forms/useCommand'
+import { useReader } from '@/shared/reading/useReader'
 import { readRecount, startRecount, type Recount } from './api'
-import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 
 /** Officers of the root may have everything counted anew, and see that nothing differed. */
 const EVERY_MS = 700
 const { t, count, dayClock } = useFormat()
-const state = shallowRef<Recount>()
-const refusal = ref<Refusal>()
+const { data, load } = useReader(readRecount)
+/** Until one has run, there is nothing to tell. */
+const state = computed(() => (data.value?.startedAt ? data.value : undefined))
+const { refusal, submit: take } = useCommand(
+  async (start: () => Promise<Recount>) => (data.value = await start()),
+)
 let timer: ReturnType<typeof setTimeout> | undefined
-
-async function take(read: () => Promise<Recount>) {
+watch(data, (it) => {
   clearTimeout(timer)
-  try {
-    state.value = await read()
-    refusal.value = undefined
-    if (state.value.running) timer = setTimeout(() => void take(readRecount), EVERY_MS)
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-}
-onMounted(async () => {
-  const read = await readRecount().catch(() => undefined)
-  // None has run yet: there is nothing to tell.
-  if (!read?.startedAt) return
-  state.value = read
-  if (read.running) void take(readRecount)
+  if (it?.running) timer = setTimeout(load, EVERY_MS)
 })
 onUnmounted(() => clearTimeout(timer))
 </script>

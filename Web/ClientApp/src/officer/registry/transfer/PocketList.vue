@@ -9,11 +9,10 @@ import {
 } from '@/member/registry/transfer/api'
 import Act from '@/officer/supervision/coverage/Act.vue'
 import { post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import AmendButton from '@/shared/pages/AmendButton.vue'
+import { usePaged } from '@/shared/reading/usePaged'
 import InviteSheet from './InviteSheet.vue'
 import SeekSheet from './SeekSheet.vue'
 
@@ -22,50 +21,32 @@ const props = defineProps<{ pocket: Pocket }>()
 const emit = defineEmits<{ changed: [] }>()
 const { t, term, count, date } = useFormat()
 const relation = ref<PocketRelation>()
-const lines = shallowRef<PocketLine[]>([])
-const next = ref<string>()
-const busy = ref(false)
-const refusal = ref<Refusal>()
 const seeking = shallowRef<PocketLine>()
 const inviting = shallowRef<PocketLine>()
 const choices = computed(() => [
   { relation: undefined, people: props.pocket.elsewhere },
   ...props.pocket.relations,
 ])
-let latest = 0
 
-/** `least`: as many lines as were open, so that the one that was worked on stays in sight. */
-async function load(more = false, least = 0) {
-  const mine = ++latest
-  busy.value = true
-  try {
-    const read = more ? [...lines.value] : []
-    let after = more ? next.value : undefined
-    do {
-      const page = await readPocketPeople(props.pocket.node, relation.value, after)
-      if (mine !== latest) return
-      read.push(...page.lines)
-      after = page.next
-    } while (after && read.length < least)
-    lines.value = read
-    next.value = after
-    refusal.value = undefined
-  } catch (error) {
-    if (mine === latest) refusal.value = refusalOf(error)
-  } finally {
-    if (mine === latest) busy.value = false
-  }
-}
-watch(
-  () => props.pocket,
-  (it) => {
-    if (relation.value || lines.value.length > it.lines.length) return void load(false, lines.value.length)
-    lines.value = it.lines
-    next.value = it.next
+// The first page of all relations comes with the figures.
+const {
+  items: lines,
+  next,
+  busy,
+  refusal,
+  load,
+  more,
+} = usePaged(
+  async (_, after) => {
+    const page =
+      relation.value || after
+        ? await readPocketPeople(props.pocket.node, relation.value, after)
+        : props.pocket
+    return { items: page.lines, next: page.next }
   },
-  { immediate: true },
+  { key: () => [props.pocket.node, relation.value] },
 )
-watch(relation, () => load())
+watch(() => props.pocket, load)
 
 const letterOf = (it: PocketLine) =>
   [
@@ -122,7 +103,7 @@ function sought() {
       </label>
     </div>
     <RefusalNote :refusal="refusal" />
-    <p v-if="!lines.length && !busy" class="quiet">{{ t('transfer.pocketNone') }}</p>
+    <p v-if="lines?.length === 0" class="quiet">{{ t('transfer.pocketNone') }}</p>
     <ul class="list">
       <li v-for="(it, at) in lines" :key="it.member ?? at" class="line" data-testid="pocket-person">
         <div>
@@ -187,14 +168,7 @@ function sought() {
         </div>
       </li>
     </ul>
-    <button
-      v-if="next"
-      type="button"
-      class="button"
-      :disabled="busy"
-      data-testid="pocket-more"
-      @click="load(true)"
-    >
+    <button v-if="next" type="button" class="button" :disabled="busy" data-testid="pocket-more" @click="more">
       {{ t('transfer.pocketMore') }}
     </button>
     <InviteSheet

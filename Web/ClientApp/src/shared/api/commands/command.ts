@@ -19,20 +19,22 @@ export interface Command {
   send(id: string): Promise<Reply>
 }
 
+/** Besides going back to the form: to store the present version too, or to go on with the stored one. */
+export type Offer = 'both' | 'stored'
+
 /** The hub holds an earlier command under the id of the present one. */
 export interface Earlier {
   isSame: boolean
   /** What differs. Empty after a reload, because the device keeps only the id. */
   stored: string[]
   present: string[]
-  /** Besides going back to the form: to store the present one too, or to go on with the stored one. */
-  offer?: 'both' | 'stored'
+  offers: Offer[]
 }
 
 /** How the person is told. The shell fills it in; this folder loads before Vue does. */
 export const prompts = {
   /** Shown until `until` settles. Resolves when the person stops waiting. */
   confirming: undefined as ((until: Promise<unknown>) => Promise<void>) | undefined,
-  /** True: they take the offer. */
-  earlier: undefined as ((earlier: Earlier) => Promise<boolean>) | undefined,
+  /** Resolves to the offer that they take, if any. */
+  earlier: undefined as ((earlier: Earlier) => Promise<Offer | undefined>) | undefined,
 }

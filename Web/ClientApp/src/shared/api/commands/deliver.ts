@@ -1,6 +1,6 @@
 import { requestId } from '@/shared/live/ids'
 import { RefusedError, SAVED_BEFORE, SAVED_OTHERWISE, isDoubtful, refusalOf } from '../refusal'
-import { prompts, type Command, type Earlier, type Reply } from './command'
+import { prompts, type Command, type Earlier, type Offer, type Reply } from './command'
 import { confirmed } from './confirm'
 import { differences } from './differences'
 import { idOfPress, presses } from './press'
@@ -27,15 +27,19 @@ export async function deliver(sent: Command): Promise<unknown> {
         stored: stored ? differences(stored.version, command) : [],
         present: stored ? differences(command, stored.version) : [],
       }
-      if (!isOnlyOne) {
-        await ask({ ...earlier, offer: 'both' })
+      // Going on leads to what was made. Other pages would go on to report the present version as stored.
+      const leadsThere = !!(stored?.reply.answer as { id?: string } | undefined)?.id
+      const taken =
+        !isOnlyOne && (await ask({ ...earlier, offers: leadsThere ? ['stored', 'both'] : ['both'] }))
+      if (taken === 'stored') reply = stored!.reply
+      if (taken === 'both') {
         settle(slot)
         slot = take(command.place, requestId())
         reply = await send(command, slot)
       }
       // Even a new id stores nothing where the hub knows the thing by something else, such as a visitor's code.
       if (isOnlyOne || reply.repeat === 'changed' || reply.repeat === 'unknown') {
-        await ask({ ...earlier, offer: stored && 'stored' })
+        await ask({ ...earlier, offers: stored ? ['stored'] : [] })
         reply = stored!.reply
       }
     }
@@ -78,7 +82,8 @@ async function findStored(slot: Unsettled, present: Command) {
   }
 }
 
-async function ask(earlier: Earlier): Promise<void> {
-  if (!(await prompts.earlier?.(earlier)))
-    throw new RefusedError(earlier.isSame ? SAVED_BEFORE : SAVED_OTHERWISE, 409)
+async function ask(earlier: Earlier): Promise<Offer> {
+  const taken = await prompts.earlier?.(earlier)
+  if (!taken) throw new RefusedError(earlier.isSame ? SAVED_BEFORE : SAVED_OTHERWISE, 409)
+  return taken
 }
