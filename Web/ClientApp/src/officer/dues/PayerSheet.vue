@@ -18,7 +18,9 @@ import DecideSheet from './DecideSheet.vue'
 const props = defineProps<{ member: string; name: string }>()
 const emit = defineEmits<{ close: [] }>()
 const { t, month, monthsOf, amount, baseText } = useMoney()
-const payer = figuresOf(() => post('/api/members/{id}/dues/look', {}, { id: props.member }))
+const payer = figuresOf(() => post('/api/members/{id}/dues/look', {}, { id: props.member }), {
+  key: () => props.member,
+})
 const next = ref<'base' | 'proposal'>()
 const voiding = ref<Draft>()
 /** One's own base is only proposed. */

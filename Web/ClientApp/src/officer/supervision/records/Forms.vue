@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { get } from '@/shared/api/http'
 import type { FormLine } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
@@ -20,11 +20,11 @@ const [mayIssue, issuing] = [ref(false), ref(false)]
 const list = usePaged(
   async (_, from) => {
     const read = await get('/api/nodes/{id}/forms', { id: node.value, offset: Number(from ?? 0) })
-    mayIssue.value = read.mayIssue
-    return pageOf(read, from)
+    return { ...pageOf(read, from), mayIssue: read.mayIssue }
   },
   { key: () => node.value },
 )
+const mayIssue = computed(() => list.first.value?.mayIssue)
 useNotice(['desk'], list.load)
 function stateOf(it: FormLine) {
   if (it.issued) return t('records.forms.sentOf', { sent: it.sent, n: it.branches })

@@ -5,7 +5,6 @@ import { idOfPress } from './press'
 
 /** From `scripts/commandIds.mjs`. */
 declare const __ID_PATHS__: Record<string, string>
-const ID_PATHS = __ID_PATHS__
 
 /** These make a thing under an `id` that begins with its kind's letter. */
 export type MakingRoute = keyof typeof makes
@@ -28,7 +27,7 @@ function put(content: Content, [field, ...below]: string[], id: string): Content
 export async function sendJson(route: string, path: string, body: object, send: Send): Promise<unknown> {
   // A copy, because the form's own values change as the person types on.
   const content = JSON.parse(JSON.stringify(body)) as Content
-  const idPath = ID_PATHS[route] ?? 'requestId'
+  const idPath = __ID_PATHS__[route] ?? 'requestId'
   const letter = makes[route as MakingRoute]
   const named = NAMED_BY_PAGE.includes(route) && (content.id ?? content.receipt)
   const under = (id: string) => put(content, idPath.split('.'), id)
