@@ -149,3 +149,11 @@ it.each([
   vi.stubGlobal('fetch', async (_: string, request: RequestInit) => new Response(request.body))
   expect(await send('七点', { part: {} }, route)).toEqual({ text: '七点', ...expected })
 })
+
+it('sends a command that has no body', async () => {
+  vi.stubGlobal('fetch', async (path: string, request: RequestInit) => Response.json([path, request.body]))
+  expect(await post('/api/backfills/{id}/sign', undefined, { id: 'b' })).toEqual([
+    '/api/backfills/b/sign',
+    null,
+  ])
+})

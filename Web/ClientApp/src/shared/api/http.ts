@@ -203,9 +203,9 @@ export function post<P extends Route<'post'>>(
 ): Promise<PostAnswer<P>> {
   const path = fill(route, parts)
   const send = (it: object, isStrict = false) => exchange('POST', path, it, isStrict ? STRICT : {})
-  return (isFile(body) ? call('POST', path, body) : sendJson(route, path, body as object, send)) as Promise<
-    PostAnswer<P>
-  >
+  return (
+    !body || isFile(body) ? call('POST', path, body) : sendJson(route, path, body as object, send)
+  ) as Promise<PostAnswer<P>>
 }
 
 export function storeFile<P extends Route<'post'>>(

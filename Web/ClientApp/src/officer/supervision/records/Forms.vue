@@ -16,7 +16,7 @@ import { useNode } from './useRecords'
 const { t, day } = useFormat()
 const nameOf = usePeriodName()
 const node = useNode()
-const [mayIssue, issuing] = [ref(false), ref(false)]
+const issuing = ref(false)
 const list = usePaged(
   async (_, from) => {
     const read = await get('/api/nodes/{id}/forms', { id: node.value, offset: Number(from ?? 0) })
