@@ -81,7 +81,11 @@ public sealed class Leavers(
                 .TellDesk(leaver.Node)
                 .Audit(DirectoryActions.Unkeep, member)
                 .Then(
-                    new AmendmentNote(AmendmentKind.KeptLeaver, member) { Member = member }.By(by, asked.Reason, now)
+                    new DecisionRecord(AmendmentKind.KeptLeaver, member) { Members = [member] }.By(
+                        by,
+                        asked.Reason,
+                        now
+                    )
                 ));
 
     private async Task<Actor?> Find(Actor by, string member) =>

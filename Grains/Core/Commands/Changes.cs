@@ -13,6 +13,7 @@ public sealed class Changes
     private readonly List<(string Action, string Subject, string Detail)> _audit = [];
     private readonly List<Action<IGrainFactory>> _notices = [];
     private string _result = "";
+    private (string Action, string Subject, string Detail)? _defaultAudit;
 
     internal Refusal? Refusal { get; private init; }
 
@@ -62,6 +63,7 @@ public sealed class Changes
 
         _writes.AddRange(next._writes);
         _audit.AddRange(next._audit);
+        _defaultAudit ??= next._defaultAudit;
         _notices.AddRange(next._notices);
         _result = next._result.Length > 0 ? next._result : _result;
         return this;
@@ -71,6 +73,13 @@ public sealed class Changes
     public Changes Audit(string action, string subject, string detail = "")
     {
         _audit.Add((action, subject, detail));
+        return this;
+    }
+
+    /// <summary>The entry of the audit where the whole command has no other.</summary>
+    internal Changes AuditByDefault(string action, string subject, string detail)
+    {
+        _defaultAudit = (action, subject, detail);
         return this;
     }
 
@@ -112,12 +121,15 @@ public sealed class Changes
 
     internal IEnumerable<RowWrite> Rows => _writes.SelectMany(static write => write.Rows());
 
+    private List<(string Action, string Subject, string Detail)> Audited =>
+        _audit is [] && _defaultAudit is { } entry ? [entry] : _audit;
+
     internal RelationFacts Facts(string actor, CommandFact? command, DateTimeOffset now) =>
         new()
         {
             Command = command,
             Writes = _writes,
-            Audit = [.. _audit.Select(entry => new AuditFact(now, actor, entry.Action, entry.Subject, entry.Detail))],
+            Audit = [.. Audited.Select(entry => new AuditFact(now, actor, entry.Action, entry.Subject, entry.Detail))],
         };
 
     internal Changes AfterCommit(Action<IGrainFactory> notify)

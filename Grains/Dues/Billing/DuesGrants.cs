@@ -71,10 +71,11 @@ public sealed class DuesGrants(
                 )
                 .Then(DuesAccounts.Notify([grant.Member], DuesNoticeKind.Decision, now, by.Name, Urgency.Never))
                 .Then(
-                    new Remedy(RemedyKind.Dues, id, by, reason, now)
+                    new DecisionRecord(RemedyKind.Dues, id)
                     {
-                        Was = $"{grant.Kind} {grant.Since:yyyy-MM} {grant.Until:yyyy-MM}",
-                    }.For(grant.Member)
+                        Word = $"{grant.Kind} {grant.Since:yyyy-MM} {grant.Until:yyyy-MM}",
+                        Members = [grant.Member],
+                    }.Store(by, reason, now)
                 )
                 .Then(await directory.TellDesks(account.Map, grant.Desk))
                 .Audit(DuesActions.End, id);

@@ -35,10 +35,11 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
                 return EvaluationRefusals.Grade;
             }
 
-            var remedy = new Remedy(RemedyKind.Grade, id, by, reason, now)
+            var record = new DecisionRecord(RemedyKind.Grade, id)
             {
-                Was = $"{line.Grade}",
-                WasReason = line.Reason ?? "",
+                Word = $"{line.Grade}",
+                Was = line.Reason ?? "",
+                Members = [line.Member],
             };
             return EvaluationRules.AskGrade(file.Lines, line.Member, grade)
                 ?? EvaluationService
@@ -46,7 +47,7 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
                     .Must(
                         $"update evaluation_grade set grade = {grade}, reason = {reason} where evaluation = {id} and member = {line.Member}"
                     )
-                    .Then(remedy.For(line.Member))
+                    .Then(record.Store(by, reason, now))
                     .Audit(EvaluationActions.Revise, line.Member, id);
         });
 
@@ -72,7 +73,7 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
                 return refusal;
             }
 
-            if (Remedy.CleanReason(asked.Reason) is not { } reason)
+            if (GiveReason.Clean(asked.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }
@@ -82,7 +83,7 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
             return EvaluationService
                 .Save(file.Evaluation)
                 .Must(SecretBoxes.CountedOnPaper(id, asked.Forms, result, now))
-                .Then(new Remedy(RemedyKind.Count, id, by, reason, now) { Was = was }.Record())
+                .Then(new DecisionRecord(RemedyKind.Count, id) { Word = was }.Store(by, reason, now))
                 .Audit(EvaluationActions.Recount, file.Evaluation.Node, id);
         });
 }

@@ -82,21 +82,33 @@ public sealed class BackfillEntries(
                 .Audit(asked.Agree ? BackfillActions.Agree : BackfillActions.Decline, batch.Node, id);
             if (asked.Agree)
             {
-                return changes.Then(await EnterWaiting(batch, now));
+                var agreed = new DecisionRecord(AmendmentKind.BackfillAgreed, id, batch.NodeName)
+                {
+                    RequestedBy = batch.EnteredBy,
+                };
+                return changes.Then(agreed.Store(by, reason ?? "", now)).Then(await EnterWaiting(batch, now));
             }
 
-            var note = new AmendmentNote(AmendmentKind.BackfillDeclined, id, batch.NodeName)
+            var note = new DecisionRecord(AmendmentKind.BackfillDeclined, id, batch.NodeName)
             {
-                Member = batch.EnteredBy,
+                Members = [batch.EnteredBy],
             };
             return changes.Then(note.By(by, reason, now));
         });
 
     /// <summary>Takes back a batch that still waits.</summary>
     internal Task<Refusal?> Withdraw(Actor by, BatchRow batch, string? request, string reason) =>
-        commands.Run(by.Member, request, $"withdraw {batch.Id}", async _ =>
+        commands.Run(by.Member, request, $"withdraw {batch.Id}", async now =>
             await batches.Find(by, batch.Id) is { State: BackfillState.Waiting }
-                ? End(batch, BackfillState.Withdrawn, by, reason).Audit(BackfillActions.Withdraw, batch.Node, batch.Id)
+                ? End(batch, BackfillState.Withdrawn, by, reason)
+                    .Audit(BackfillActions.Withdraw, batch.Node, batch.Id)
+                    .Then(
+                        new DecisionRecord(AmendmentKind.BackfillWithdrawn, batch.Id, batch.NodeName).Store(
+                            by,
+                            reason,
+                            now
+                        )
+                    )
                 : BackfillRefusals.Decided
         );
 

@@ -45,7 +45,10 @@ public sealed record BackfillBatch(
     bool CanDecide,
     bool CanSign,
     bool CanVoid
-);
+)
+{
+    public Amendment[]? Amendments { get; init; }
+}
 
 [method: ExplicitConstructor]
 internal sealed record BatchRow(
@@ -70,9 +73,12 @@ internal sealed record BatchRow(
 }
 
 /// <summary>Reads batches of 补录 for those who entered them, the branch's officers and the level above.</summary>
-public sealed class BackfillQueries(HubDatabase database, GatheringQueries gatherings, LateEntries entries)
-    : IFeature,
-        IDesk
+public sealed class BackfillQueries(
+    HubDatabase database,
+    GatheringQueries gatherings,
+    LateEntries entries,
+    Amendments amendments
+) : IFeature, IDesk
 {
     /// <summary>The latest first; null if the reader enters no meetings there.</summary>
     public async Task<IReadOnlyList<BackfillLine>?> Of(Actor by, string node)
@@ -121,7 +127,10 @@ public sealed class BackfillQueries(HubDatabase database, GatheringQueries gathe
             batch.State == BackfillState.Waiting
                 ? batch.AskDecide(by) is not null
                 : held.Values.Any(it => VoidRules.AskVoid(by, it, hasResult: false) is null)
-        );
+        )
+        {
+            Amendments = await amendments.Of(id),
+        };
     }
 
     public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)

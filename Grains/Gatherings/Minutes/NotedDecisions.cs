@@ -32,7 +32,7 @@ public sealed class NotedDecisions(CommandRunner commands, GatheringQueries gath
                 )
                 .Audit(RoomActions.WithdrawDecision, id, noted.Id)
                 .Then(
-                    new AmendmentNote(AmendmentKind.NotedDecision, id) { Was = noted.Text, Word = noted.Id }.By(
+                    new DecisionRecord(AmendmentKind.NotedDecision, id) { Was = noted.Text, Word = noted.Id }.By(
                         by,
                         asked.Reason,
                         now

@@ -149,10 +149,10 @@ public sealed class RecordMarks(
             .TouchGathering(id)
             .Audit(MinutesActions.Mark, id, member)
             .Then(await marks.Correct(by, Ids.New("mk-"), id, member, wanted, now));
-        var note = new AmendmentNote(AmendmentKind.Attendance, $"{id}/marks", meeting.Charter.Topic)
+        var note = new DecisionRecord(AmendmentKind.Attendance, $"{id}/marks", meeting.Charter.Topic)
         {
             Word = $"{was}",
-            Member = member,
+            Members = [member],
             Page = id,
         };
         return reason is null ? changes : changes.Then(note.By(by, reason, now));

@@ -19,9 +19,9 @@ public sealed class EnteredExcuses(
     {
         var (id, member) = (charter.Id, asked.Member ?? "");
         Sql entered = $"select excused_by from excuse where gathering = {id} and member = {member}";
-        var note = new AmendmentNote(AmendmentKind.Excuse, $"{id}/{member}", charter.Topic)
+        var note = new DecisionRecord(AmendmentKind.Excuse, $"{id}/{member}", charter.Topic)
         {
-            Member = member,
+            Members = [member],
             Page = id,
         };
         var refusal = await commands.Run(by.Member, asked.RequestId, $"withdraw-excuse {id} {member}", async now =>

@@ -82,7 +82,7 @@ public sealed class MeetingVoids(
 
             return await WasEnteredAgain(id)
                 ? VoidRefusals.EnteredAgain
-                : Restoring(id, voiding!, now).Audit(VoidActions.Restore, id);
+                : Restoring(by, id, voiding!, now).Audit(VoidActions.Restore, id);
         });
 
     /// <summary>Only somebody who came or caught up loses anything by it.</summary>
@@ -106,8 +106,12 @@ public sealed class MeetingVoids(
 
         return await WasEnteredAgain(id)
             ? Rulebook.AppealUndo
-            : Restoring(id, voiding, now).AfterCommit(all => all.GetGrain<IGatheringGrain>(id).Reread().Ignore());
+            : Restoring(reviewer, id, voiding, now)
+                .AfterCommit(all => all.GetGrain<IGatheringGrain>(id).Reread().Ignore());
     }
+
+    /// <summary>What the voidings of a meeting are listed under.</summary>
+    public static string Subject(string meeting) => $"{meeting}/void";
 
     internal static Sql TookPart(Sql gathering, Sql member) =>
         $"""
@@ -159,11 +163,12 @@ public sealed class MeetingVoids(
                 """
             )
             .May(MeetingPoints.TakeBack(id, now))
+            .Then(new DecisionRecord(AmendmentKind.MeetingVoided, Subject(id)).Store(by, reason, now))
             .May(InboxLines.Add(losers, $"{Word.Place}/{now.Ms()}", Urgency.Soon, Word.Place, now))
             .TouchGathering(id);
     }
 
-    private static Changes Restoring(string id, VoidRow voiding, DateTimeOffset now) =>
+    private static Changes Restoring(Actor by, string id, VoidRow voiding, DateTimeOffset now) =>
         new Changes()
             .Must(
                 $"""
@@ -176,6 +181,12 @@ public sealed class MeetingVoids(
                 $"update meeting_void set restored_at = {now} where gathering = {id} and voided_at = {voiding.VoidedAt}"
             )
             .May(MeetingPoints.GiveAgain(id, voiding.VoidedAt))
+            .Then(
+                new DecisionRecord(AmendmentKind.MeetingRestored, Subject(id))
+                {
+                    TakesBack = AmendmentKind.MeetingVoided,
+                }.Store(by, "", now)
+            )
             .TouchGathering(id);
 
     private Task<VoidRow?> Find(string id) =>

@@ -31,6 +31,11 @@ public enum AmendmentKind
     Leave,
     Attendance,
     BackfillDeclined,
+    BackfillAgreed,
+    BackfillWithdrawn,
+    Term,
+    MeetingVoided,
+    MeetingRestored,
 }
 
 /// <summary>Takes back a step. Whoever reads the step also reads the reason.</summary>
@@ -49,4 +54,11 @@ public sealed record Amendment(
     string Reason,
     string ByName,
     DateTimeOffset At
-);
+)
+{
+    /// <summary>The second officer, where it needed one.</summary>
+    public string? ConfirmedByName { get; init; }
+
+    /// <summary>When a later line took it back.</summary>
+    public DateTimeOffset? TakenBackAt { get; init; }
+}

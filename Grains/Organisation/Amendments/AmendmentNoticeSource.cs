@@ -37,6 +37,7 @@ public sealed class AmendmentNoticeSource(HubDatabase database) : IFeature, INot
         $"""
             a.at > {request.Since} and a.actor <> {request.Member} and (a.member = {request.Member} or a.node in (
                 select o.node from office o where o.member = {request.Member} and o.ended_at is null
-                    and o.role in ('Secretary', 'Deputy', 'Organisation')))
+                    and o.role in ('Secretary', 'Deputy', 'Organisation'))
+                or a.id in (select amendment from amendment_notice where member = {request.Member}))
             """;
 }

@@ -13,8 +13,11 @@ public sealed class Amendments(HubDatabase database) : IFeature
             [
                 .. await database.Query<Amendment>(
                     $"""
-                    select a.kind, a.subject, a.what, a.was, a.word, a.reason, m.name as by_name, a.at
-                    from amendment a join member m on m.id = a.actor where a.subject in {subjects} order by a.at, a.id
+                    select a.kind, a.subject, a.what, a.was, a.word, a.reason, m.name as by_name, a.at,
+                        c.name as confirmed_by_name, back.at as taken_back_at
+                    from amendment a join member m on m.id = a.actor left join member c on c.id = a.confirmed_by
+                        left join amendment back on back.id = a.taken_back_by
+                    where a.subject in {subjects} order by a.at, a.id
                     """
                 ),
             ];
@@ -24,4 +27,8 @@ public sealed class Amendments(HubDatabase database) : IFeature
 
     /// <summary>For subjects whose own data expires.</summary>
     internal static Sql Forget(string[] subjects) => $"delete from amendment where subject in {subjects}";
+
+    /// <summary>Follows a <c>select</c>: the latest record of the kind that has not been taken back.</summary>
+    internal static Sql Standing(AmendmentKind kind, string subject) =>
+        $"from amendment where subject = {subject} and kind = {kind} and taken_back_by is null order by at desc limit 1";
 }

@@ -30,15 +30,15 @@ public sealed class WithdrawalService(
                 return Rulebook.NotFound;
             }
 
-            if (Remedy.CleanReason(asked.Reason) is not { } reason)
+            if (GiveReason.Clean(asked.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }
 
             return all.Find(it => it.Key == asked.Key) is not { } chosen
                 ? RemedyRefusals.Gone
-                : new Remedy(chosen.Kind, chosen.Id, by, reason, now) { Was = chosen.Was }
-                    .For(member)
+                : new DecisionRecord(chosen.Kind, chosen.Id) { Word = chosen.Was, Members = [member] }
+                    .Store(by, reason, now)
                     .Audit(RemedyActions.Withdraw, member, $"{chosen.Kind}")
                     .Then(await chosen.Undo(now));
         });

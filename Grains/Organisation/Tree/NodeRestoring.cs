@@ -38,7 +38,7 @@ public sealed class NodeRestoring(
                 return refusal;
             }
 
-            if (Remedy.CleanReason(asked.Reason) is not { } reason)
+            if (GiveReason.Clean(asked.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }
@@ -51,7 +51,7 @@ public sealed class NodeRestoring(
             );
             return end is null || end.At.AddDays(DaysMost) < change.At ? TreeRefusals.RestoreLate
                 : await Obstacle(by, node, end) is { } obstacle ? obstacle
-                : await BringBack(node, end, new Remedy(RemedyKind.Organisation, id, by, reason, change.At), change);
+                : await BringBack(by, node, end, reason, change);
         });
 
     /// <summary>The member has not moved since the node ended.</summary>
@@ -77,7 +77,7 @@ public sealed class NodeRestoring(
             : null;
     }
 
-    private async Task<Changes> BringBack(NodeRow node, End end, Remedy remedy, TreeEvent change)
+    private async Task<Changes> BringBack(Actor by, NodeRow node, End end, string reason, TreeEvent change)
     {
         var (people, children) = (await People(node.Id, end), await Children(node, end));
         var changes = TreeService
@@ -126,7 +126,12 @@ public sealed class NodeRestoring(
             """;
         return changes
             .Then(await posts.Resume(endedWithIt, change.At))
-            .Then(people.Count == 0 ? remedy.Record() : remedy.For([.. people.Select(static it => it.Member)]))
+            .Then(
+                new DecisionRecord(RemedyKind.Organisation, node.Id)
+                {
+                    Members = [.. people.Select(static it => it.Member)],
+                }.Store(by, reason, change.At)
+            )
             .Answer(OrganisationAnswer.Text(node.Id, children.Count, people.Count));
     }
 

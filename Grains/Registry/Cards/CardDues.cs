@@ -35,7 +35,7 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
                 return refusal;
             }
 
-            if (Remedy.CleanReason(asked.Reason) is not { } reason)
+            if (GiveReason.Clean(asked.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }
@@ -46,9 +46,11 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
                 : (await cards.Change(card, CardActions.RemoveDues, now))
                     .Must($"delete {note}")
                     .Then(
-                        new Remedy(RemedyKind.CardDues, id, by, reason, now) { Was = $"{asked.Month} {fen}" }.For(
-                            card.Member
-                        )
+                        new DecisionRecord(RemedyKind.CardDues, id)
+                        {
+                            Word = $"{asked.Month} {fen}",
+                            Members = [card.Member],
+                        }.Store(by, reason, now)
                     );
         });
 

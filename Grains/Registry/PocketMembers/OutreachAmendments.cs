@@ -46,7 +46,7 @@ public sealed class OutreachAmendments(
                     .Tell(member, Invitations.Notice, member)
                     .Audit(PocketActions.Withdraw, member, way)
                     .Then(
-                        new AmendmentNote(AmendmentKind.Outreach, member) { Word = way, Member = member }.By(
+                        new DecisionRecord(AmendmentKind.Outreach, member) { Word = way, Members = [member] }.By(
                             by,
                             asked.Reason,
                             now

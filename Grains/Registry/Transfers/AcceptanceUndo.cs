@@ -35,7 +35,7 @@ public sealed class AcceptanceUndo(
                 return refusal;
             }
 
-            if (Remedy.CleanReason(asked.Reason) is not { } reason)
+            if (GiveReason.Clean(asked.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }
@@ -46,9 +46,10 @@ public sealed class AcceptanceUndo(
                     .Retract(by, reason)
                     .Then(await MoveBack(by, it, moves, now))
                     .Then(
-                        new Remedy(RemedyKind.Acceptance, id, by, reason, now).For([
-                            .. moves.Select(static move => move.Member),
-                        ])
+                        new DecisionRecord(RemedyKind.Acceptance, id)
+                        {
+                            Members = [.. moves.Select(static move => move.Member)],
+                        }.Store(by, reason, now)
                     );
         });
 

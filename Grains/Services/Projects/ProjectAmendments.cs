@@ -58,7 +58,7 @@ public sealed class ProjectAmendments(
                 .TellOpenPages(ActivityNotices.Project, id)
                 .Audit(ProjectActions.Correct, row.Node, id)
                 .Then(
-                    new AmendmentNote(AmendmentKind.ProjectText, id, title)
+                    new DecisionRecord(AmendmentKind.ProjectText, id, title)
                     {
                         Was = string.Join('\n', was).Trim(),
                         Node = row.Unit,
@@ -79,7 +79,7 @@ public sealed class ProjectAmendments(
 
             Sql ended =
                 $"select count(*) from node where id in ({row.Node}, {row.Unit ?? ""}) and dissolved_at is not null";
-            var note = new AmendmentNote(AmendmentKind.ProjectReopened, id, row.Title) { Node = row.Node };
+            var note = new DecisionRecord(AmendmentKind.ProjectReopened, id, row.Title) { Node = row.Node };
             return row.State is not (ProjectState.Done or ProjectState.Withdrawn) ? AmendmentRefusals.Nothing
                 : !row.MayReopen(by) ? ProjectRefusals.UnitOnly
                 : await database.First<long>(ended) > 0 ? ProjectRefusals.NodeEnded

@@ -93,9 +93,9 @@ public sealed class UnseenService(
                     .Must($"delete from unseen_answer where id = {id} and id = ({last})")
                     .Audit(UnseenActions.WithdrawLeave, member)
                     .Then(
-                        new AmendmentNote(AmendmentKind.Leave, member, calendar.DateOf(until).Text())
+                        new DecisionRecord(AmendmentKind.Leave, member, calendar.DateOf(until).Text())
                         {
-                            Member = member,
+                            Members = [member],
                         }.By(by, asked.Reason, now)
                     );
         });

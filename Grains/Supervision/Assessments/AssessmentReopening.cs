@@ -40,7 +40,7 @@ public sealed class AssessmentReopening(
                 return AmendmentRefusals.Nothing;
             }
 
-            var note = new AmendmentNote(AmendmentKind.Assessment, Subject(id, period), node.Name)
+            var note = new DecisionRecord(AmendmentKind.Assessment, Subject(id, period), node.Name)
             {
                 Was = (tenths / 10m)?.ToString("0.0", CultureInfo.InvariantCulture) ?? "",
                 Node = id,

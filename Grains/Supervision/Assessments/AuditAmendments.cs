@@ -115,7 +115,7 @@ public sealed class AuditAmendments(
     private static Changes Told(Actor by, BranchAudit audit, string action, string detail) =>
         Oversight.Tell([audit.Node], audit.Auditor, by.Member).Audit(action, audit.Node, detail);
 
-    private static AmendmentNote Note(AmendmentKind kind, BranchAudit audit, string what) =>
+    private static DecisionRecord Note(AmendmentKind kind, BranchAudit audit, string what) =>
         new(kind, audit.Id, what) { Node = audit.Node };
 
     private Task<Refusal?> Run(

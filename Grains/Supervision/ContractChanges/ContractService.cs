@@ -79,11 +79,11 @@ public sealed class ContractService(
                 select count(*) from office where member = {it.Member ?? ""} and node = {it.Node} and role = 'Secretary'
                     and ended_at >= {it.AnsweredAt ?? now}
                 """;
-            var note = new AmendmentNote(AmendmentKind.ContractAnswer, id)
+            var note = new DecisionRecord(AmendmentKind.ContractAnswer, id)
             {
                 Was = it.Answer,
                 Word = $"{it.State}",
-                Member = it.Member,
+                Members = it.Member is { } member ? [member] : [],
             };
             return it.Member == by.Member ? ContractRefusals.Own
                 : it.State == ContractState.Open ? AmendmentRefusals.Nothing

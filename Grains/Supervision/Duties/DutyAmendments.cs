@@ -34,7 +34,7 @@ public sealed class DutyAmendments(CommandRunner commands, HubDatabase database)
                     .Must($"delete from talk where {own}")
                     .Audit(DutyActions.WithdrawTalk, member)
                     .Then(
-                        new AmendmentNote(AmendmentKind.Talk, id, day.Text()) { Member = member }.By(
+                        new DecisionRecord(AmendmentKind.Talk, id, day.Text()) { Members = [member] }.By(
                             by,
                             asked.Reason,
                             now
@@ -67,9 +67,9 @@ public sealed class DutyAmendments(CommandRunner commands, HubDatabase database)
                     .Must($"update activist_review set withdrawn_at = {now} where id = {id} and withdrawn_at is null")
                     .Audit(DutyActions.WithdrawReview, member)
                     .Then(
-                        new AmendmentNote(AmendmentKind.Review, id, day.Text())
+                        new DecisionRecord(AmendmentKind.Review, id, day.Text())
                         {
-                            Member = member,
+                            Members = [member],
                             Page = branch.Id,
                         }.By(by, asked.Reason, now)
                     );
@@ -80,7 +80,7 @@ public sealed class DutyAmendments(CommandRunner commands, HubDatabase database)
         {
             var (duty, period) = (asked.Duty ?? "", asked.Period ?? "");
             Sql missed = $"node = {node.Id} and duty = {duty} and period = {period} and state = 'Missed'";
-            var note = new AmendmentNote(AmendmentKind.MissedReason, $"{node.Id}/{duty}/{period}", period)
+            var note = new DecisionRecord(AmendmentKind.MissedReason, $"{node.Id}/{duty}/{period}", period)
             {
                 Node = node.Id,
                 Page = node.Id,

@@ -135,7 +135,7 @@ public sealed class ReportService(
             }
 
             var isWord = question.Kind == QuestionKind.YesNo;
-            var note = new AmendmentNote(AmendmentKind.ReportAnswer, AnswerKey(form, branch, question), question.Text)
+            var note = new DecisionRecord(AmendmentKind.ReportAnswer, AnswerKey(form, branch, question), question.Text)
             {
                 Was = isWord ? "" : was,
                 Word = isWord ? was : "",

@@ -282,12 +282,12 @@ public sealed class Goals(
             """
         );
 
-    private static AmendmentNote Note(AmendmentKind kind, Goal goal) =>
+    private static DecisionRecord Note(AmendmentKind kind, Goal goal) =>
         new(kind, goal.Id, goal.Text)
         {
             Was = string.Join('\n', new[] { goal.Reason, goal.Reply }.OfType<string>()),
             Word = $"{goal.Mark}",
-            Member = goal.Member,
+            Members = [goal.Member],
             Page = $"{goal.Member}/{goal.Year}",
         };
 

@@ -51,8 +51,8 @@ public sealed class SelectionAmendments(CommandRunner commands, SelectionStore s
                     .Then(Note(AmendmentKind.CandidateDecision, it, application).By(by, asked.Reason, now))
         );
 
-    private static AmendmentNote Note(AmendmentKind kind, Selection it, Application application) =>
-        new(kind, application.Id, it.Title) { Member = application.Member };
+    private static DecisionRecord Note(AmendmentKind kind, Selection it, Application application) =>
+        new(kind, application.Id, it.Title) { Members = application.Member is { } member ? [member] : [] };
 
     private Task<Refusal?> Run(
         Actor by,

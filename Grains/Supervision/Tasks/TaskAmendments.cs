@@ -81,7 +81,7 @@ public sealed class TaskAmendments(
     internal static bool MayReopen(Measure it) =>
         it is { State: MeasureState.Dropped } or { State: MeasureState.Done, Proof: ProofKind.Account };
 
-    private static AmendmentNote Note(AmendmentKind kind, Measure it) =>
+    private static DecisionRecord Note(AmendmentKind kind, Measure it) =>
         new(kind, it.Id, it.Title) { Node = it.Node, Page = it.Book };
 
     private async Task<bool> HasTwin(Measure it) =>

@@ -52,7 +52,12 @@ public sealed class LifecycleRoutes : IRoutes
         );
     }
 
-    private static async Task<Answer<RemediesView>> Remedies(Entrance? entrance, MeetingVoids voids, TimeProvider clock)
+    private static async Task<Answer<RemediesView>> Remedies(
+        Entrance? entrance,
+        MeetingVoids voids,
+        Amendments amendments,
+        TimeProvider clock
+    )
     {
         if (entrance is not { Actor: var by, Gathering: var meeting })
         {
@@ -67,7 +72,10 @@ public sealed class LifecycleRoutes : IRoutes
             standing.HasResult,
             standing.Refusal is null,
             standing.Refusal == RightRefusals.OfficerOnly ? null : standing.Refusal
-        );
+        )
+        {
+            Amendments = await amendments.Of(MeetingVoids.Subject(entrance.Id)),
+        };
     }
 }
 
@@ -88,4 +96,7 @@ public sealed record RemediesView(
     bool HasResult,
     bool MayVoid,
     Refusal? WhyNot
-);
+)
+{
+    public Amendment[]? Amendments { get; init; }
+}

@@ -32,6 +32,7 @@ public sealed class OfficeRoutes : IRoutes
         string id,
         Acting by,
         NodeDoor door,
+        Amendments amendments,
         OfficeService offices,
         TimeProvider clock,
         CancellationToken cancellation
@@ -69,6 +70,9 @@ public sealed class OfficeRoutes : IRoutes
                 files ? await offices.Past(id, now, cancellation) : [],
                 reach == place.Node.Path ? null : reach.Split('/')[^2]
             )
+            {
+                Amendments = files ? await amendments.Of(TermCorrections.Subject(id)) : null,
+            }
         );
     }
 
@@ -118,7 +122,11 @@ public sealed record OfficesView(
     IReadOnlyList<OfficeLine> Running,
     IReadOnlyList<OfficeLine> Past,
     string? SendsFrom
-);
+)
+{
+    /// <summary>Corrected terms; only for who keeps the node's files.</summary>
+    public Amendment[]? Amendments { get; init; }
+}
 
 /// <summary>Terms that end within 90 days, the first first.</summary>
 public sealed record DueOfficesView(OfficeLine[] Lines);
