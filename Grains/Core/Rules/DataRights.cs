@@ -27,7 +27,7 @@ public static class DataRights
     /// </summary>
     public static Refusal? AskCorrection(Actor actor, string member, NodeKind kind, string nodePath, bool standing)
     {
-        if (actor.Member == member)
+        if (Approval.Bars(actor, member))
         {
             return RightRefusals.CorrectionOwn;
         }

@@ -58,7 +58,7 @@ public sealed class BaseService(
                 : null;
             return entered is null || !Pricing.IsValid(entered, account.Map.PolicyOf(account.ThisMonth), account.Today)
                     ? DuesRefusals.Base
-                : member == by.Member && IsNew(account, entered) ? DuesRefusals.OwnBase
+                : Approval.Bars(by, member) && IsNew(account, entered) ? DuesRefusals.OwnBase
                 : Enter([account], [entered])
                     .Then(await directory.TellDesks(account.Map, account.Payer.Node))
                     .Audit(DuesActions.Base, "");

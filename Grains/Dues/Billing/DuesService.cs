@@ -319,7 +319,7 @@ public sealed class DuesService(
                 return rights.Denied;
             }
 
-            if (member == by.Member)
+            if (Approval.Bars(by, member))
             {
                 return CardRefusals.DuesOwnCash;
             }

@@ -58,7 +58,7 @@ internal sealed record EvaluationFile(Evaluation Evaluation, Constituency Branch
         Branch switch
         {
             { Organises: false } => ElectionRefusals.Committee,
-            { Node.Parent: not null } when line.Member == Branch.By.Member => EvaluationRefusals.Own,
+            { Node.Parent: not null } when Approval.Bars(Branch.By, line.Member) => EvaluationRefusals.Own,
             _ => null,
         };
 }

@@ -66,7 +66,7 @@ internal sealed record BatchRow(
     public Refusal? AskDecide(Actor by) =>
         Rights.AskSuperior(by, Path)
         ?? (
-            by.Member == EnteredBy ? BackfillRefusals.Own
+            Approval.Bars(by, EnteredBy) ? BackfillRefusals.Own
             : State != BackfillState.Waiting ? BackfillRefusals.Decided
             : null
         );

@@ -203,7 +203,7 @@ internal sealed class Moderation(ITalk talk)
 
         // Who decided may not review (rules §8).
         var refusal =
-            talk.Posting.HiddenBy(decide.Seq) == decide.By.Member || appeal.Member == decide.By.Member
+            Approval.Bars(decide.By, talk.Posting.HiddenBy(decide.Seq), appeal.Member)
                 ? ModerationRefusals.AppealSameOfficer
             : PlainText.CodePoints(note) > RoomLimits.ReasonCodePoints || (!decide.Restore && note.Length == 0)
                 ? ModerationRefusals.AppealNote

@@ -36,14 +36,12 @@ internal static class VoidRules
             return null;
         }
 
-        // Nobody is above the root, so there a second officer stands in for the level above.
-        var isRoot = Rights.IsRoot(charter.NodePath);
-        if (!isRoot && !IsAbove(by, charter))
+        if (!Approval.ActsAsAbove(by, charter.NodePath))
         {
             return VoidRefusals.HasResult;
         }
 
-        var chaired = by.Member == (meeting.Terms.Proceedings.Chair?.Member ?? charter.Summoner);
+        var chaired = Approval.Bars(by, meeting.Terms.Proceedings.Chair?.Member ?? charter.Summoner);
         return chaired || Rights.AskPersonnel(by, charter.NodePath) is not null ? VoidRefusals.SecondOfficer : null;
     }
 }

@@ -10,7 +10,7 @@ public static class AccountRules
     /// founded themselves do not count: they govern nobody in the tree, and their holder's file is kept like any member's.
     /// </summary>
     public static Refusal? AskCode(Actor by, Actor member) =>
-        by.Member == member.Member ? AccountRefusals.Own
+        Approval.Bars(by, member.Member) ? AccountRefusals.Own
         : Rights.AskPersonnel(by, member.Path) is not null ? Rulebook.NotFound
         : member.Offices.All(office =>
             OutsideTree.IsOutside(office.Path)

@@ -21,7 +21,7 @@ public static class OfficeRules
                 !Has(node.Kind, role) ? OfficeRefusals.Role
                 : asked.Years is < OfficeService.YearsLeast or > OfficeService.YearsMost ? OfficeRefusals.Term
                 : holder is null ? Rulebook.NotFound
-                : holder.Member == by.Member ? OfficeRefusals.Self
+                : Approval.Bars(by, holder.Member) ? OfficeRefusals.Self
                 : AskHolder(
                     by,
                     role,

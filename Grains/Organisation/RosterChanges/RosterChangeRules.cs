@@ -30,16 +30,16 @@ internal static class RosterChangeRules
         if (change.People.Contains(by.Member))
         {
             return change.Needs == Confirmation.Both
-                ? change.Agreed != by.Member
-                : change.Needs == Confirmation.Second && change.MadeBy != by.Member;
+                ? !Approval.Bars(by, change.Agreed)
+                : change.Needs == Confirmation.Second && !Approval.Bars(by, change.MadeBy);
         }
 
-        var others = officers.Where(it => !change.People.Contains(it.Member)).ToList();
+        var others = officers.Where(it => !Approval.Bars(it, change.People)).ToList();
         return change.Needs != Confirmation.Both
-            && by.Member != change.MadeBy
+            && !Approval.Bars(by, change.MadeBy)
             && others.Exists(it => it.Member == by.Member)
             && (Outranks(by, entry) || others.Exists(it => it.Member == change.MadeBy && Outranks(it, entry)))
-            && (change.Needs == Confirmation.Second || IsAbove(by, entry) || !others.Exists(it => IsAbove(it, entry)));
+            && (change.Needs == Confirmation.Second || Approval.ActsAsAbove(by, entry.BranchPath, others));
     }
 
     /// <summary>Null: the officer may undo a change that holds.</summary>

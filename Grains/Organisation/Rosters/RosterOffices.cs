@@ -105,7 +105,7 @@ internal sealed class RosterOffices(RosterBook book, RosterOptions options, Tabl
         var at = line.At.Line;
         var refusal =
             options.By is not { } by ? null
-            : by.Member == holder.Member ? OfficeRefusals.Self
+            : Approval.Bars(by, holder.Member) ? OfficeRefusals.Self
             : OfficeRules.AskPost(by, role, node.Kind, node.Path, holder.Category, holder.Relation);
         var problem =
             !options.MayTouch(node) ? RosterProblem.PathScope(at)

@@ -121,7 +121,7 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
 
     private static Refusal? AskHost(Actor by, Card card) =>
         !TransferRights.Holds(by, card.Host) ? TransferRefusals.Hands
-        : by.Member == card.Member ? CardRefusals.DuesOwnCash
+        : Approval.Bars(by, card.Member) ? CardRefusals.DuesOwnCash
         : null;
 
     private Refusal? Ask(Actor by, Card card, EnterCardDues asked, DateTimeOffset now)

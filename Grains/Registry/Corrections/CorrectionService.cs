@@ -363,7 +363,7 @@ public sealed class CorrectionService(
     /// <summary>Null: the officer may decide it.</summary>
     public static Refusal? Ask(Actor by, Correction correction) =>
         DataRights.AskCorrection(by, correction.MemberId, correction.Kind, correction.Path, IsAbove(correction))
-        ?? (correction.Barred.Split(' ').Contains(by.Member) ? CorrectionRefusals.Entered : null)
+        ?? (Approval.Bars(by, correction.Barred.Split(' ')) ? CorrectionRefusals.Entered : null)
         ?? (
             correction.About.Length > 0
             && Appellation.AnyIn(

@@ -163,7 +163,7 @@ public sealed class DevelopmentService(
                 return Rulebook.NotFound;
             }
 
-            if (by.Member == member)
+            if (Approval.Bars(by, member))
             {
                 return DevelopmentRefusals.Self;
             }

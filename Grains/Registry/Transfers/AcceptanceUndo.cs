@@ -55,7 +55,7 @@ public sealed class AcceptanceUndo(
 
     /// <summary>The receipt for somebody who left the hub is entered by the committee that issued the letter.</summary>
     internal static Refusal? Ask(Actor by, Transfer it, DateTimeOffset now) =>
-        by.Member == it.Member ? TransferRefusals.Self
+        Approval.Bars(by, it.Member) ? TransferRefusals.Self
         : !TransferRights.Holds(by, it.Target ?? it.SourceOffice) ? TransferRefusals.Hands
         : it.AcceptedAt is not { } accepted ? TransferRefusals.State
         : accepted.AddDays(DaysMost) < now ? TransferRefusals.UndoLate
@@ -76,7 +76,7 @@ public sealed class AcceptanceUndo(
         );
 
     private async Task<Refusal?> Obstacle(Actor by, string id, IReadOnlyList<Move> moves) =>
-        moves.Any(it => it.Member == by.Member) ? TransferRefusals.Self
+        Approval.Bars(by, moves.Select(static it => it.Member)) ? TransferRefusals.Self
         : await database.First<string>($"select partner from signed_letter where transfer = {id}") is not null
             ? TransferRefusals.UndoSigned
         : moves.All(static it => it.IsUnchanged) ? null

@@ -297,7 +297,7 @@ public sealed class Letters(
             letter.Until < calendar.DateOf(clock.Now()) ? TransferRefusals.LetterExpired
             : !TransferService.TakesIn(target, branch) ? TransferRefusals.Target
             : !TransferRights.SendsUnits(by, target) ? TransferRefusals.LetterCommittee
-            : same?.Id == by.Member ? TransferRefusals.Self
+            : Approval.Bars(by, same?.Id) ? TransferRefusals.Self
             : same?.Relation == Relation.Registered ? TransferRefusals.LetterRegistered
             : same is var (held, _, _) && await queries.RunningOf(held) is not null ? TransferRefusals.Running
             : null;

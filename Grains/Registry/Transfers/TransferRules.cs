@@ -126,7 +126,7 @@ internal sealed partial class TransferRules(
     /// member leaves.
     /// </summary>
     public Changes AcceptLate(Actor by) =>
-        by.Member == it.Member ? TransferRefusals.Self
+        Approval.Bars(by, it.Member) ? TransferRefusals.Self
         : map.DeskOf(TransferTurn.SourceCommittee, it.Member) is not { } desk || !TransferRights.Holds(by, desk.Id)
             ? TransferRefusals.Hands
         : new Changes()
@@ -174,7 +174,7 @@ internal sealed partial class TransferRules(
             TransferPath.IsClosed(it.State) || HasExpired ? TransferRefusals.Closed
             : from != it.State ? TransferRefusals.State
             : AskHands(by)
-                ?? (by.Member == map.Agreed && map.HasAnother(it.Desk, it.Member) ? TransferRefusals.Twice : null)
+                ?? (Approval.Bars(by, map.Agreed) && map.HasAnother(it.Desk, it.Member) ? TransferRefusals.Twice : null)
                 ?? (
                     letter.Length > TransferLimits.LetterLength
                     || letter.Any(char.IsControl)
@@ -232,7 +232,7 @@ internal sealed partial class TransferRules(
     {
         var paper = papers.FirstOrDefault(p => p.Slot == slot);
         var sits = new[] { it.Source, it.SourceOffice, it.Target, it.TargetOffice, it.Desk, it.Above };
-        return by.Member == it.Member ? TransferRefusals.Self
+        return Approval.Bars(by, it.Member) ? TransferRefusals.Self
             : !sits.Any(node => TransferRights.Holds(by, node)) ? TransferRefusals.Hands
             : paper is null ? TransferRefusals.Paper
             : TransferPath.IsClosed(it.State) ? TransferRefusals.Closed
@@ -286,7 +286,7 @@ internal sealed partial class TransferRules(
     }
 
     private Refusal? AskHands(Actor by) =>
-        by.Member == it.Member ? TransferRefusals.Self
+        Approval.Bars(by, it.Member) ? TransferRefusals.Self
         : TransferRights.Holds(by, it.Desk) || TransferRights.Holds(by, it.Above) ? null
         : TransferRefusals.Hands;
 

@@ -107,7 +107,7 @@ public sealed class Stints(
             var (members, facts) = (asked.Members ?? [], Checked(asked.Facts, now));
             var refusal =
                 facts is null ? StintRefusals.Facts
-                : members.Contains(by.Member) ? StintRefusals.Own
+                : Approval.Bars(by, members) ? StintRefusals.Own
                 : members.Length == 0
                 || members.Except(roster.People.Where(static it => it.Placed).Select(static it => it.Member)).Any()
                     ? StintRefusals.People
@@ -140,7 +140,7 @@ public sealed class Stints(
                 is not { } stint
             || !Hosts.ActsFor(by, stint.Host)
                 ? Rulebook.NotFound
-            : stint.Member == by.Member ? StintRefusals.Own
+            : Approval.Bars(by, stint.Member) ? StintRefusals.Own
             : stint.State != StintState.Reported && (asked.Confirm || stint.State != StintState.Confirmed)
                 ? StintRefusals.Decided
             : ActivityRules.Text(asked.Reason, needed: !asked.Confirm) is not { } reason ? ActivityRefusals.Reason

@@ -317,7 +317,7 @@ public sealed class StudyService(
                 StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
                 : item.UrgentAt is null ? StudyRefusals.Stage
                 : item.SignedAt is not null ? new Changes()
-                : item.UrgentBy == by.Member ? StudyRefusals.Own
+                : Approval.Bars(by, item.UrgentBy) ? StudyRefusals.Own
                 : Change(item, StudyActions.Sign)
                     .Must($"update study_item set signed_at = {now} where id = {id} and signed_at is null")
             ));
@@ -613,7 +613,7 @@ public sealed class StudyService(
                     item.IsClosed
                     || (item.Stage != StudyStage.Review && !(needed == 0 && item.Stage == StudyStage.Writing))
                         ? StudyRefusals.Stage
-                    : needed > 0 && (wrote > 0 || item.Member == by.Member) ? StudyRefusals.Own
+                    : needed > 0 && (wrote > 0 || Approval.Bars(by, item.Member)) ? StudyRefusals.Own
                     : did > 0 && approved < needed ? StudyRefusals.Stage
                     : null
                 ),

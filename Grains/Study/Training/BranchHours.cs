@@ -137,7 +137,7 @@ public sealed class BranchHours(
                 node
             ) || await database.First<string>($"{Members(node)} and m.id = {asked.Member ?? ""}") is not { } member
                 ? Rulebook.NotFound
-            : member == by.Member ? TrainingRefusals.Own
+            : Approval.Bars(by, member) ? TrainingRefusals.Own
             : new Changes()
                 .Audit(TrainingActions.Exempt, member)
                 .Tell(member, TrainingNotices.Changed, node)

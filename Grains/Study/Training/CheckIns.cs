@@ -80,7 +80,7 @@ public sealed class CheckIns(
             async now =>
                 await store.Organised(by, id) is not { } row ? Rulebook.NotFound
                 : asked.Member is not { } member || await store.IsPlaced(id, member) != true ? TrainingRefusals.NoPlace
-                : member == by.Member ? TrainingRefusals.Own
+                : Approval.Bars(by, member) ? TrainingRefusals.Own
                 : row.State != ClassState.Open
                 || row.HalfDays.ElementAtOrDefault(asked.HalfDay) is not { } halfDay
                 || !ClassRules.CheckInHasOpened(halfDay, now)

@@ -49,7 +49,7 @@ public sealed class UnseenService(
             }
 
             var line = await queries.One(member, now);
-            return member == by.Member ? DutyRefusals.Self
+            return Approval.Bars(by, member) ? DutyRefusals.Self
                 : asked.Answer is not (UnseenAnswer.Contacted or UnseenAnswer.Leave or UnseenAnswer.Searching)
                     ? Rulebook.Invalid
                 : asked.Answer == UnseenAnswer.Leave
@@ -86,7 +86,7 @@ public sealed class UnseenService(
             var leave = await database.First<(string Id, DateTimeOffset Until)?>(
                 $"select id, until from unseen_answer where id = ({last}) and answer = 'Leave' and until > {now}"
             );
-            return member == by.Member ? DutyRefusals.Self
+            return Approval.Bars(by, member) ? DutyRefusals.Self
                 : leave is not var (id, until) ? AmendmentRefusals.Nothing
                 : Changed(member, branch)
                     .TouchDuties(branch)
@@ -111,7 +111,7 @@ public sealed class UnseenService(
     /// <summary>Drafts the member's transfer, which they send off or withdraw.</summary>
     public async Task<Refusal?> Move(Actor by, string member, BeginTransfer asked) =>
         await Find(by, member) is not var (person, branch) ? Rulebook.NotFound
-        : member == by.Member ? DutyRefusals.Self
+        : Approval.Bars(by, member) ? DutyRefusals.Self
         : await queries.One(member, clock.Now()) is null ? UnseenRefusals.Over
         : await transfers.Draft(by, person, asked) ?? await commands.Run(Changed(member, branch), by.Member);
 

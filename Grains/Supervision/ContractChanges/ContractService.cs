@@ -50,7 +50,7 @@ public sealed class ContractService(
                 is not [var it]
             || !Sees(by, it)
                 ? Rulebook.NotFound
-            : it.Member == by.Member ? ContractRefusals.Own
+            : Approval.Bars(by, it.Member) ? ContractRefusals.Own
             : it.State != ContractState.Open ? ContractRefusals.Answered
             : Typed.Text(asked.Text, required: asked.Objects) is not { } text ? ContractRefusals.Answer
             : Parties
@@ -85,7 +85,7 @@ public sealed class ContractService(
                 Word = $"{it.State}",
                 Members = it.Member is { } member ? [member] : [],
             };
-            return it.Member == by.Member ? ContractRefusals.Own
+            return Approval.Bars(by, it.Member) ? ContractRefusals.Own
                 : it.State == ContractState.Open ? AmendmentRefusals.Nothing
                 : await database.First<long>(ended) > 0 ? ContractRefusals.PostEnded
                 : Parties

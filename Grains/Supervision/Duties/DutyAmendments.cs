@@ -61,7 +61,7 @@ public sealed class DutyAmendments(CommandRunner commands, HubDatabase database)
             );
             return branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch) || found is not var (member, day)
                     ? AmendmentRefusals.Nothing
-                : member == by.Member ? DutyRefusals.Self
+                : Approval.Bars(by, member) ? DutyRefusals.Self
                 : PersonalDuties
                     .Changed(branch.Id, member, day.Year)
                     .Must($"update activist_review set withdrawn_at = {now} where id = {id} and withdrawn_at is null")

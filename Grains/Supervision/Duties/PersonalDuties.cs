@@ -187,7 +187,7 @@ public sealed class PersonalDuties(
     private async Task<Refusal?> Ask(Actor by, NodeRow branch, string member, Func<Category, bool> isMeant) =>
         Rights.AskPersonnel(by, branch.Path)
         ?? (
-            member == by.Member ? DutyRefusals.Self
+            Approval.Bars(by, member) ? DutyRefusals.Self
             : branch.Kind is NodeKind.Branch or NodeKind.JointBranch
             && await organisation.Actor(member, default) is { } person
             && isMeant(person.Category)

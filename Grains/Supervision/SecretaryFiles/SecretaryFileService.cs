@@ -88,7 +88,7 @@ public sealed class SecretaryFileService(
                 is not [var it]
             || (await terms.Of(by, it.Member)).All(term => term.Node != it.Node)
                 ? Rulebook.NotFound
-            : it.Member == by.Member ? RightRefusals.SuperiorOnly
+            : Approval.Bars(by, it.Member) ? RightRefusals.SuperiorOnly
             : it.Answer is not null ? AssessmentRefusals.Second
             : await Entered(by, it) ? SecretaryFileRefusals.ObjectionEntered
             : Oversight.Text(asked.Text) is not { } text ? AssessmentRefusals.Text

@@ -35,7 +35,7 @@ public sealed class Candidates(
             return DeskScope.NodesOf(by).Length == 0 ? RightRefusals.PersonnelOnly
                 : asked.Member is not null && (member is null || Rights.AskPersonnel(by, member.Path) is not null)
                     ? Rulebook.NotFound
-                : asked.Member == by.Member ? SelectionRefusals.Self
+                : Approval.Bars(by, asked.Member) ? SelectionRefusals.Self
                 : new Changes()
                     .Audit(SelectionActions.Recommend, id)
                     .Then(await Enter(id, asked, member, by.Member, now));

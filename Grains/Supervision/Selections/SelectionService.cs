@@ -117,7 +117,7 @@ public sealed class SelectionService(
             : application.ScoresFor(it, by.Member).FirstOrDefault(given => given.Part == asked.Part)
                 is not { IsDisputed: true } score
                 ? SelectionRefusals.Step
-            : score.GivenBy == by.Member ? SelectionRefusals.OwnScore
+            : Approval.Bars(by, score.GivenBy) ? SelectionRefusals.OwnScore
             : Typed.Text(asked.Text) is not { } text ? ContactRefusals.Text
             : asked.Score is < 0 or > 100 ? SelectionRefusals.Score
             : (await store.Step(it, null, now))
@@ -227,7 +227,7 @@ public sealed class SelectionService(
         var changes = new Changes()
             .Audit(SelectionActions.Install, it.Node, person.Member)
             .Must($"update selection_application set member = {person.Member} where id = {chosen.Id}");
-        return person.Member == by.Member ? SelectionRefusals.Self
+        return Approval.Bars(by, person.Member) ? SelectionRefusals.Self
             : it.Result == SelectionResult.Appointment
                 ? changes.Then(
                     await offices.Appointment(

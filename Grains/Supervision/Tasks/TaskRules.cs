@@ -15,7 +15,7 @@ internal static class TaskRules
             MeasureStep.HandIn => !held.Holds(by, it.Path, it.Role) ? TaskRefusals.OwnerOnly
             : it is { State: MeasureState.Open, Proof: ProofKind.Account } ? null
             : TaskRefusals.Stage,
-            MeasureStep.Accept or MeasureStep.Return => it.HandedInBy == by.Member ? TaskRefusals.OwnAccount
+            MeasureStep.Accept or MeasureStep.Return => Approval.Bars(by, it.HandedInBy) ? TaskRefusals.OwnAccount
             : !held.Holds(by, it.BookPath, it.BookRole) && !StandsIn(by, it, held) ? TaskRefusals.IssuerOnly
             : it.State == MeasureState.HandedIn ? null
             : TaskRefusals.Stage,
