@@ -1,3 +1,4 @@
+using Bench.Pictures;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using Storage;
