@@ -311,6 +311,8 @@ public static class Rehearsals
                 or "POST /api/leavers/{id}/unkeep"
                 or "POST /api/unseen/{id}/withdraw-leave"
                 or "POST /api/members/{id}/outreach/withdraw"
+                or "POST /api/members/{id}/branch"
+                or "POST /api/topics/{id}/title"
                 or "POST /api/forms/{id}/reports/{branch}/correct"
                 or "POST /api/gatherings/{id}/catch-up"
                 or "POST /api/gatherings/{id}/screens" => $$"""{"requestId":"{{Moves.Request()}}"}""",

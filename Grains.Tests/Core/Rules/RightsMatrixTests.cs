@@ -348,6 +348,7 @@ public sealed class RightsMatrixTests
         .. Of("a side; for others, anybody with an officer's post", typeof(RaiseMediation)),
         .. Of("a side or the mediator, as the step says", typeof(TakeMediationStep)),
         .. Of("anybody at or below the node", typeof(OpenTopic)),
+        .. Of("its author, or an officer of its node or above", typeof(CorrectTopicTitle)),
         .. Of("a secretary", typeof(SetPeerCard), typeof(AskPeer)),
         .. Of("one of its two secretaries", typeof(TakeJointStep)),
         .. Of("one's own", typeof(PutOffLine), "BulletinService.Agree", "ResultService.Leave", "StatedFigures.State"),
@@ -510,7 +511,8 @@ public sealed class RightsMatrixTests
             typeof(AssignGroup),
             typeof(EndMemberships),
             typeof(RemoveMembers),
-            typeof(MergeMember)
+            typeof(MergeMember),
+            typeof(CorrectBranch)
         ),
         .. Of("the member, a second officer or the level above, never who made it", typeof(DecideRosterChange)),
         .. Of(

@@ -74,8 +74,10 @@ public sealed class DuesAccounts(HubDatabase database, BooksDirectory directory,
         );
         var past = database.Query<PastStanding>(
             $"""
-            select subject as member, at as until, from_node as node, from_category as category,
-                from_relation as relation
+            select subject as member, at as until, coalesce((select c.wanted from roster_change c
+                    where c.member = o.subject and c.kind = 'Place' and c.reason <> '' and c.state = 'Done'
+                        and c.version >= o.version - 1 order by c.version desc limit 1), from_node) as node,
+                from_category as category, from_relation as relation
             from organisation_change o where subject in {members} and kind = 'Standing' and from_node is not null
                 and not exists (select 1 from roster_change c where c.id = o.source and c.state = 'Undone'
                     and (c.parent is null or c.kind = 'Remove'))

@@ -25,15 +25,16 @@ public sealed class RosterDues(HubDatabase database, HubCalendar calendar) : IFe
             where {step.Holds} and (d.receipt is null or c.other is not null)
             """
         );
+        changes.Then(await BillOpenMonthsAgain(step.First));
         return step.First.Other is { } kept ? changes.Then(await Merge(step.First, kept)) : changes;
     }
 
     public async Task<Changes> Undo(RosterChange change, DateTimeOffset now)
     {
         var changes = change.Other is { } kept ? await Part(change, kept) : new Changes();
-        return changes.Then(
-            GiveBack(change.Id, change.Member, calendar.DateOf(change.DecidedAt!.Value).FirstOfMonth())
-        );
+        return changes
+            .Then(GiveBack(change.Id, change.Member, calendar.DateOf(change.DecidedAt!.Value).FirstOfMonth()))
+            .Then(await BillOpenMonthsAgain(change));
     }
 
     /// <summary>Puts back the months that were kept for a change. Those since its month are billed again.</summary>
@@ -60,6 +61,34 @@ public sealed class RosterDues(HubDatabase database, HubCalendar calendar) : IFe
             where node = {node}
             """
         );
+
+    /// <summary>A month that is not billed yet follows the member, so the open ones go to the corrected branch.</summary>
+    private async Task<Changes> BillOpenMonthsAgain(RosterChange change)
+    {
+        if (!change.IsBranchCorrection)
+        {
+            return new Changes();
+        }
+
+        var stored = await Months($"dues_month where member = {change.Member}");
+        var kept = await Months($"dues_month_kept where change = {change.Id}");
+        var changes = new Changes().May(Raise(change.Member));
+        if (
+            stored
+                .UnionBy(kept, static it => it.Month)
+                .Where(static it => it.Receipt is null)
+                .MinBy(static it => it.Month)
+            is not { } first
+        )
+        {
+            return changes;
+        }
+
+        var before = first.Month.AddMonths(-1);
+        return changes.May(
+            $"update dues_account set billed = {before} where member = {change.Member} and billed > {before}"
+        );
+    }
 
     /// <summary>A month that both records have paid becomes a credit, which the next bill uses.</summary>
     private async Task<Changes> Merge(RosterChange merge, string kept)

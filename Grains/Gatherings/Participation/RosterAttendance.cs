@@ -20,6 +20,11 @@ public sealed class RosterAttendance(HubDatabase database) : IFeature, IRosterFo
 
     public async Task<Changes> Apply(RosterStep step)
     {
+        if (step.First.IsBranchCorrection)
+        {
+            return await LeaveWrongBranch(step);
+        }
+
         if (!step.First.IsDeparture)
         {
             return new Changes();
@@ -70,6 +75,23 @@ public sealed class RosterAttendance(HubDatabase database) : IFeature, IRosterFo
             .May($"delete from excuse where member = {kept} and gathering in ({TouchedRows.Keys(id, Excused)})")
             .May($"delete from catch_up where member = {kept} and gathering in ({TouchedRows.Keys(id, CaughtUp)})")
             .May($"delete from roster_line where member = {kept} and gathering in ({TouchedRows.Keys(id, Line)})");
+    }
+
+    private async Task<Changes> LeaveWrongBranch(RosterStep step)
+    {
+        Sql branch = $"select case when kind = 'Group' then parent else id end from node where id = {step.First.Was}";
+        Sql missed = $"""
+            g.state = 'Closed' and not {Came($"r.member", $"g.id")}
+                and g.node in (select id from node where id = ({branch}) or (parent = ({branch}) and kind = 'Group'))
+            """;
+        var meetings = await database.Query<string>(
+            $"select g.id from roster_line r join gathering g on g.id = r.gathering where r.member = {step.First.Member} and {missed}"
+        );
+        Sql lines = $"""
+            from roster_change c join roster_line r on r.member = c.member join gathering g on g.id = r.gathering
+            where {step.Holds} and {missed}
+            """;
+        return meetings.Aggregate(Strike(step.People, lines), static (all, it) => all.TouchGathering(it));
     }
 
     private static Changes Merge(RosterChange merge, string kept, Sql lines)

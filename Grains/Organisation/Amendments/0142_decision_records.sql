@@ -10,3 +10,5 @@ create table amendment_notice (
     at bigint not null,
     primary key (member, amendment)
 );
+
+create index roster_change_branch on roster_change (wanted) where kind = 'Place' and reason <> '';

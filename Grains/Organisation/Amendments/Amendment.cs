@@ -36,6 +36,16 @@ public enum AmendmentKind
     Term,
     MeetingVoided,
     MeetingRestored,
+    ClassCancelled,
+    ClassRestored,
+    ActivityCancelled,
+    ActivityRestored,
+    Award,
+    AwardWithdrawn,
+    SelectionReopened,
+    TopicTitle,
+    Branch,
+    BranchUndone,
 }
 
 /// <summary>Takes back a step. Whoever reads the step also reads the reason.</summary>

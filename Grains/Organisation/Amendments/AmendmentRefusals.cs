@@ -16,4 +16,16 @@ public static class AmendmentRefusals
     );
 
     public static readonly Refusal Same = new("amendment.same", "内容没有改动。", "Nothing was changed.");
+
+    public static readonly Refusal Over = new(
+        "amendment.over",
+        "原定的时间已经过了，不能再恢复。请重新安排一次。",
+        "Its time has passed, so it can't be restored. Plan a new one."
+    );
+
+    public static readonly Refusal NodeEnded = new(
+        "amendment.node-ended",
+        "主办的组织已经撤销，不能再恢复。",
+        "Its organisation has been dissolved, so it can't be restored."
+    );
 }

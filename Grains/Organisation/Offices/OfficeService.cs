@@ -140,7 +140,7 @@ public sealed class OfficeService(
             return await Ending(by, running!, asked.OtherCause, now);
         });
 
-    private async Task<Changes> Ending(Actor by, OfficeLine post, bool otherCause, DateTimeOffset now)
+    internal async Task<Changes> Ending(Actor by, OfficeLine post, bool otherCause, DateTimeOffset now)
     {
         var own = by.Member == post.Member;
         return Change(own ? OfficeActions.Resign : OfficeActions.Dismiss, post.Node, post.Member, post.Role)

@@ -3,8 +3,8 @@ using Storage;
 namespace Grains.Organisation;
 
 /// <summary>
-/// A feature whose rows follow when somebody leaves the roster, is merged, or gets another standing. What it answers is
-/// committed with the change, and a refusal refuses the change.
+/// A feature whose rows follow when somebody leaves the roster, is merged, or gets another standing or branch. What it
+/// answers is committed with the change, and a refusal refuses the change.
 /// </summary>
 public interface IRosterFollower
 {

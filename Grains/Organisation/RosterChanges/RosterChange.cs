@@ -14,7 +14,7 @@ public enum RosterChangeKind
     Category,
     Relation,
 
-    /// <summary>The 党小组, or the branch where an import has corrected it.</summary>
+    /// <summary>The 党小组, or the branch where an import or an officer has corrected it.</summary>
     Place,
 
     /// <summary>The membership has ended.</summary>
@@ -124,6 +124,9 @@ public sealed record RosterChange(
 
     /// <summary>It changes who votes.</summary>
     public bool IsStanding => Kind is RosterChangeKind.Category or RosterChangeKind.Relation;
+
+    /// <summary>The person was entered in the wrong branch. No other change of place has a reason.</summary>
+    internal bool IsBranchCorrection => Kind == RosterChangeKind.Place && Reason.Length > 0;
 
     internal IEnumerable<string> People => Other is null ? [Member] : [Member, Other];
 

@@ -34,7 +34,14 @@ public sealed record RosterChangeView(
     string[] Confirmers,
     bool MayDecide,
     bool MayUndo
-);
+)
+{
+    /// <summary>A <c>place</c> that corrects the branch.</summary>
+    public bool? IsBranch { get; init; }
+
+    /// <summary>While it waits: the other branch has somebody of the same name.</summary>
+    public bool? HasNamesake { get; init; }
+}
 
 /// <summary>Somebody whose membership here has ended.</summary>
 /// <param name="Change">Absent where they left by a transfer.</param>
@@ -66,14 +73,16 @@ public sealed record FormerMember(
 }
 
 /// <summary>Reads the changes of the roster, and shows those that wait under 待办.</summary>
-public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entries) : IFeature, IDesk
+public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entries, BranchCorrections branches)
+    : IFeature,
+        IDesk
 {
     /// <summary>A page of a subtree's changes, the latest first. What an import changed stands with the import.</summary>
     public Task<RosterChangeView[]> Below(Actor by, string path, string? member, int offset) =>
         Read(
             by,
             $"""
-            node in ({Subtree(path)})
+            (node in ({Subtree(path)}) or id in ({ArrivalsIn(path)}))
                 and {(member is null ? (Sql)$"(parent is null or kind = 'Remove')" : Concerns(member))}
             order by changed_at desc, id limit {Paging.Default} offset {offset}
             """
@@ -96,7 +105,7 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
 
         var waiting = await Read(
             by,
-            $"state = 'Waiting' and node in ({DeskScope.Near(nodes)}) order by at, id limit {Paging.Most}"
+            $"state = 'Waiting' and (node in ({DeskScope.Near(nodes)}) or ({MovesBelow(nodes)})) order by at, id limit {Paging.Most}"
         );
         return Array.FindAll(waiting, it => it.MayDecide && it.Member != by.Member);
     }
@@ -126,6 +135,16 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
         });
 
     internal static Sql Concerns(string member) => $"(member = {member} or other = {member})";
+
+    private static Sql ArrivalsIn(string path) =>
+        $"select id from roster_change where kind = 'Place' and reason <> '' and state = 'Done' and wanted in ({Subtree(path)})";
+
+    /// <summary>The nearest level above two branches may be far above both.</summary>
+    private static Sql MovesBelow(string[] nodes) =>
+        $"""
+            kind = 'Place' and exists (select 1 from node n join node above on above.id in {nodes}
+                where n.id = roster_change.node and substr(n.path, 1, length(above.path)) = above.path)
+            """;
 
     private static Sql Subtree(string path) => $"select id from node where path >= {path} and path < {Paths.End(path)}";
 
@@ -159,6 +178,15 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
             officers[path] = await entries.OfficersOver(path);
         }
 
+        var namesakes = new HashSet<string>();
+        foreach (var change in changes.Where(static it => it.IsBranchCorrection && IsWaiting(it)))
+        {
+            if (await branches.ShowsNamesake(by, people[change.Member], nodes[change.Wanted]))
+            {
+                namesakes.Add(change.Id);
+            }
+        }
+
         return [.. changes.Select(ViewOf)];
 
         RosterChangeView ViewOf(RosterChange it)
@@ -166,12 +194,13 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
             var entry = people[it.Member];
             var home = nodes[entry.HasLeft ? it.Node : entry.Person.Node];
             var over = IsWaiting(it) ? officers[entry.Path] : [];
+            var target = it.IsBranchCorrection ? nodes[it.Wanted] : null;
             var confirmers = it
                 .People.Select(id => people[id])
                 .Where(static person => person.IsInUse)
                 .Select(static person => person.Person)
                 .UnionBy(over, static person => person.Member)
-                .Where(person => RosterChangeRules.MayConfirm(person, it, entry, over));
+                .Where(person => RosterChangeRules.MayConfirm(person, it, entry, over, target));
             return new RosterChangeView(
                 it.Id,
                 it.Kind,
@@ -192,9 +221,13 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
                 it.ChangedAt,
                 it.Answer,
                 [.. confirmers.Select(static person => person.Name)],
-                RosterChangeRules.MayConfirm(by, it, entry, over),
+                RosterChangeRules.MayConfirm(by, it, entry, over, target),
                 RosterDecisions.AskUndo(by, it, entry, home) is null
-            );
+            )
+            {
+                IsBranch = it.IsBranchCorrection ? true : null,
+                HasNamesake = namesakes.Contains(it.Id) ? true : null,
+            };
         }
 
         string? NameOf(string? member) => people.GetValueOrDefault(member ?? "")?.Person.Name;

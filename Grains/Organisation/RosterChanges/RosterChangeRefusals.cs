@@ -133,4 +133,35 @@ public static class RosterChangeRefusals
         "超过 20,000 人的导入不能撤回，请恢复导入前的备份。",
         "An import of more than 20,000 people cannot be undone. Restore a backup from before it."
     );
+
+    public static readonly Refusal Branch = new(
+        "roll.branch",
+        "请选择另一个支部或它的党小组。",
+        "Choose another branch, or one of its groups.",
+        400
+    );
+
+    public static readonly Refusal BranchPost = new(
+        "roll.branch-post",
+        "此人担任职务，请先在“职务”里免去，再修改所在支部。",
+        "This person holds a post. End it before you correct the branch."
+    );
+
+    public static readonly Refusal BranchTransfer = new(
+        "roll.branch-transfer",
+        "此人办过转接，或者录入已超过 30 天并参加过会议或交过党费。换支部请办理组织关系转接。",
+        "This person has been transferred before, or was entered over 30 days ago and has attended or paid. A change of branch takes a transfer."
+    );
+
+    public static readonly Refusal BranchAbove = new(
+        "roll.branch-above",
+        "两个支部的共同上级没有可以确认的干部，请办理组织关系转接。",
+        "No officer above both branches could confirm this. Use a transfer."
+    );
+
+    public static readonly Refusal BranchNamesake = new(
+        "roll.branch-namesake",
+        "那个支部已有同名的人。如果是同一个人，请合并两条记录；否则请注明不是同一个人。",
+        "That branch has somebody of the same name. Merge the two records if they are one person, or state that they are not."
+    );
 }

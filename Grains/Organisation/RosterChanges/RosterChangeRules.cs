@@ -10,6 +10,7 @@ internal static class RosterChangeRules
     public static Confirmation Needs(Actor by, RosterChange change, RosterEntry entry, RosterEntry? kept = null) =>
         change.Kind switch
         {
+            _ when change.IsBranchCorrection => change.Needs,
             RosterChangeKind.Department or RosterChangeKind.Place => Confirmation.Nobody,
             RosterChangeKind.Phone when entry.IsInUse => Confirmation.Second,
             RosterChangeKind.Merge when entry.IsInUse => Confirmation.Both,
@@ -20,11 +21,17 @@ internal static class RosterChangeRules
         };
 
     /// <param name="officers">The committee members of the person's branch and above.</param>
-    public static bool MayConfirm(Actor by, RosterChange change, RosterEntry entry, Actor[] officers)
+    /// <param name="target">Where a corrected branch puts the person.</param>
+    public static bool MayConfirm(Actor by, RosterChange change, RosterEntry entry, Actor[] officers, NodeRow? target)
     {
         if (change.State != RosterChangeState.Waiting)
         {
             return false;
+        }
+
+        if (target is not null)
+        {
+            return !Approval.Bars(by, change.MadeBy) && DecidesBranch(by, entry, target);
         }
 
         if (change.People.Contains(by.Member))
@@ -42,6 +49,10 @@ internal static class RosterChangeRules
             && (change.Needs == Confirmation.Second || Approval.ActsAsAbove(by, entry.BranchPath, others));
     }
 
+    /// <summary>A corrected branch changes who votes in two branches, so it is for an officer above both.</summary>
+    public static bool DecidesBranch(Actor by, RosterEntry entry, NodeRow target) =>
+        Outranks(by, entry) && HasStanding(by, entry) && DataRights.AskStanding(by, target.Kind, target.Path) is null;
+
     /// <summary>Null: the officer may undo a change that holds.</summary>
     /// <param name="home">Where the person stands, or stood before they left.</param>
     public static Refusal? AskUndo(Actor by, RosterChange change, RosterEntry entry, NodeRow home)
@@ -55,7 +66,7 @@ internal static class RosterChangeRules
         }
 
         return entry.HasLeft || entry.ValueOf(change.Kind) != change.Wanted ? RosterChangeRefusals.Stale
-            : change.IsStanding
+            : change.IsStanding || change.IsBranchCorrection
                 ? (HasStanding(by, entry) && Outranks(by, entry) ? null : RosterChangeRefusals.UndoAbove)
             : Needs(by, change, entry) == Confirmation.Nobody ? null
             : RosterChangeRefusals.UndoConfirmed;

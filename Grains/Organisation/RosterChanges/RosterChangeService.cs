@@ -12,6 +12,7 @@ public sealed class RosterChangeService(
     IOrganisationStore organisation,
     RosterEntries entries,
     RosterEffects effects,
+    BranchCorrections branches,
     HubCalendar calendar
 ) : IFeature
 {
@@ -57,6 +58,44 @@ public sealed class RosterChangeService(
                     people,
                     now
                 );
+        });
+
+    public Task<CommandOutcome> CorrectBranch(Actor by, string member, CorrectBranch request) =>
+        commands.RunFor(by.Member, request.RequestId, $"branch {member}", async now =>
+        {
+            if (await entries.KeptBy(by, member) is not [var entry])
+            {
+                return Rulebook.NotFound;
+            }
+
+            if (GiveReason.Clean(request.Reason) is not { } reason)
+            {
+                return RosterChangeRefusals.Reason;
+            }
+
+            if (
+                await organisation.Node(request.Branch ?? "", default) is not { } target
+                || !TreeRules.TakesMembers(target.Kind)
+            )
+            {
+                return RosterChangeRefusals.Branch;
+            }
+
+            if (!request.IsNamesake && await branches.ShowsNamesake(by, entry, target))
+            {
+                return RosterChangeRefusals.BranchNamesake;
+            }
+
+            if (!(await entries.OfficersOver(entry.Path)).Any(it => RosterChangeRules.DecidesBranch(it, entry, target)))
+            {
+                return RosterChangeRefusals.BranchAbove;
+            }
+
+            var change = RosterChange.Of(entry, RosterChangeKind.Place, target.Id, reason, by, now) with
+            {
+                Needs = RosterChangeRules.DecidesBranch(by, entry, target) ? Confirmation.Nobody : Confirmation.Above,
+            };
+            return await Make(by, [change], [entry], now);
         });
 
     public Task<CommandOutcome> End(Actor by, EndMemberships asked) =>

@@ -8,7 +8,8 @@ public sealed class RosterDecisions(
     HubDatabase database,
     IOrganisationStore organisation,
     RosterEntries entries,
-    RosterEffects effects
+    RosterEffects effects,
+    BranchCorrections branches
 ) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.Roster;
@@ -28,7 +29,13 @@ public sealed class RosterDecisions(
             var refusal =
                 !isConcerned && !Rights.IsOfficerOf(by, home.Path) ? Rulebook.NotFound
                 : change.State != RosterChangeState.Waiting ? RosterChangeRefusals.Settled
-                : !RosterChangeRules.MayConfirm(by, change, entry, await entries.OfficersOver(entry.Path))
+                : !RosterChangeRules.MayConfirm(
+                    by,
+                    change,
+                    entry,
+                    await entries.OfficersOver(entry.Path),
+                    await branches.TargetOf(change)
+                )
                     ? RosterChangeRefusals.Confirmer
                 : asked.Confirm is null ? Rulebook.Invalid
                 : reason is null ? RosterChangeRefusals.Reason

@@ -174,6 +174,8 @@ internal sealed class RosterDraft(Actor by, DateTimeOffset now)
         };
 
     private static bool Rings(RosterChange change) =>
-        change is { Parent: null, Kind: not (RosterChangeKind.Department or RosterChangeKind.Place) }
+        change
+            is { Parent: null, Kind: not (RosterChangeKind.Department or RosterChangeKind.Place) }
+                or { IsBranchCorrection: true }
         && !(change.Ends(EndReason.Deceased) && change.State == RosterChangeState.Done);
 }

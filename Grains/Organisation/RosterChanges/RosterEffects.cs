@@ -7,6 +7,7 @@ public sealed class RosterEffects(
     HubDatabase database,
     IOrganisationStore organisation,
     IOfficeGuard guard,
+    BranchCorrections branches,
     IEnumerable<IRosterFollower> followers,
     HubCalendar calendar
 ) : IFeature
@@ -23,6 +24,11 @@ public sealed class RosterEffects(
     /// <summary>Null: nothing in the data stands against the change.</summary>
     internal async Task<Refusal?> Ask(RosterChange change, RosterEntry entry)
     {
+        if (change.IsBranchCorrection)
+        {
+            return await branches.Check(change, entry);
+        }
+
         if (change.Kind == RosterChangeKind.Category)
         {
             foreach (var follower in followers)
@@ -50,11 +56,20 @@ public sealed class RosterEffects(
         foreach (var change in changes.Where(static it => !it.IsDeparture))
         {
             var entry = entries[change.Member];
-            await (change.IsStanding ? Follow(draft, draft.Step([change], draft.Now)) : Task.CompletedTask);
+            await (
+                change.IsStanding || change.IsBranchCorrection
+                    ? Follow(draft, draft.Step([change], draft.Now))
+                    : Task.CompletedTask
+            );
             draft.Set(entry, change, change.Wanted);
             if (change.Kind == RosterChangeKind.Place)
             {
                 draft.Changes.May(LeaveGroup(entry, draft));
+            }
+
+            if (change.IsBranchCorrection)
+            {
+                draft.Add(await branches.Record(draft, change));
             }
         }
 
@@ -90,7 +105,13 @@ public sealed class RosterEffects(
         {
             draft.Changes.May(DepartureRows.ResumePosts(change, draft.Now)).May(LeaveGroup(entry, draft));
         }
-        else if (change.IsDeparture || change.IsStanding)
+
+        if (change.IsBranchCorrection)
+        {
+            draft.Add(await branches.Record(draft, undone));
+        }
+
+        if (change.IsDeparture || change.IsStanding || change.IsBranchCorrection)
         {
             foreach (var follower in followers)
             {

@@ -6,7 +6,6 @@ namespace Grains.Organisation;
 /// <summary>A person as a change of the roster is decided on.</summary>
 /// <param name="Kind">Of the node on whose roster they stand.</param>
 /// <param name="IsInUse">They have signed in.</param>
-/// <param name="TookPart">They have signed in, attended or paid.</param>
 internal sealed record RosterEntry(
     Actor Person,
     long Version,
@@ -17,9 +16,11 @@ internal sealed record RosterEntry(
     string? StaffNumber,
     DateTimeOffset EnteredAt,
     bool IsInUse,
-    bool TookPart
+    bool HasAttendedOrPaid
 )
 {
+    public bool TookPart => IsInUse || HasAttendedOrPaid;
+
     public string Member => Person.Member;
 
     public string Path => Person.Path;
@@ -114,17 +115,6 @@ public sealed class RosterEntries(
     )
     {
         public RosterEntry ToEntry(Actor person) =>
-            new(
-                person,
-                Version,
-                Kind,
-                Phone,
-                JoinedOn,
-                Department,
-                StaffNumber,
-                CreatedAt,
-                IsInUse,
-                IsInUse || TookPart
-            );
+            new(person, Version, Kind, Phone, JoinedOn, Department, StaffNumber, CreatedAt, IsInUse, TookPart);
     }
 }

@@ -24,6 +24,11 @@ public sealed class RosterCases(HubDatabase database, TransferQueries queries, T
 
     public async Task<Changes> Apply(RosterStep step)
     {
+        if (step.First.IsBranchCorrection)
+        {
+            return await Move(step.First.Member, step.First.Wanted, step.Now);
+        }
+
         var changes = new Changes();
         if (!step.First.IsDeparture)
         {
@@ -48,5 +53,16 @@ public sealed class RosterCases(HubDatabase database, TransferQueries queries, T
             $"select distinct member from card where member in {step.Members} and state in ('Requested', 'Running')"
         );
         return changes.Write(guests.Select(it => new CardsFollow(it, OutsideFounded.Node, step.Now)));
+    }
+
+    public async Task<Changes> Undo(RosterChange change, DateTimeOffset now) =>
+        change.IsBranchCorrection ? await Move(change.Member, change.Was, now) : new Changes();
+
+    private async Task<Changes> Move(string member, string node, DateTimeOffset now)
+    {
+        var running = await database.First<string>(
+            $"select transfer from transfer_member where member = {member} and running = 1"
+        );
+        return running is null ? new Changes().Write(new CardsFollow(member, node, now)) : TransferRefusals.Running;
     }
 }

@@ -138,5 +138,7 @@ public static class ActivityActions
     public const string Host = "activity.host";
     public const string Jury = "activity.jury";
     public const string Look = "activity.look";
+    public const string Restore = "activity.restore";
     public const string Seek = "activity.seek";
+    public const string WithdrawAward = "activity.withdraw-award";
 }

@@ -1,3 +1,4 @@
+using Grains.Organisation;
 using Storage;
 using Storage.Queries;
 
@@ -69,7 +70,13 @@ public sealed record ActivityPage(
     ContestView? Contest,
     string? Room,
     ActivityRights May
-);
+)
+{
+    public Amendment[]? Amendments { get; init; }
+
+    /// <summary>The ways back that are open to the reader.</summary>
+    public AmendmentKind[]? MayAmend { get; init; }
+}
 
 /// <summary>Lists and pages of activities, and what of them waits for officers.</summary>
 [PartOf(OptionalPart.Activities)]
@@ -80,6 +87,8 @@ public sealed class ActivityQueries(
     ActivityPlaces places,
     Hosts hosts,
     HostSearch hosting,
+    ActivityAmendments waysBack,
+    Amendments amendments,
     TimeProvider clock
 ) : IFeature, IDesk
 {
@@ -154,7 +163,11 @@ public sealed class ActivityQueries(
             row.Way == HostingWay.Bid ? (await Contest.Read(database, id)).View(by, row) : null,
             room,
             may
-        );
+        )
+        {
+            Amendments = await amendments.Of(id),
+            MayAmend = await waysBack.OpenTo(by, row, clock.Now()),
+        };
     }
 
     /// <summary>

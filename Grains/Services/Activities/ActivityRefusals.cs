@@ -166,4 +166,10 @@ public static class ActivityRefusals
         "This bid is not the first. Give the reason; all bidders will get it.",
         400
     );
+
+    public static readonly Refusal AwardUsed = new(
+        "activity.award-used",
+        "承办单位已经开始了这次活动，不能再撤回。",
+        "The host has already begun the activity, so the award can't be taken back."
+    );
 }

@@ -135,6 +135,12 @@ public sealed class ActivityService(
                 : row.Becomes(declines ? ActivityState.Declined : ActivityState.Cancelled)
                     .Must($"update activity set reason = {reason}, called_off_at = {now} where id = {id}")
                     .Audit(ActivityActions.Cancel, row.Node, id)
+                    // The history would name a proposer to people who may not know them.
+                    .Then(
+                        row.State == ActivityState.Proposed
+                            ? new Changes()
+                            : new DecisionRecord(AmendmentKind.ActivityCancelled, id, row.Title).Store(by, reason, now)
+                    )
                     .Then(
                         await notices.Send(
                             declines ? ActivityNews.Declined : ActivityNews.Cancelled,
@@ -230,7 +236,7 @@ public sealed class ActivityService(
         || await store.HostedBy(by, row) is not null;
 
     /// <summary>The proposer, who has signed up, and the officers of hosts and bidders.</summary>
-    private static Sql Involved(string id) =>
+    internal static Sql Involved(string id) =>
         $"select proposer from activity where id = {id} union {ActivityStore.SignedUp(id)} union {Hosts.Officers(Units(id))}";
 
     private static Sql Units(string id) =>

@@ -1,3 +1,4 @@
+using Grains.Organisation;
 using Storage;
 
 namespace Grains.Services;
@@ -67,6 +68,7 @@ public sealed class Bidding(
                 : row.Becomes(ActivityState.Open)
                     .Must($"update activity set reason = {reason} where id = {id}")
                     .Audit(ActivityActions.Award, row.Node, $"{id} {asked.Unit}")
+                    .Then(new DecisionRecord(AmendmentKind.Award, id, row.Title).Store(by, reason, now))
                     .Then(HostSearch.Insert(id, asked.Unit!, HostState.Agreed, now))
                     .Then(await hosting.OpenIfAgreed(row, by, now))
                     .Then(

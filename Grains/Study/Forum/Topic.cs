@@ -1,5 +1,6 @@
 using Dapper;
 using Grains.Gatherings;
+using Grains.Organisation;
 using Storage;
 using Storage.Journal;
 
@@ -28,6 +29,11 @@ public sealed record Topic(
     /// A word of the protocol: some list of topics has changed. It names no topic, because everybody may listen.
     /// </summary>
     internal const string Notice = "topics";
+
+    public Amendment[]? Amendments { get; init; }
+
+    /// <summary>The ways back that are open to the reader.</summary>
+    public AmendmentKind[]? MayAmend { get; init; }
 }
 
 [method: ExplicitConstructor]

@@ -14,4 +14,17 @@ public static class TopicRefusals
         "24 小时内最多发起 5 个话题，请稍后再发。",
         "You can open 5 topics in 24 hours. Please try again later."
     );
+
+    public static readonly Refusal TitleOwner = new(
+        "topic.title-owner",
+        "只有发起人和管理这个话题的干部可以更正标题。",
+        "Only its author and its moderators can correct the title.",
+        403
+    );
+
+    public static readonly Refusal TitleChanged = new(
+        "topic.title-changed",
+        "别人刚刚改了标题，请先看看新的标题。",
+        "Somebody else has just changed the title. Look at the new one first."
+    );
 }

@@ -47,7 +47,10 @@ public sealed record ClassView(
     int? CurrentHalfDay,
     ExamView? Exam,
     Certificate? Certificate
-);
+)
+{
+    public Amendment[]? Amendments { get; init; }
+}
 
 /// <summary>A line of the class desk. It has no exam result. The name is absent if the person hides it from this officer.</summary>
 public sealed record Participant(string Member, string? Name, string? Unit, int[] CheckedIn, Certificate? Certificate);
@@ -65,7 +68,13 @@ public sealed record ClassDesk(
     QuizQuestion[]? Questions,
     Participant[] Participants,
     Participant[] Waiting
-);
+)
+{
+    public Amendment[]? Amendments { get; init; }
+
+    /// <summary>The ways back that are open to the reader.</summary>
+    public AmendmentKind[]? MayAmend { get; init; }
+}
 
 /// <summary>Classes that have started, and their 人次: each person who checked in counts once per class.</summary>
 [method: ExplicitConstructor]
@@ -80,6 +89,8 @@ public sealed class ClassQueries(
     HubDatabase database,
     NodeArchive archive,
     ClassStore store,
+    ClassRestoring restoring,
+    Amendments amendments,
     Exams exams,
     Certificates certificates,
     Hours hours,
@@ -114,7 +125,10 @@ public sealed class ClassQueries(
                 ClassRules.CurrentHalfDay(row.HalfDays, clock.Now()),
                 await exams.View(row, by.Member),
                 (await certificates.OfMember(by.Member)).FirstOrDefault(it => it.Class == id)
-            );
+            )
+            {
+                Amendments = await amendments.Of(id),
+            };
 
     public async Task<ClassDesk?> Desk(Actor by, string id)
     {
@@ -157,7 +171,11 @@ public sealed class ClassQueries(
             showsKey ? questions : null,
             [.. lines[true].OrderBy(static it => it.Name, StringComparer.Ordinal)],
             [.. lines[false]]
-        );
+        )
+        {
+            Amendments = await amendments.Of(id),
+            MayAmend = await restoring.Check(row, clock.Now()) is null ? [AmendmentKind.ClassRestored] : [],
+        };
     }
 
     public async Task<ClassList?> List(Actor caller, string node, int offset = 0)

@@ -118,6 +118,7 @@ public sealed class Classes(
                     """
                 )
                 .Audit(TrainingActions.Cancel, row.Node, id)
+                .Then(new DecisionRecord(AmendmentKind.ClassCancelled, id, row.Title).Store(by, reason, now))
                 .Then(await notices.SendAll(TrainingNoticeKind.Cancelled, id, Enrolled(id), now)));
 
     /// <summary>The rows of a new class. The demo writes its classes with this too.</summary>
@@ -143,7 +144,7 @@ public sealed class Classes(
     private static Sql AddExaminer(string id, string member) =>
         $"insert into training_examiner (class, member) values ({id}, {member}) on conflict do nothing";
 
-    private static Sql Enrolled(string id) => $"select member from training_enrolment where class = {id}";
+    internal static Sql Enrolled(string id) => $"select member from training_enrolment where class = {id}";
 
     private async Task<Changes> Validate(
         string node,
@@ -212,6 +213,7 @@ public static class TrainingActions
     public const string Open = "training.open";
     public const string Policy = "training.policy";
     public const string Remove = "training.remove";
+    public const string Restore = "training.restore";
     public const string Revoke = "training.revoke";
     public const string Save = "training.save";
     public const string UndoCheckIn = "training.undo-check-in";

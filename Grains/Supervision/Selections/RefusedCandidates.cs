@@ -52,9 +52,7 @@ public sealed class RefusedCandidates(HubDatabase database, SelectionStore store
                 is not []
             ? Rulebook.AppealUndo
             : (await store.Step(it, member.Member, now))
-                .Must(
-                    $"update selection set state = 'Open', chosen = null, result = null, years = 0, answer = '', ended_at = null where id = {it.Id}"
-                )
+                .Must(SelectionReopening.OpenAgain(it.Id))
                 .May(
                     $"update selection_application set committee_yes = null where selection = {it.Id} and member = {member.Member} and committee_yes = 0"
                 );

@@ -105,6 +105,7 @@ public static class SelectionActions
     public const string Look = "selection.look";
     public const string Open = "selection.open";
     public const string Recommend = "selection.recommend";
+    public const string Reopen = "selection.reopen";
     public const string Score = "selection.score";
     public const string CorrectScore = "selection.correct-score";
     public const string Undecide = "selection.undecide";

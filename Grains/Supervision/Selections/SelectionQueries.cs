@@ -11,6 +11,7 @@ public sealed class SelectionQueries(
     HubDatabase database,
     SelectionStore store,
     Parties parties,
+    SelectionReopening reopening,
     Amendments amendments,
     TimeProvider clock
 ) : IFeature, IDesk, IDeskDeadlines, ISelectedCandidates
@@ -111,7 +112,11 @@ public sealed class SelectionQueries(
             [.. parts.Select(part => new ExaminerLine(part, names.GetValueOrDefault(it.Examiner(part) ?? "")))],
             [.. candidates],
             it.Result
-        );
+        )
+        {
+            Amendments = runs ? await amendments.Of(id) : null,
+            MayAmend = runs && await reopening.Check(it, clock.Now()) is null ? [AmendmentKind.SelectionReopened] : [],
+        };
     }
 
     public async Task<Shortlisted[]> Of(EnterpriseContact contact) =>
@@ -208,7 +213,7 @@ public sealed class SelectionQueries(
                         : (one.WithdrawnAt ?? it.EndedAt)?.AddMonths(SelectionStore.NotChosen.Count)
                 )
                 {
-                    Amendments = await amendments.Of(one.Id),
+                    Amendments = await amendments.Of(one.Id, one.Selection),
                 }
             );
         }

@@ -117,4 +117,16 @@ public static class SelectionRefusals
         "这次选拔已经结束，不能再更正。",
         "This selection has ended, so that can't be corrected any more."
     );
+
+    public static readonly Refusal ReopenLate = new(
+        "selection.reopen-late",
+        "选聘结束已超过 30 天，不能再撤回结果。请重新发起选聘。",
+        "The selection ended more than 30 days ago, so its result stays. Open a new one."
+    );
+
+    public static readonly Refusal ElectionSince = new(
+        "selection.election-since",
+        "此后支部已经上报了选举的候选人，不能再撤回结果。",
+        "The branch has since put forward the candidates of an election, so the result stays."
+    );
 }

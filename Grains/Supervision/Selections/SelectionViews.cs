@@ -85,7 +85,13 @@ public sealed record SelectionDesk(
     ExaminerLine[] Examiners,
     CandidateLine[] Candidates,
     SelectionResult? Result
-);
+)
+{
+    public Amendment[]? Amendments { get; init; }
+
+    /// <summary>The ways back that are open to the reader.</summary>
+    public AmendmentKind[]? MayAmend { get; init; }
+}
 
 /// <summary>What an employer learns of a candidate who has agreed to it: the name, and nothing that the hub knows or has measured.</summary>
 /// <param name="Yes">The enterprise's own decision.</param>

@@ -20,6 +20,11 @@ public sealed class RosterChangeRoutes : IRoutes
             async (string id, MergeMember asked, Acting by, RosterChangeService roster) =>
                 Done(await roster.Merge(by, id, asked))
         );
+        api.MapPost(
+            "/members/{id}/branch",
+            async (string id, CorrectBranch request, Acting by, RosterChangeService roster) =>
+                Done(await roster.CorrectBranch(by, id, request))
+        );
         api.MapPost("/roster/group", async (AssignGroup asked, Acting by, RosterChangeService roster) =>
             Done(await roster.Group(by, asked))
         );

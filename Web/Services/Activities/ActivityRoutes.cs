@@ -1,3 +1,4 @@
+using Grains.Organisation;
 using Grains.Services;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -35,6 +36,14 @@ public sealed class ActivityRoutes : IRoutes
         );
         one.MapPost("/cancel", async (string id, ReasonedRequest asked, Acting by, ActivityService activities) =>
             Answers.Done(await activities.Cancel(by, id, asked))
+        );
+        one.MapPost("/restore", async (string id, TakeStepBack request, Acting by, ActivityAmendments amendments) =>
+            Answers.Done(await amendments.Restore(by, id, request))
+        );
+        one.MapPost(
+            "/withdraw-award",
+            async (string id, TakeStepBack request, Acting by, ActivityAmendments amendments) =>
+                Answers.Done(await amendments.WithdrawAward(by, id, request))
         );
         one.MapPost("/join", async (string id, JoinActivity asked, Acting by, ActivityPlaces places) =>
             Answers.Done(await places.Join(by, id, asked))

@@ -24,8 +24,11 @@ public sealed class TopicRoutes : IRoutes
                 ? Answers.Ok(new OpenedTopic(id))
                 : refusal
         );
-        api.MapGet("/topics/{id}", async (string id, Acting by, Topics topics, CancellationToken cancellation) =>
-            Answers.Found(await topics.One(by, id, cancellation))
+        api.MapGet("/topics/{id}", async (string id, Acting by, TopicTitles titles, CancellationToken cancellation) =>
+            Answers.Found(await titles.WithHistory(by, id, cancellation))
+        );
+        api.MapPost("/topics/{id}/title", async (string id, CorrectTopicTitle request, Acting by, TopicTitles titles) =>
+            Answers.Done(await titles.Correct(by, id, request))
         );
         api.MapGet(
             "/topics/{id}/replies",

@@ -1,3 +1,4 @@
+using Grains.Organisation;
 using Grains.Registry;
 using Grains.Study;
 using Microsoft.AspNetCore.Builder;
@@ -163,6 +164,11 @@ public sealed class TrainingRoutes : IRoutes
             "/training/classes/{id}/open",
             async (string id, TrainingRequest asked, Acting by, Classes classes) =>
                 Answers.Done(await classes.Open(by, id, asked))
+        );
+        api.MapPost(
+            "/training/classes/{id}/restore",
+            async (string id, TakeStepBack request, Acting by, ClassRestoring classes) =>
+                Answers.Done(await classes.Restore(by, id, request))
         );
         api.MapPost("/training/classes/{id}/cancel", async (string id, CancelClass asked, Acting by, Classes classes) =>
             Answers.Done(await classes.Cancel(by, id, asked))

@@ -89,6 +89,9 @@ public sealed class SelectionRoutes : IRoutes
         one.MapPost("/end", async (string id, EndSelection asked, Acting by, SelectionService selections) =>
             Answers.Done(await selections.End(by, id, asked))
         );
+        one.MapPost("/reopen", async (string id, TakeStepBack request, Acting by, SelectionReopening reopening) =>
+            Answers.Done(await reopening.Reopen(by, id, request))
+        );
         one.MapPost("/install", async (string id, InstallChosen asked, Acting by, SelectionService selections) =>
             Answers.Done(await selections.Install(by, id, asked))
         );

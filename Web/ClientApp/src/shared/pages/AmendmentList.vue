@@ -17,8 +17,10 @@ function before(it: Amendment) {
   <div v-for="(it, nth) in lines" :key="nth" class="small" data-testid="amendment">
     <p class="quiet">
       {{ [say(AMENDMENTS[it.kind]), named && it.what, it.byName, date(it.at)].filter(Boolean).join(' · ') }}
+      <span v-if="it.takenBackAt" class="tag">{{ say(LABELS.takenBack) }}</span>
     </p>
-    <p>{{ it.reason }}</p>
+    <p v-if="it.reason">{{ it.reason }}</p>
+    <p v-if="it.confirmedByName" class="quiet">{{ say(LABELS.confirmed) }}{{ it.confirmedByName }}</p>
     <p v-if="before(it)" class="quiet">{{ say(LABELS.was) }}{{ before(it) }}</p>
   </div>
 </template>

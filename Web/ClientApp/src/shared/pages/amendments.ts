@@ -29,6 +29,21 @@ export const AMENDMENTS: Record<AmendmentKind, Text> = {
   attendance: { zh: '更正出勤', en: 'Correct the attendance' },
   backfillDeclined: { zh: '退回补录', en: 'Decline the past meetings' },
   outreach: { zh: '撤回最近一次', en: 'Take back the last one' },
+  backfillAgreed: { zh: '补录', en: 'Enter past meetings' },
+  backfillWithdrawn: { zh: '撤回补录', en: 'Withdraw the past meetings' },
+  term: { zh: '更正任期', en: 'Correct the term' },
+  meetingVoided: { zh: '作废', en: 'Void the meeting' },
+  meetingRestored: { zh: '撤回作废', en: 'Restore the meeting' },
+  classCancelled: { zh: '取消培训', en: 'Cancel the class' },
+  classRestored: { zh: '恢复培训', en: 'Restore the class' },
+  activityCancelled: { zh: '取消活动', en: 'Cancel the activity' },
+  activityRestored: { zh: '恢复活动', en: 'Restore the activity' },
+  award: { zh: '确定承办单位', en: 'Award the activity' },
+  awardWithdrawn: { zh: '撤回竞办结果', en: 'Take back the award' },
+  selectionReopened: { zh: '撤回选聘结果', en: 'Take back the result' },
+  topicTitle: { zh: '更正标题', en: 'Correct the title' },
+  branch: { zh: '修改所在支部', en: 'Correct the branch' },
+  branchUndone: { zh: '撤回支部的修改', en: 'Take back the corrected branch' },
 }
 
 /** Values that a correction replaced, by their stored names. */
@@ -49,4 +64,6 @@ export const LABELS = {
     en: 'The reason is recorded, and those concerned can read it.',
   },
   was: { zh: '原为：', en: 'Before: ' },
+  confirmed: { zh: '确认人：', en: 'Confirmed by ' },
+  takenBack: { zh: '已撤回', en: 'Taken back' },
 }

@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import AmendButton from '@/shared/pages/AmendButton.vue'
+import AmendmentList from '@/shared/pages/AmendmentList.vue'
 import Pending from '@/shared/pages/Pending.vue'
 import { get, post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
@@ -53,6 +55,15 @@ function cancel() {
           {{ t('activity.hostedBy', { names: data.brief.hosts.join(t('activity.and')) }) }}
         </p>
         <p v-if="ended && data.reason">{{ t('activity.because', { why: data.reason }) }}</p>
+        <p v-if="data.mayAmend?.includes('activityRestored')" class="row">
+          <AmendButton
+            kind="activityRestored"
+            :run="(request) => post('/api/activities/{id}/restore', request, { id })"
+            @done="load"
+          >
+            <p class="quiet">{{ t('activity.restoreHint') }}</p>
+          </AmendButton>
+        </p>
         <HostSearch v-if="runs" :activity="data" :reload="load" />
         <Contest v-if="data.contest" :activity="data" :contest="data.contest" :runs="runs" :reload="load" />
         <Places :activity="data" :reload="load" />
@@ -76,6 +87,16 @@ function cancel() {
             {{ cancelWord }}
           </button>
         </p>
+        <p v-if="data.mayAmend?.includes('awardWithdrawn')" class="row">
+          <AmendButton
+            kind="awardWithdrawn"
+            :run="(request) => post('/api/activities/{id}/withdraw-award', request, { id })"
+            @done="load"
+          >
+            <p class="quiet">{{ t('activity.withdrawAwardHint') }}</p>
+          </AmendButton>
+        </p>
+        <AmendmentList :lines="data.amendments" />
       </section>
       <Roster
         v-if="data.may.host"

@@ -8,6 +8,8 @@ export const zh = {
   actions: {
     'activity.award': '选定竞办的承办单位',
     'activity.cancel': '取消活动或不采纳提议',
+    'activity.restore': '恢复活动',
+    'activity.withdraw-award': '撤回竞办结果',
     'activity.change': '修改活动',
     'activity.decline': '谢绝或退出承办',
     'activity.draw': '为同分的方案抽签',
@@ -22,6 +24,8 @@ export const en: typeof zh = {
   actions: {
     'activity.award': 'chose the winning bid',
     'activity.cancel': 'cancelled or declined an activity',
+    'activity.restore': 'restored an activity',
+    'activity.withdraw-award': 'took back an award',
     'activity.change': 'changed an activity',
     'activity.decline': 'declined to host an activity',
     'activity.draw': 'drew lots between equal bids',

@@ -14,6 +14,8 @@ export default {
   change: 'Change',
   cancel: 'Cancel activity',
   drop: 'Drop it',
+  restoreHint: 'It goes on where it stood. Sign-ups still hold, and those concerned are told.',
+  withdrawAwardHint: 'Marks and sign-ups stay. Afterwards, award it again.',
   cancelHint: 'The proposer, the hosts and everybody who signed up will read it.',
   everybody: 'Open to all',
   membersOnly: 'Party members only',

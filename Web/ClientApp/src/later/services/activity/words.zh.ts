@@ -14,6 +14,8 @@ export default {
   change: '修改活动',
   cancel: '取消活动',
   drop: '不办了',
+  restoreHint: '活动从取消前的那一步继续。原来的报名仍然有效，相关的人会收到通知。',
+  withdrawAwardHint: '评分和报名都保留。撤回后请重新确定承办单位。',
   cancelHint: '提议人、承办单位和已报名的人都会收到。',
   everybody: '所有人可参加',
   membersOnly: '仅限党员',

@@ -6,7 +6,9 @@ import { useReflections } from '@/member/study/useReflections'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useRead } from '@/shared/live/useRead'
+import AmendmentList from '@/shared/pages/AmendmentList.vue'
 import { useGet } from '@/shared/reading/useGet'
+import CorrectTitle from './CorrectTitle.vue'
 
 /** A topic: its first text, and the replies below what they answer. */
 const props = defineProps<{ id: string; at?: string }>()
@@ -32,6 +34,8 @@ const stop = watch(branch, async (first) => {
     <template v-else>
       <h1>{{ topic.title || $t('forum.title') }}</h1>
       <p class="small quiet">{{ $t('forum.readers', { node: topic.nodeName }) }}</p>
+      <CorrectTitle v-if="topic.mayAmend?.length" :topic="topic" @done="load" />
+      <AmendmentList :lines="topic.amendments" />
       <Flags v-if="thread.officer.value" :room="thread" />
       <section v-if="branch" class="card stack" data-testid="topic-thread">
         <ReflectionRow :thread="thread" :it="branch.top" :depth="0" />

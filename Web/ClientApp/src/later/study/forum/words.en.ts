@@ -8,6 +8,7 @@ const words: typeof zh = {
   subject: 'Title',
   text: 'Text',
   reach: 'Everybody in this organisation and below it can read and reply.',
+  newTitle: 'New title',
   readers: 'Read by everybody in {node} and below it.',
   replies: '{n} reply | {n} replies',
   reply: 'Write a reply',

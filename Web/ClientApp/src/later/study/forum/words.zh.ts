@@ -6,6 +6,7 @@ export default {
   subject: '标题',
   text: '内容',
   reach: '这个组织和它下面的所有人都能看到、回复。',
+  newTitle: '新的标题',
   readers: '{node}及其下属组织的人都能看到。',
   replies: '{n} 条回复',
   reply: '说说你的看法',

@@ -2,6 +2,7 @@
 import { computed, defineAsyncComponent, onUnmounted, ref, watchEffect } from 'vue'
 import type Editor from '@/member/gatherings/record/RecordEditor.vue'
 import { VOTING_KINDS } from '@/member/gatherings/room/useRoom'
+import AmendmentList from '@/shared/pages/AmendmentList.vue'
 import Pending from '@/shared/pages/Pending.vue'
 import { readMinutes } from '@/shared/api/gatherings'
 import type { Brief, Minutes } from '@/shared/api/wire'
@@ -199,6 +200,7 @@ watchEffect(() =>
         {{ t('minutes.edit.amend') }}
       </button>
       <Remedies v-if="remedies && hasRemedies" :id="brief.id" :remedies="remedies" :reload="remedied" />
+      <AmendmentList v-if="!remedies?.voided" :lines="remedies?.amendments" />
       <HandbookCard
         v-if="data.canSign && data.content && !brief.trial && session.has('records')"
         :key="newest?.version"

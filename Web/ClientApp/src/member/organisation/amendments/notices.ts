@@ -1,6 +1,7 @@
 import type { NoticeKinds } from '@/shared/featureTexts'
 
 const audit = (id: string) => `/org/audits/${id}`
+const activity = (id: string) => `/activities/all/${id}`
 const book = (id: string) => `/org/tasks/${id}`
 const project = (id: string) => `/activities/projects/${id}`
 const file = (member: string, year: string) => `/org/files/${member}?year=${year}`
@@ -28,19 +29,32 @@ const PAGES: Partial<Record<string, (...ids: string[]) => string>> = {
   Outreach: () => '/transfer',
   ProjectText: project,
   ProjectReopened: project,
+  Term: (id) => `/org/offices?node=${id}`,
+  ClassRestored: (id) => `/study/classes/${id}`,
+  ActivityRestored: activity,
+  AwardWithdrawn: activity,
+  SelectionReopened: () => '/selections',
+  TopicTitle: (id) => `/services/forum/${id}`,
+  Branch: () => '/org/roster-changes',
+  BranchUndone: () => '/org/roster-changes',
 }
 
 export const kinds: NoticeKinds = {
   amended: {
     path: ({ variant, id }) => PAGES[variant ?? '']?.(...id.split('/')) ?? '/me/life',
     text: ({ variant, title, name, why }, { t }) =>
-      t('notices.amended', { what: t(`notices.amendment.${variant ?? 'Other'}`, { title }), name, why }),
+      t(why ? 'notices.amended' : 'notices.amendedBy', {
+        what: t(`notices.amendment.${variant ?? 'Other'}`, { title }),
+        name,
+        why,
+      }),
     canAppeal: (notice) => notice.variant === 'Review',
   },
 }
 
 export const zh = {
   amended: '{what}。{name}：{why}',
+  amendedBy: '{what}。经办：{name}',
   amendment: {
     Other: '一项记录已更正',
     Assessment: '{title}的考核确认已撤回，将重新确认',
@@ -67,11 +81,20 @@ export const zh = {
     ProjectReopened: '项目“{title}”已恢复',
     Leave: '为你登记的到 {title} 的请假已撤回',
     Outreach: '一次对你的联系记录或转入邀请已撤回',
+    Term: '你的任期已更正',
+    ClassRestored: '“{title}”已恢复，原来的报名仍然有效',
+    ActivityRestored: '活动“{title}”已恢复，原来的报名仍然有效',
+    AwardWithdrawn: '“{title}”的竞办结果已撤回，将重新确定承办单位',
+    SelectionReopened: '“{title}”的选聘结果已撤回',
+    TopicTitle: '你的话题标题已更正为“{title}”',
+    Branch: '一位录错支部的同志已改到正确的支部（{title}）',
+    BranchUndone: '一次所在支部的修改已撤回（{title}）',
   },
 }
 
 export const en: typeof zh = {
   amended: '{what}. {name}: {why}',
+  amendedBy: '{what} by {name}',
   amendment: {
     Other: 'A record was corrected',
     Assessment: 'The assessment of {title} is no longer confirmed',
@@ -98,5 +121,13 @@ export const en: typeof zh = {
     ProjectReopened: 'The project “{title}” was reopened',
     Leave: 'The leave entered for you until {title} was taken back',
     Outreach: 'A recorded contact with you, or an invitation, was taken back',
+    Term: 'Your term was corrected',
+    ClassRestored: '“{title}” is on again, and you are still enrolled',
+    ActivityRestored: '“{title}” is on again, and sign-ups still hold',
+    AwardWithdrawn: 'The award of “{title}” was taken back, and will be made again',
+    SelectionReopened: 'The result of the selection “{title}” was taken back',
+    TopicTitle: 'The title of your topic was corrected to “{title}”',
+    Branch: 'Somebody who was entered in the wrong branch was moved ({title})',
+    BranchUndone: 'The correction of a branch was taken back ({title})',
   },
 }

@@ -36,6 +36,7 @@ const whole = (it: RosterChangeView) =>
       </div>
       <p class="small quiet">{{ made(it) }}</p>
       <p v-if="fate(it)" class="small">{{ fate(it) }}</p>
+      <p v-if="it.hasNamesake" class="small">{{ t('roll.namesake') }}</p>
       <div v-if="it.mayDecide || it.mayUndo" class="row">
         <template v-if="it.mayDecide">
           <ActButton

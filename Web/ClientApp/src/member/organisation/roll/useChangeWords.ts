@@ -20,7 +20,7 @@ export function useChangeWords() {
     if (it.kind === 'merge') return t('roll.merged', { name: it.name, into: it.into })
     if (it.kind === 'remove') return t('roll.kinds.remove')
     return t('roll.changed', {
-      field: t(`roll.kinds.${it.kind}`),
+      field: t(`roll.kinds.${it.isBranch ? 'branch' : it.kind}`),
       was: valueOf(it, it.was),
       wanted: valueOf(it, it.wanted),
     })

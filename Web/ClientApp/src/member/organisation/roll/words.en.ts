@@ -17,6 +17,7 @@ const words: typeof zh = {
     staffNumber: 'Staff number',
     category: 'Category',
     relation: 'Relation',
+    branch: 'Branch',
     place: 'Organisation',
     remove: 'Removed as entered by mistake',
   },
@@ -45,6 +46,8 @@ const words: typeof zh = {
   undoEffect: 'The record goes back to what it was before this change, and the person is told.',
   reason: 'Reason',
   reasonOptional: 'Reason (optional)',
+  namesake:
+    'That branch has somebody of the same name. If they are one person, merge the two records instead.',
   check: {
     phone: 'This number can be used to sign in. Make sure that it is the member’s own.',
     merge: 'Make sure that both records are of one person.',

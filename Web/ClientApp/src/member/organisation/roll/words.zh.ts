@@ -15,6 +15,7 @@ export default {
     staffNumber: '工号',
     category: '类别',
     relation: '组织关系',
+    branch: '所在支部',
     place: '所在组织',
     remove: '误录，从名册删除',
   },
@@ -38,6 +39,7 @@ export default {
   undoEffect: '记录会回到这次变更之前的样子，本人会收到通知。',
   reason: '原因',
   reasonOptional: '原因（可不填）',
+  namesake: '那个支部已有同名的人。如果是同一个人，请改为合并两条记录。',
   check: {
     phone: '这个号码可以用来登录。请先核实它确实是本人的。',
     merge: '请先核实两条记录确实是同一个人。',

@@ -8,6 +8,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useCommands } from '@/shared/forms/useCommand'
 import { useNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
+import AmendmentList from '@/shared/pages/AmendmentList.vue'
 import { useGet } from '@/shared/reading/useGet'
 import CertificateTag from './CertificateTag.vue'
 import ClassFacts from './ClassFacts.vue'
@@ -73,6 +74,7 @@ watch(
         <p v-if="data.cancelReason" class="fault">
           {{ t('training.cancelled', { why: data.cancelReason }) }}
         </p>
+        <AmendmentList v-else :lines="data.amendments" />
         <section v-if="isOpen && !data.exam?.endsAt" class="card main stack">
           <template v-if="placed || data.position">
             <h2 aria-live="polite" data-testid="class-standing">

@@ -3,6 +3,7 @@ export default {
   mine: 'My hours and certificates',
   taken: '{n} of {of} places taken',
   waitingCount: '{n} waiting',
+  restoreHint: 'Places and the waiting list are as before, and everybody who has enrolled is told.',
   cancelled: 'Cancelled: {why}',
   enrol: 'Enrol',
   queue: 'Join the waiting list',

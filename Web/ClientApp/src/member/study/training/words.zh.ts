@@ -3,6 +3,7 @@ export default {
   mine: '我的学时和证书',
   taken: '已报 {n}/{of} 人',
   waitingCount: '候补 {n} 人',
+  restoreHint: '名额和候补顺序不变，已报名的人会收到通知。',
   cancelled: '已取消：{why}',
   enrol: '报名',
   queue: '加入候补',

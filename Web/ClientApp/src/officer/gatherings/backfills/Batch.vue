@@ -6,6 +6,7 @@ import { post } from '@/shared/api/http'
 import { LIMITS } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import AmendmentList from '@/shared/pages/AmendmentList.vue'
 import Pending from '@/shared/pages/Pending.vue'
 import { useGet } from '@/shared/reading/useGet'
 
@@ -60,6 +61,7 @@ async function run(reason: string) {
             : t(`backfills.batch.${batch.state}`, { reason: batch.reason })
         }}
       </p>
+      <AmendmentList :lines="batch.amendments" />
       <p v-if="actions.length" class="row">
         <button
           v-for="it in actions"

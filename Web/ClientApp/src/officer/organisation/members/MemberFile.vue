@@ -15,6 +15,7 @@ import Pending from '@/shared/pages/Pending.vue'
 import { useGet } from '@/shared/reading/useGet'
 import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
+import CorrectBranch from './CorrectBranch.vue'
 import EditMember from './EditMember.vue'
 import MemberAccount from './MemberAccount.vue'
 import NewCode from './NewCode.vue'
@@ -115,7 +116,9 @@ async function edited(result?: RosterOutcome) {
       </template>
       <h3>{{ t('members.changes.all') }}</h3>
       <ChangeList v-if="history?.changes.length" :changes="history.changes" own @changed="edited()" />
-      <RosterActions :people="[file.person]" @done="emit('removed', $event)" />
+      <RosterActions :people="[file.person]" @done="emit('removed', $event)">
+        <CorrectBranch :person="file.person" @done="emit('removed', $event)" />
+      </RosterActions>
     </template>
   </section>
 </template>

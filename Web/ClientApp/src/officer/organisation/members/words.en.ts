@@ -29,6 +29,13 @@ const words: typeof zh = {
     votes:
       'This affects the right to vote, so the level above may have to confirm it. No running meeting changes.',
   },
+  branch: {
+    open: 'Correct the branch',
+    effect:
+      'Only for a wrong entry, which an officer above both branches confirms. Open dues follow, and the new branch chooses the group. A real move takes a transfer.',
+    other: 'Choose again',
+    namesake: 'The person of the same name there is somebody else',
+  },
   group: {
     open: 'Put into a group',
     title: 'Party group',

@@ -7,6 +7,7 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
+import AmendmentList from '@/shared/pages/AmendmentList.vue'
 import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import OtherCause from '@/officer/supervision/contacts/OtherCause.vue'
@@ -136,6 +137,7 @@ async function changed() {
               </li>
             </ul>
           </details>
+          <AmendmentList :lines="offices.amendments" named />
           <VotePolicy :key="offices.node" :node="offices.node" />
         </template>
       </template>

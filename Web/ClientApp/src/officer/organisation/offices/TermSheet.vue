@@ -5,6 +5,7 @@ import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import TextField from '@/shared/pages/TextField.vue'
 import TermFields from './TermFields.vue'
 
 /** Gives a running post its real start and length. */
@@ -14,11 +15,12 @@ const USUAL_YEARS = 3
 const { t, term } = useFormat()
 const { member, role, node, since, until } = props.line
 const beganOn = ref(props.line.beganOn ?? toField(since).slice(0, 10))
+const reason = ref('')
 const yearOf = (day: string) => Number(day.slice(0, 4))
 const years = ref((until && yearOf(toField(until)) - yearOf(beganOn.value)) || USUAL_YEARS)
 
 async function submit() {
-  const asked = { member, role, beganOn: beganOn.value, years: years.value }
+  const asked = { member, role, beganOn: beganOn.value, years: years.value, reason: reason.value }
   await post('/api/nodes/{id}/offices/term', asked, { id: node })
   emit('done')
   emit('close')
@@ -35,5 +37,6 @@ async function submit() {
   >
     <p class="quiet">{{ line.name }} · {{ term('role', line.role) }}</p>
     <TermFields v-model:years="years" v-model:began-on="beganOn" needs-start />
+    <TextField v-model="reason" :label="t('offices.termReason')" :most="200" optional />
   </FormSheet>
 </template>

@@ -41,6 +41,7 @@ const words: typeof zh = {
   years: '1 year | {n} years',
   beganOn: 'Start of the term, if it is running already',
   realStart: 'Start of the term',
+  termReason: 'Reason (optional)',
   correctTerm: 'Correct the term',
   replace: 'Replace the secretary',
   replaces: "{name}'s post as secretary ends in the same step.",

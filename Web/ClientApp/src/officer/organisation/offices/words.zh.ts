@@ -39,6 +39,7 @@ export default {
   years: '{n} 年',
   beganOn: '任期开始的日期（已经在任的才填）',
   realStart: '任期开始的日期',
+  termReason: '原因（可不填）',
   correctTerm: '更正任期',
   replace: '更换书记',
   replaces: '{name}的书记职务同时终止。',

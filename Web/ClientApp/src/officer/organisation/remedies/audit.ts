@@ -7,6 +7,7 @@ export const kinds: AuditKinds = {
 export const zh = {
   actions: {
     'decision.look': '查看可以撤回的决定',
+    'decision.record': '更正或撤回一项记录',
     'decision.withdraw': '撤回决定',
   },
 }
@@ -14,6 +15,7 @@ export const zh = {
 export const en: typeof zh = {
   actions: {
     'decision.look': 'looked at decisions that can be withdrawn',
+    'decision.record': 'corrected a record or took it back',
     'decision.withdraw': 'withdrew a decision',
   },
 }

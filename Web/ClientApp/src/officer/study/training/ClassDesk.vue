@@ -3,6 +3,8 @@ import { computed, onUnmounted, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import ClassFacts from '@/member/study/training/ClassFacts.vue'
 import { useCommands } from '@/shared/forms/useCommand'
+import AmendButton from '@/shared/pages/AmendButton.vue'
+import AmendmentList from '@/shared/pages/AmendmentList.vue'
 import Pending from '@/shared/pages/Pending.vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -67,6 +69,16 @@ async function cancel() {
           <span v-if="data.plan.online">{{ t('training.hours.count', { n: data.plan.hours }) }}</span>
           <span v-else>{{ t('training.taken', { n: data.brief.placed, of: data.brief.places }) }}</span>
           {{ data.cancelReason }}
+        </p>
+        <AmendmentList :lines="data.amendments" />
+        <p v-if="data.mayAmend?.includes('classRestored')" class="row">
+          <AmendButton
+            kind="classRestored"
+            :run="(request) => post('/api/training/classes/{id}/restore', request, { id })"
+            @done="load"
+          >
+            <p class="quiet">{{ t('training.restoreHint') }}</p>
+          </AmendButton>
         </p>
         <p class="row">
           <button

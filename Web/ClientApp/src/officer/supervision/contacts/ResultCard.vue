@@ -3,6 +3,8 @@ import { computed, reactive } from 'vue'
 import ChoiceField from '@/member/elections/ChoiceField.vue'
 import NumberField from '@/member/elections/NumberField.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
+import AmendButton from '@/shared/pages/AmendButton.vue'
+import AmendmentList from '@/shared/pages/AmendmentList.vue'
 import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import type { SelectionDesk, SelectionResult } from '@/shared/api/schema'
@@ -106,5 +108,15 @@ const install = (member?: string) => post('/api/selections/{id}/install', { memb
         />
       </ActButton>
     </div>
+    <p v-if="desk.mayAmend?.includes('selectionReopened')" class="row">
+      <AmendButton
+        kind="selectionReopened"
+        :run="(request) => post('/api/selections/{id}/reopen', request, { id })"
+        @done="emit('done')"
+      >
+        <p class="quiet">{{ t('contacts.result.reopenHint') }}</p>
+      </AmendButton>
+    </p>
+    <AmendmentList :lines="desk.amendments" />
   </section>
 </template>

@@ -204,6 +204,8 @@ export default {
       appointment: 'See the posts',
       candidacy: 'See the election',
     },
+    reopenHint:
+      'The selection is open again, and scores stay. The appointment or candidacy that it gave ends at once.',
     noContact: 'The enterprise has no contact who could say yes. Give a link',
     install: 'Put in place',
     choose: 'Choose',

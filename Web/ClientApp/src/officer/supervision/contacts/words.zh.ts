@@ -198,6 +198,7 @@ export default {
       appointment: '查看职务',
       candidacy: '查看换届选举',
     },
+    reopenHint: '选聘回到确定人选之前，分数保留。由此任命的书记随即免职，候选人资格随即取消。',
     noContact: '企业还没有联系人，无法表态。去发链接',
     install: '办理手续',
     choose: '确定人选',

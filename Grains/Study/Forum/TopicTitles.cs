@@ -1,0 +1,73 @@
+using Grains.Cases;
+using Grains.Gatherings;
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Study;
+
+/// <summary>Corrects the title of a topic.</summary>
+/// <param name="Was">The title that the caller has seen.</param>
+public sealed record CorrectTopicTitle(string? RequestId, string? Title, string? Reason, [Optional] string? Was);
+
+/// <summary>A topic's author and its moderators correct its title. Only they read the earlier ones, which may have given offence.</summary>
+public sealed class TopicTitles(CommandRunner commands, HubDatabase database, Topics topics, Amendments amendments)
+    : IFeature
+{
+    public Task<Refusal?> Correct(Actor by, string id, CorrectTopicTitle request) =>
+        commands.Run(by.Member, request.RequestId, $"title {id}", async now =>
+        {
+            if (await topics.One(by, id) is not { Title: { Length: > 0 } was })
+            {
+                return Rulebook.NotFound;
+            }
+
+            if (await AuthorIfEditable(by, id) is not { } author)
+            {
+                return TopicRefusals.TitleOwner;
+            }
+
+            if (CaseFile.Clean(request.Title, most: RoomLimits.TopicCodePoints) is not { } title)
+            {
+                return TopicRefusals.Text;
+            }
+
+            if (title == was)
+            {
+                return AmendmentRefusals.Same;
+            }
+
+            if (request.Was is not null && request.Was != was)
+            {
+                return TopicRefusals.TitleChanged;
+            }
+
+            var record = new DecisionRecord(AmendmentKind.TopicTitle, id, title) { Was = was, Members = [author] };
+            return new Changes()
+                .Must($"update forum_topic set title = {title} where id = {id} and title = {was}")
+                .TellOpenPages(Topic.Notice, "")
+                .Then(record.By(by, request.Reason, now));
+        });
+
+    public async Task<Topic?> WithHistory(Actor by, string id, CancellationToken cancellation)
+    {
+        var topic = await topics.One(by, id, cancellation);
+        if (topic is not { Title.Length: > 0 } || await AuthorIfEditable(by, id) is null)
+        {
+            return topic;
+        }
+
+        return topic with
+        {
+            Amendments = await amendments.Of(id),
+            MayAmend = [AmendmentKind.TopicTitle],
+        };
+    }
+
+    private async Task<string?> AuthorIfEditable(Actor by, string id)
+    {
+        var (author, path) = await database.First<(string, string)>(
+            $"select t.member, n.path from forum_topic t join node n on n.id = t.node where t.id = {id}"
+        );
+        return author == by.Member || Rights.AskOfficer(by, path) is null ? author : null;
+    }
+}

@@ -1,0 +1,28 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { post } from '@/shared/api/http'
+import type { Topic } from '@/shared/api/schema'
+import AmendButton from '@/shared/pages/AmendButton.vue'
+import TextField from '@/shared/pages/TextField.vue'
+
+/** For the topic's author and its moderators. */
+const props = defineProps<{ topic: Topic }>()
+const emit = defineEmits<{ done: [] }>()
+const title = ref('')
+
+const correct = ({ reason }: { reason: string }) =>
+  post(
+    '/api/topics/{id}/title',
+    { title: title.value, was: props.topic.title, reason },
+    { id: props.topic.id },
+  )
+</script>
+
+<template>
+  <p class="row">
+    <AmendButton kind="topicTitle" :run="correct" @open="title = topic.title" @done="emit('done')">
+      <p class="quiet">{{ topic.title }}</p>
+      <TextField v-model="title" :label="$t('forum.newTitle')" testid="topic-title" />
+    </AmendButton>
+  </p>
+</template>
