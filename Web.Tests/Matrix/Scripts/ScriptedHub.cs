@@ -42,13 +42,14 @@ internal sealed class ScriptedHub(HubServer hub, Callers callers, Snapshot snaps
         return new ScriptedHub(hub, callers, snapshot, await SimulateProvidersAsync(hub));
     }
 
-    public async Task<Steps> SetAsync(Operation operation)
+    /// <param name="lines">In place of the row's script.</param>
+    public async Task<Steps> SetAsync(Operation operation, string[]? lines = null)
     {
         _setting?.Dispose();
         await ResetAsync();
         _setting = await Setting.MakeAsync(hub, operation);
         var steps = new Steps(_setting, callers);
-        await steps.PlayAsync();
+        await steps.PlayAsync(lines ?? Script.LinesOf(operation.Row));
         return steps;
     }
 

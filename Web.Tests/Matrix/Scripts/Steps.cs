@@ -31,13 +31,15 @@ internal sealed class Steps(Setting on, Callers callers)
 
     public Setting Setting => on;
 
-    public async Task PlayAsync()
+    public async Task PlayAsync(IEnumerable<string> lines)
     {
-        foreach (var line in Script.LinesOf(on.Operation.Row))
+        foreach (var line in lines)
         {
-            await PlayAsync(Regex.Replace(line, @"\$[/?.]?\w[\w.]*|@\d[-\dT:]+", it => ValueOf(it.Value)));
+            await PlayAsync(Expand(line));
         }
     }
+
+    public string Expand(string line) => Regex.Replace(line, @"\$[/?.]?\w[\w.]*|@\d[-\dT:]+", it => ValueOf(it.Value));
 
     /// <summary>The row's own request.</summary>
     public async Task<Verdict> SendAsync(string column)
@@ -75,7 +77,7 @@ internal sealed class Steps(Setting on, Callers callers)
                 await new Props(on).UseAsync(name);
                 break;
             case [var column, var call]:
-                _answer = await CallAsync(column, call.Split(" {", 2));
+                _answer = await Prepare(call).SendAsync(await CallerAsync(column));
                 Assert.True(_answer.Reach == Reach.Done, $"{line}: {_answer.Text}");
                 break;
             default:
@@ -83,8 +85,10 @@ internal sealed class Steps(Setting on, Callers callers)
         }
     }
 
-    private async Task<Verdict> CallAsync(string column, string[] call)
+    /// <param name="text">A row, and perhaps its values.</param>
+    public Sending Prepare(string text)
     {
+        var call = text.Split(" {", 2);
         var operation = Operation.Of(call[0]);
         var given = call is [_, var values] ? JsonNode.Parse('{' + values)!.AsObject() : [];
         // A call about the same noun is about the same object.
@@ -96,7 +100,7 @@ internal sealed class Steps(Setting on, Callers callers)
             }
         }
 
-        return await SendAsync(await CallerAsync(column), operation, given);
+        return Prepare(operation, given);
     }
 
     private Task<Verdict> SendAsync(HubCaller caller, Operation operation, JsonObject given) =>
