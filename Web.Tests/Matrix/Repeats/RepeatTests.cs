@@ -11,18 +11,16 @@ public sealed class RepeatTests(ScriptedHubs hubs) : IClassFixture<ScriptedHubs>
     ];
 
     /// <summary>The rows below each heading of <c>not-compared.txt</c>.</summary>
-    private static readonly ILookup<string, string> NotCompared = (
-        from paragraph in File.ReadAllText(Path.Combine(Repository.Root(), "Web.Tests/Matrix/Repeats/not-compared.txt"))
-            .Split("\n\n")
-        let lines = paragraph.Split('\n', StringSplitOptions.RemoveEmptyEntries)
-        from row in lines.Skip(1)
-        select (Heading: lines[0].Split(':')[0].TrimStart('#', ' '), Row: row)
-    ).ToLookup(static it => it.Heading, static it => it.Row);
+    private static readonly ILookup<string, string> NotCompared = RowList.Read("Repeats/not-compared.txt");
+
+    private static readonly ILookup<string, string> Twice = RowList.Read("Repeats/stored-twice.txt");
 
     public static TheoryData<string> Compared() =>
         new(Commands.Select(static it => it.Row).Except(NotCompared.SelectMany(static it => it)));
 
     public static TheoryData<string> Secret() => new(NotCompared["Secret"]);
+
+    public static TheoryData<string> WithoutId() => new(NotCompared["No id"].Except(Twice.SelectMany(static it => it)));
 
     [Fact]
     public void The_commands_that_are_said_to_have_no_id_have_none() =>
@@ -76,24 +74,24 @@ public sealed class RepeatTests(ScriptedHubs hubs) : IClassFixture<ScriptedHubs>
         }
     }
 
+    [Theory]
+    [Trait("Category", "Slow")]
+    [MemberData(nameof(WithoutId))]
+    public async Task A_command_without_an_id_stores_nothing_twice(string row)
+    {
+        var sent = await SendOnceAsync(row);
+        var before = await RowCounts.ReadAsync(sent.On.Database);
+
+        var again = await sent.AgainAsync(sent.Values);
+
+        var grown = await RowCounts.GrownSinceAsync(sent.On.Database, before);
+        Assert.True(again.Status < 500 && grown is [], $"More rows in [{string.Join(", ", grown)}] after {again}");
+    }
+
     private async Task<Sent> SendOnceAsync(string row)
     {
-        var (operation, table) = (Operation.Of(row), Operation.Table);
-        var hub = await hubs.ForAsync(operation);
-        var scene = await hub.SetAsync(operation);
-        // A branch's own officer only gets a report of the scene's roster.
-        var column =
-            row == "POST /api/imports"
-                ? "officer-above"
-                : table.Columns.First(it => AuthorizationMatrix.GetsThrough(table.ForPost(row, it)));
-        if (Enum.TryParse<Grains.Core.Role>(column, ignoreCase: true, out var post))
-        {
-            await Standings.GivePostAsync(hub.Server, post);
-            column = "member";
-        }
-
-        var caller = await scene.CallerAsync(column);
-        var sending = scene.Prepare(operation, scene.Setting.GivenTo(caller));
+        var (scene, caller) = await hubs.LetThroughAsync(row);
+        var sending = scene.Prepare(scene.Setting.Operation, scene.Setting.GivenTo(caller));
         var before = await CountCommandsAsync(scene.Setting);
         var first = await sending.SendAsync(caller);
         Assert.True(first is { Reach: Reach.Done, Repeat: null }, $"first: {Tell(first)}");

@@ -9,6 +9,26 @@ public sealed class ScriptedHubs : IAsyncLifetime
 
     public Task DisposeAsync() => Task.WhenAll(_started.Values.Select(static it => it.DisposeAsync().AsTask()));
 
+    /// <summary>A row's scene, and a caller who gets through in it.</summary>
+    internal async Task<(Steps Scene, Support.HubCaller Caller)> LetThroughAsync(string row)
+    {
+        var (operation, table) = (Operation.Of(row), Operation.Table);
+        var hub = await ForAsync(operation);
+        var scene = await hub.SetAsync(operation);
+        // A branch's own officer only gets a report of the scene's roster.
+        var column =
+            row == "POST /api/imports"
+                ? "officer-above"
+                : table.Columns.First(it => AuthorizationMatrix.GetsThrough(table.ForPost(row, it)));
+        if (Enum.TryParse<Grains.Core.Role>(column, ignoreCase: true, out var post))
+        {
+            await Standings.GivePostAsync(hub.Server, post);
+            column = "member";
+        }
+
+        return (scene, await scene.CallerAsync(column));
+    }
+
     internal async Task<ScriptedHub> ForAsync(Operation operation) =>
         _started.GetValueOrDefault(operation.NeedsEmptyHub)
         ?? (_started[operation.NeedsEmptyHub] = await ScriptedHub.StartAsync(operation.NeedsEmptyHub));
