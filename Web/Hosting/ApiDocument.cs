@@ -57,6 +57,10 @@ internal static partial class ApiDocument
                 schema.Description ?? "Unix milliseconds."
             );
         }
+        else if (type == typeof(FieldValues))
+        {
+            (schema.Type, schema.AdditionalProperties) = (JsonSchemaType.Object, new OpenApiSchema());
+        }
         else if (schema.Type is { } told && (told & (JsonSchemaType.Integer | JsonSchemaType.Number)) != 0)
         {
             // Numbers are read from texts as well; nobody needs to know.

@@ -20,7 +20,7 @@ public sealed record DeskHoursVersion(
 public sealed record SetDeskHours(string? RequestId, int Opens, int Closes, DateOnly? Starts, string? Source);
 
 /// <param name="Officers">A week each in this order, beginning with this week. None: the secretary always.</param>
-public sealed record SetDeskRota(string? RequestId, string?[]? Officers);
+public sealed record SetDeskRota(string? RequestId, string?[]? Officers, FieldValues? Was = null) : IEdit;
 
 public sealed record DutyWeek(DateOnly Monday, string Member, string Name);
 
@@ -137,13 +137,16 @@ public sealed class DeskDuty(
     public Task<Refusal?> SetRota(Actor by, string node, SetDeskRota asked) =>
         commands.Run(by.Member, asked.RequestId, $"desk rota {node}", async now =>
         {
-            var officers = (asked.Officers ?? []).Distinct().ToArray();
+            var stored = await database.First<string>($"select officers from desk_rota where node = {node}");
+            var eligible = (await consultations.Officers(node, now)).Select(static it => it.Member).ToArray();
+            var round = (await Round(node, now, default)).Intersect(eligible);
+            var clash = Edits.Merge(asked, asked with { Officers = [.. round] }, out var edit);
+            var officers = (edit.Officers ?? []).Distinct().ToArray();
             return Rights.AskDesk(by, node)
                 ?? (
                     !Rights.LeadsDesk(by, node) ? ConsultationRefusals.DeskRota
-                    : officers.Except((await consultations.Officers(node, now)).Select(static it => it.Member)).Any()
-                        ? ConsultationRefusals.DeskRotaOfficers
-                    : null
+                    : officers.Except(eligible).Any() ? ConsultationRefusals.DeskRotaOfficers
+                    : clash
                 )
                 ?? new Changes()
                     .Audit(DeskDutyActions.Rota, node)
@@ -152,6 +155,7 @@ public sealed class DeskDuty(
                         insert into desk_rota (node, officers, monday)
                         values ({node}, {string.Join('\n', officers)}, {MondayOf(now)})
                         on conflict (node) do update set officers = excluded.officers, monday = excluded.monday
+                        where desk_rota.officers = {stored ?? ""}
                         """
                     );
         });

@@ -4,7 +4,7 @@ namespace Grains.Core;
 
 /// <summary>
 /// Why a command was refused: a stable rule id a client may branch on, and one plain sentence in each language
-/// that it may show as it stands. Holds no personal datum, except the name that <see cref="After"/> adds.
+/// that it may show as it stands. Holds no personal datum, except <see cref="Stored"/> and the name that <see cref="After"/> adds.
 /// </summary>
 /// <param name="Status">Of the HTTP answer.</param>
 [GenerateSerializer, Immutable, Alias("refusal")]
@@ -18,6 +18,10 @@ public sealed record Refusal(
     /// <summary>Where an exception is the cause: the id that finds it in the log.</summary>
     [Id(4), JsonIgnore]
     public string? FaultId { get; init; }
+
+    /// <summary>Of <see cref="Rulebook.EditClash"/>: what the fields that clash hold now.</summary>
+    [Id(5), JsonIgnore]
+    public FieldValues? Stored { get; init; }
 
     /// <summary>It is the same refusal whichever fault caused it.</summary>
     public bool Equals(Refusal? other) => (Rule, Zh, En, Status) == (other?.Rule, other?.Zh, other?.En, other?.Status);

@@ -101,6 +101,12 @@ public static class Rulebook
         "The earlier version was saved. This change was not."
     );
 
+    public static readonly Refusal EditClash = new(
+        "edit.clash",
+        "别人刚修改过同一项内容，你的修改还没有保存。",
+        "Someone else has changed the same field. Your changes have not been saved."
+    );
+
     public static readonly Refusal PhoneShape = new(
         "phone.shape",
         "请输入 11 位手机号。",

@@ -25,10 +25,11 @@ public sealed record ConsentToCandidates(
 );
 
 /// <summary>The method and scrutineers to put to the meeting.</summary>
-public sealed record ProposeMethod(string? RequestId, bool OnPhones, string[]? Scrutineers);
+public sealed record ProposeMethod(string? RequestId, bool OnPhones, string[]? Scrutineers, FieldValues? Was = null)
+    : IEdit;
 
 /// <summary>Records who looks after 组织, 宣传 and 纪检 on the new committee.</summary>
-public sealed record SharePortfolios(string? RequestId, HeldPost[]? Portfolios);
+public sealed record SharePortfolios(string? RequestId, HeldPost[]? Portfolios, FieldValues? Was = null) : IEdit;
 
 /// <summary>The level above confirms the result.</summary>
 /// <param name="Keep">The appointments that stay. By default, those made with a reason stay and imported ones end.</param>

@@ -151,18 +151,27 @@ public sealed class ElectionService(
 
     public Task<Refusal?> SetMethod(Actor by, string id, ProposeMethod asked) =>
         Step(by, id, asked.RequestId, "method", ElectionStage.Voting, AskOrganiser, async (election, unit, now) =>
-            await People(asked.Scrutineers, MaxScrutineers, person =>
+            Edits.Merge(
+                asked,
+                asked with
+                {
+                    OnPhones = election.Method?.OnPhones ?? false,
+                    Scrutineers = election.Method?.Scrutineers.Select(static it => it.Member).ToArray(),
+                },
+                out var edit
+            )
+            ?? await People(edit.Scrutineers, MaxScrutineers, person =>
                 (unit with { By = person }).IsMember && !election.Names(person.Member)
             ) switch
             {
                 null or { Length: < Voting.FewestScrutineers } => ElectionRefusals.Scrutineers,
-                _ when asked.OnPhones && !await phones.Allows(election.Node, calendar.DateOf(now)) =>
+                _ when edit.OnPhones && !await phones.Allows(election.Node, calendar.DateOf(now)) =>
                     VoteRefusals.Phones,
                 var scrutineers => await AskNoOpenVote(id)
                     ?? Save(
                         election with
                         {
-                            Method = new ElectionMethod(asked.OnPhones, scrutineers, AdoptedIn: null),
+                            Method = new ElectionMethod(edit.OnPhones, scrutineers, AdoptedIn: null),
                         },
                         ElectionActions.Method
                     ),
@@ -170,15 +179,14 @@ public sealed class ElectionService(
         );
 
     public Task<Refusal?> Share(Actor by, string id, SharePortfolios asked) =>
-        Step(by, id, asked.RequestId, "share", ElectionStage.Elected, AskOrganiser, (election, _, _) =>
-            Task.FromResult(
-                asked.Portfolios is { } shares
+        Step(by, id, asked.RequestId, "share", ElectionStage.Elected, AskOrganiser, (election, _, _) => Task.FromResult(
+                Edits.Merge(asked, asked with { Portfolios = election.Portfolios }, out var edit) is { } clash ? clash
+                : edit.Portfolios is { } shares
                 && shares.All(it => IsPortfolio(election, it))
                 && shares.DistinctBy(static it => it.Role).Count() == shares.Length
                     ? Save(election with { Portfolios = shares }, ElectionActions.Share)
-                    : ElectionRefusals.Portfolios
-            )
-        );
+                : ElectionRefusals.Portfolios
+            ));
 
     public Task<Refusal?> Confirm(Actor by, string id, ConfirmElection asked) =>
         Step(

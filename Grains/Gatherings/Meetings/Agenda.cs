@@ -13,7 +13,12 @@ internal sealed class Agenda(Room room)
         }
 
         var before = room.Proceedings.Agenda;
-        AgendaItem[] items = [.. asked.Select(KeepMark)];
+        if (Edits.Merge(set.Was, new { Items = asked }, new { Items = before }, out var edit) is { } clash)
+        {
+            return Refuse(clash);
+        }
+
+        AgendaItem[] items = [.. edit.Items.Select(KeepMark)];
         if (room.IsOpen && !items.Take(before.Length).Select(Unmarked).SequenceEqual(before.Select(Unmarked)))
         {
             return Refuse(AgendaRefusals.Fixed);

@@ -8,7 +8,8 @@ namespace Grains.Gatherings;
 public sealed record Reschedule(
     Actor By,
     [property: Id(0)] DateTimeOffset OpensAt,
-    [property: Id(1)] string? Place = null
+    [property: Id(1)] string? Place = null,
+    [property: Id(2)] FieldValues? Was = null
 ) : RoomCommand(By), IOrder
 {
     internal override Phase During => Phase.Planned | Phase.Open | Phase.Over;

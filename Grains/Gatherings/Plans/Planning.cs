@@ -8,8 +8,15 @@ internal sealed class Planning(Room room)
 {
     public RoomAnswer DecideReschedule(Reschedule to, Draft draft)
     {
-        var (opensAt, place) = (to.OpensAt.WholeMilliseconds(), PlainText.Clean(to.Place ?? room.Charter.Place));
-        if ((AskChange(to.By, draft.At) ?? AskNewTime(opensAt, draft.At)) is { } refusal)
+        var sent = new { OpensAt = to.OpensAt.Ms(), Place = to.Place ?? room.Charter.Place };
+        var clash = Edits.Merge(
+            to.Was,
+            sent,
+            new { OpensAt = room.Charter.OpensAt.Ms(), room.Charter.Place },
+            out var edit
+        );
+        var (opensAt, place) = (DateTimeOffset.FromUnixTimeMilliseconds(edit.OpensAt), PlainText.Clean(edit.Place));
+        if ((AskChange(to.By, draft.At) ?? clash ?? AskNewTime(opensAt, draft.At)) is { } refusal)
         {
             return Refuse(refusal);
         }

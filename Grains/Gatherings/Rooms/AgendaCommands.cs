@@ -9,7 +9,11 @@ namespace Grains.Gatherings;
 /// them by number.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("set-agenda")]
-public sealed record SetAgenda(Actor By, [property: Id(0)] AgendaItem[] Items) : RoomCommand(By), IOrder
+public sealed record SetAgenda(
+    Actor By,
+    [property: Id(0)] AgendaItem[] Items,
+    [property: Id(1)] FieldValues? Was = null
+) : RoomCommand(By), IOrder
 {
     internal override Phase During => Phase.Planned | Phase.Open;
 

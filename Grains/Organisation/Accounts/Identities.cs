@@ -7,7 +7,7 @@ using Storage.Journal;
 namespace Grains.Organisation;
 
 /// <summary>Gives a member a 工号, or takes it away where it is empty.</summary>
-public sealed record SetStaffNumber(string? RequestId, string? StaffNumber);
+public sealed record SetStaffNumber(string? RequestId, string? StaffNumber, FieldValues? Was = null) : IEdit;
 
 /// <summary>A member's 工号.</summary>
 /// <param name="IsShared">Somebody else has it too, so it links neither.</param>
@@ -139,21 +139,25 @@ public sealed class Identities(
     public Task<Refusal?> Set(Actor by, string member, SetStaffNumber asked) =>
         commands.Run(by.Member, asked.RequestId, $"staff-number {member}", async now =>
         {
-            var staffNumber = RosterWords.ToStaffNumber(asked.StaffNumber);
+            var stored = await database.First<string>($"select staff_number from member where id = {member}");
+            var clash = Edits.Merge(asked, asked with { StaffNumber = stored }, out var edit);
+            var staffNumber = RosterWords.ToStaffNumber(edit.StaffNumber);
             var refusal =
                 await organisation.Actor(member, default) is not { } actor
                 || Rights.AskPersonnel(by, actor.Path) is not null
                     ? Rulebook.NotFound
                 : AccountRules.AskCode(by, actor) is not null ? AccountRefusals.StaffNumberAbove
-                : staffNumber is null && !string.IsNullOrWhiteSpace(asked.StaffNumber)
-                    ? AccountRefusals.StaffNumberShape
+                : staffNumber is null && !string.IsNullOrWhiteSpace(edit.StaffNumber) ? AccountRefusals.StaffNumberShape
                 : IdentityCard.IsWholeIn(staffNumber ?? "") ? AccountRefusals.StaffNumberIdentityCard
-                : null;
+                : clash;
             return refusal is not null ? refusal
-                : (await StaffNumberOf(member, default)).Text == staffNumber ? new Changes()
+                : stored == staffNumber ? new Changes()
                 : new Changes()
                     .Must(
-                        $"update member set staff_number = {staffNumber}, staff_by = {by.Member}, staff_at = {now} where id = {member}"
+                        $"""
+                        update member set staff_number = {staffNumber}, staff_by = {by.Member}, staff_at = {now}
+                        where id = {member} and coalesce(staff_number, '') = {stored ?? ""}
+                        """
                     )
                     .Then(Doubt(member, $"entered_by is not null"))
                     .May(new Word(member, Urgency.Security, now).Line)

@@ -25,8 +25,9 @@ public sealed record AmendEnterprise(
     string? Industry,
     int? Staff,
     UnitKind? Kind = null,
-    bool? Large = null
-);
+    bool? Large = null,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <summary>Another node covers it: a joint branch, or a regional one. Its own is founded with <see cref="FoundNode"/>.</summary>
 public sealed record CoverEnterprise(string? RequestId, string? Node);
@@ -124,19 +125,33 @@ public sealed class EnterpriseService(
 
     public Task<OrganisationAnswer> Amend(Actor by, string id, AmendEnterprise asked)
     {
-        var fields = Fields.Of(asked.Name, asked.Region, asked.Industry, asked.Staff) with
-        {
-            Kind = asked.Kind,
-            Large = asked.Large,
-        };
+        static Fields FieldsOf(AmendEnterprise it) =>
+            Fields.Of(it.Name, it.Region, it.Industry, it.Staff) with
+            {
+                Kind = it.Kind,
+                Large = it.Large,
+            };
+
         return Change(
             by,
             id,
             asked.RequestId,
             EnterpriseActions.Amend,
-            $"amend {id} {fields}",
+            $"amend {id} {FieldsOf(asked)}",
             async (enterprise, change) =>
-                fields.Ask() is { } refusal
+            {
+                var stored = asked with
+                {
+                    Name = enterprise.Name,
+                    Region = enterprise.Region,
+                    Industry = enterprise.Industry,
+                    Staff = enterprise.Staff,
+                    Kind = enterprise.Kind,
+                    Large = enterprise.Large,
+                };
+                var clash = Edits.Merge(asked, stored, out var edit);
+                var fields = FieldsOf(edit);
+                return (clash ?? fields.Ask()) is { } refusal
                     ? refusal
                     : TreeService
                         .Touch(enterprise.Node)
@@ -149,7 +164,8 @@ public sealed class EnterpriseService(
                             where id = {id}
                             """
                         )
-                        .Answer(OrganisationAnswer.Text(id))
+                        .Answer(OrganisationAnswer.Text(id));
+            }
         );
     }
 

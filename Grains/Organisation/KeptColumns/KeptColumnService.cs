@@ -3,7 +3,8 @@ using Storage;
 namespace Grains.Organisation;
 
 /// <param name="Text">Empty drops the value.</param>
-public sealed record CorrectKeptValue(string? RequestId, string? Heading, string? Text);
+public sealed record CorrectKeptValue(string? RequestId, string? Heading, string? Text, FieldValues? Was = null)
+    : IEdit;
 
 /// <param name="NewHeading">Empty drops the column with all its values.</param>
 public sealed record CorrectKeptColumn(string? RequestId, string? Heading, string? NewHeading);
@@ -74,14 +75,24 @@ public sealed class KeptColumnService(
             }
 
             Sql value = $"member = {id} and heading = {heading}";
-            return await database.First<string>($"select heading from member_column where {value}") is null
-                    ? KeptColumnRefusals.Gone
-                : text.Length == 0
-                    ? new Changes()
-                        .Must($"delete from member_column where {value}")
-                        .Audit(KeptColumnActions.DropValue, id)
+            if (await database.First<string>($"select text from member_column where {value}") is not { } stored)
+            {
+                return KeptColumnRefusals.Gone;
+            }
+
+            if (Edits.Merge(asked, asked with { Text = stored }, out var edit) is not null)
+            {
+                // Without the stored value, because a look at a person's file is audited.
+                return Rulebook.EditClash;
+            }
+
+            text = PlainText.Clean(edit.Text);
+            return text.Length == 0
+                ? new Changes()
+                    .Must($"delete from member_column where {value} and text = {stored}")
+                    .Audit(KeptColumnActions.DropValue, id)
                 : new Changes()
-                    .Must($"update member_column set text = {text} where {value}")
+                    .Must($"update member_column set text = {text} where {value} and text = {stored}")
                     .Audit(KeptColumnActions.CorrectValue, id);
         });
 

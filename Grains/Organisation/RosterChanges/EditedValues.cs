@@ -12,17 +12,33 @@ internal static class EditedValues
     /// <summary>The fields that were given, as they are stored, and what is wrong with the first malformed one.</summary>
     public static (Refusal? Refusal, List<(RosterChangeKind Kind, string Value)> Values) Of(
         EditMember asked,
+        RosterEntry entry,
         DateOnly today
     )
     {
+        var stored = asked with
+        {
+            Name = entry.Person.Name,
+            Phone = entry.Phone,
+            Joined = entry.Joined?.Text(),
+            Department = entry.Department,
+            Category = entry.Person.Category,
+            Relation = entry.Person.Relation,
+        };
+        if (Edits.Merge(asked, stored, out var edit) is not null)
+        {
+            // Without the stored values, because a look at a person's file is audited.
+            return (Rulebook.EditClash, []);
+        }
+
         (RosterChangeKind Kind, string? Typed, Refusal Refusal)[] fields =
         [
-            (RosterChangeKind.Name, asked.Name, RosterChangeRefusals.Name),
-            (RosterChangeKind.Phone, asked.Phone, RosterChangeRefusals.Phone),
-            (RosterChangeKind.Joined, asked.Joined, RosterChangeRefusals.Day),
-            (RosterChangeKind.Department, asked.Department, RosterChangeRefusals.Department),
-            (RosterChangeKind.Category, asked.Category?.ToString(), Rulebook.Invalid),
-            (RosterChangeKind.Relation, asked.Relation?.ToString(), Rulebook.Invalid),
+            (RosterChangeKind.Name, edit.Name, RosterChangeRefusals.Name),
+            (RosterChangeKind.Phone, edit.Phone, RosterChangeRefusals.Phone),
+            (RosterChangeKind.Joined, edit.Joined, RosterChangeRefusals.Day),
+            (RosterChangeKind.Department, edit.Department, RosterChangeRefusals.Department),
+            (RosterChangeKind.Category, edit.Category?.ToString(), Rulebook.Invalid),
+            (RosterChangeKind.Relation, edit.Relation?.ToString(), Rulebook.Invalid),
         ];
         var values = new List<(RosterChangeKind, string)>();
         foreach (var (kind, typed, refusal) in fields.Where(static it => it.Typed is not null))

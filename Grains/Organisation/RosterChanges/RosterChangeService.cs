@@ -26,7 +26,7 @@ public sealed class RosterChangeService(
                 return Rulebook.NotFound;
             }
 
-            var (refusal, values) = EditedValues.Of(asked, calendar.DateOf(now));
+            var (refusal, values) = EditedValues.Of(asked, entry, calendar.DateOf(now));
             var reason = GiveReason.Clean(asked.Reason, required: false);
             var changes = values
                 .Select(it => RosterChange.Of(entry, it.Kind, it.Value, reason ?? "", by, now))

@@ -10,8 +10,9 @@ public sealed record EditMember(
     string? Department = null,
     Category? Category = null,
     Relation? Relation = null,
-    string? Reason = null
-);
+    string? Reason = null,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <summary>Puts people of one branch into a 党小组.</summary>
 /// <param name="Group">One of the branch's groups, or the branch itself for no group.</param>

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Storage;
 
 namespace Grains.Organisation;
@@ -9,7 +10,8 @@ public sealed record NodePaper(DateOnly? Day = null, string? Number = null);
 
 /// <summary>Puts the document of a past change right, or with an empty one takes it away.</summary>
 /// <param name="Change">The <c>seq</c> of the change in the node's history.</param>
-public sealed record CorrectNodePaper(string? RequestId, long Change, NodePaper? Paper);
+public sealed record CorrectNodePaper(string? RequestId, long Change, NodePaper? Paper, FieldValues? Was = null)
+    : IEdit;
 
 public sealed class NodePapers(CommandRunner commands, HubDatabase database, NodeArchive archive, HubCalendar calendar)
     : IFeature
@@ -37,13 +39,22 @@ public sealed class NodePapers(CommandRunner commands, HubDatabase database, Nod
                     and cause in ('moved', 'merged', 'dissolved')
                 """
             );
-            return versions is [var version]
-                ? TreeService
+            if (versions is not [var version])
+            {
+                return TreeRefusals.PaperChange;
+            }
+
+            Sql paper = $"node_paper where node = {id} and version = {version}";
+            var (day, number) = await database.First<(string?, string?)>($"select day, number from {paper}");
+            var stored = new NodePaper(day is null ? null : DateOnly.Parse(day, CultureInfo.InvariantCulture), number);
+            // A paper that has changed meanwhile is not deleted, which has the command decided again.
+            return Edits.Merge(asked, asked with { Paper = stored }, out var edit)
+                ?? TreeService
                     .Touch(id)
-                    .May($"delete from node_paper where node = {id} and version = {version}")
+                    .May($"delete from {paper} and coalesce(day, '') = {day ?? ""} and number = {number ?? ""}")
+                    .Must($"update node set name = name where id = {id} and not {Sql.AnyRow(paper)}")
                     .Audit(TreeActions.Paper, id)
-                    .Then(Note(id, asked.Paper, new TreeEvent(version, by.Member, now)))
-                : TreeRefusals.PaperChange;
+                    .Then(Note(id, edit.Paper, new TreeEvent(version, by.Member, now)));
         });
 
     /// <summary>Part of the commit of the change.</summary>

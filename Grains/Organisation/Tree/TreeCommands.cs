@@ -15,7 +15,7 @@ public sealed record FoundNode(
     string? Enterprise = null
 );
 
-public sealed record RenameNode(string? RequestId, string? Name);
+public sealed record RenameNode(string? RequestId, string? Name, FieldValues? Was = null) : IEdit;
 
 /// <summary>Moves the node with everything below it.</summary>
 public sealed record MoveNode(string? RequestId, string? Parent, NodePaper? Paper = null);

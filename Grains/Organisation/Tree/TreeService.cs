@@ -104,7 +104,8 @@ public sealed class TreeService(
                 ? Rulebook.NotFound
             : TreeRules.AskNode(by, node.Path) is { } refusal ? refusal
             : name.Length == 0 ? TreeRefusals.Name
-            : name == node.Name ? TreeRefusals.Same
+            : Edits.Merge(asked, asked with { Name = node.Name }, out var edit) is { } clash ? clash
+            : name == node.Name || edit.Name == node.Name ? TreeRefusals.Same
             : node.Parent is not null && await IsNameTaken(node.Parent, name, id) ? TreeRefusals.NameTaken
             : Set(node, change, "renamed", "", $"name = {name}").Answer(OrganisationAnswer.Text(id)));
     }

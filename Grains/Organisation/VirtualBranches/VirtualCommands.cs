@@ -53,8 +53,9 @@ public sealed record ChangeVirtual(
     [property: Id(1)] string? Topic,
     [property: Id(2)] string? About,
     [property: Id(3)] bool OpenJoining,
-    [property: Id(4)] bool MemberSummons
-) : VirtualCommand(RequestId);
+    [property: Id(4)] bool MemberSummons,
+    [property: Id(5)] FieldValues? Was = null
+) : VirtualCommand(RequestId), IEdit;
 
 /// <summary>The secretary offers the post to a member; null takes the offer back.</summary>
 [GenerateSerializer, Immutable, Alias("offer-post")]

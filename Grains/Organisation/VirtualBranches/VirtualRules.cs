@@ -107,11 +107,20 @@ internal sealed partial class VirtualRules(
             .Sign(row, by.Member, SignedText.Rules, sign.Rules, now)
             .Sign(row, by.Member, SignedText.Pledge, sign.Pledge, now);
 
-    private Changes Change(Actor by, ChangeVirtual change)
+    private Changes Change(Actor by, ChangeVirtual asked)
     {
+        var stored = asked with
+        {
+            Name = row.Name,
+            Topic = row.Topic,
+            About = row.About,
+            OpenJoining = row.OpenJoining,
+            MemberSummons = row.MemberSummons,
+        };
+        var clash = Edits.Merge(asked, stored, out var change);
         var (name, topic, about) = Cleaned(change.Name, change.Topic, change.About);
         return !Leads(by) ? VirtualRefusals.LeaderOnly
-            : AskWords(name, topic, about) is { } refusal ? refusal
+            : (clash ?? AskWords(name, topic, about)) is { } refusal ? refusal
             : Done(by, "changed", VirtualActions.Change)
                 .Save(
                     row,

@@ -12,8 +12,9 @@ public sealed record ChangeAgency(
     string? RequestId,
     [Optional] string? Name,
     [Optional] bool MovesUp,
-    [Optional] bool Removed
-);
+    [Optional] bool Removed,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <param name="Id">Absent for a new one.</param>
 public sealed record SetAgencyService(
@@ -23,8 +24,9 @@ public sealed record SetAgencyService(
     string?[]? Papers,
     int UsualDays,
     string?[]? Partners,
-    [Optional] bool Removed
-);
+    [Optional] bool Removed,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <param name="Id">Absent for a new one.</param>
 public sealed record SetAgencyContact(
@@ -32,8 +34,9 @@ public sealed record SetAgencyContact(
     [Optional] string? Id,
     string? Name,
     string? Phone,
-    [Optional] bool Removed
-);
+    [Optional] bool Removed,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <summary>Keeps the directory. That is for the committee of its node.</summary>
 public sealed class AgencyService(CommandRunner commands, HubDatabase database, AgencyDirectory directory)
@@ -83,14 +86,17 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
                     .Must($"update agency set removed_at = {now} where id = {id}")
                     .May($"delete from agency_contact where agency = {id}")
             : asked.MovesUp ? await MoveUp(agency)
-            : Name(asked.Name) is { } name ? new Changes().Must($"update agency set name = {name} where id = {id}")
+            : Edits.Merge(asked, asked with { Name = agency.Name }, out var edit) is { } clash ? clash
+            : Name(edit.Name) is { } name
+                ? new Changes().Must($"update agency set name = {name} where id = {id} and name = {agency.Name}")
             : AgencyRefusals.Values);
 
     /// <summary>A service that is removed stays readable in the cases that asked for it.</summary>
     public Task<Refusal?> SetService(Actor by, string id, SetAgencyService asked) =>
         Keep(by, id, asked.RequestId, AgencyActions.Change, async (agency, now) =>
         {
-            if (asked.Id is not null && !agency.Services.Any(it => it.Id == asked.Id))
+            var service = Array.Find(agency.Services, it => it.Id == asked.Id);
+            if (asked.Id is not null && service is null)
             {
                 return Rulebook.NotFound;
             }
@@ -100,21 +106,40 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
                 return new Changes().Must($"update agency_service set removed_at = {now} where id = {asked.Id}");
             }
 
+            // The directory leaves out partners that have been removed.
+            var allPartners = await database.First<string>(
+                $"select partners from agency_service where id = {asked.Id ?? ""}"
+            ) ?? "";
+            var serving = (await directory.Serving(agency.Node)).Select(static it => it.Id).ToArray();
+            var stored = service is null
+                ? asked
+                : asked with
+                {
+                    Name = service.Name,
+                    Papers = service.Papers,
+                    UsualDays = service.UsualDays,
+                    Partners = [.. allPartners.Split('\n').Intersect(serving)],
+                };
+            if (Edits.Merge(asked, stored, out var edit) is { } clash)
+            {
+                return clash;
+            }
+
             string[] papers =
             [
-                .. (asked.Papers ?? [])
+                .. (edit.Papers ?? [])
                     .Select(static it => PlainText.Clean(it))
                     .Where(static it => it.Length > 0)
                     .Distinct(),
             ];
-            var partners = (asked.Partners ?? []).Where(it => it != id).Distinct().ToArray();
+            var partners = (edit.Partners ?? []).Where(it => it != id).Distinct().ToArray();
             if (
-                Name(asked.Name) is not { } name
-                || asked.UsualDays is < 1 or > DaysMost
+                Name(edit.Name) is not { } name
+                || edit.UsualDays is < 1 or > DaysMost
                 || papers.Length > PapersMost
                 || papers.Any(static it => PlainText.CodePoints(it) > CaseFile.NameMost)
                 || partners.Length >= Parts.Most
-                || partners.Except((await directory.Serving(agency.Node)).Select(static it => it.Id)).Any()
+                || partners.Except(serving).Any()
             )
             {
                 return AgencyRefusals.Values;
@@ -126,20 +151,29 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
                     $"""
                     insert into agency_service (id, agency, name, papers, usual_days, partners, created_at)
                     values ({asked.Id ?? Ids.New("sv-")}, {id}, {name}, {string.Join('\n', papers)},
-                        {asked.UsualDays}, {string.Join('\n', partners)}, {now})
+                        {edit.UsualDays}, {string.Join('\n', partners)}, {now})
                     on conflict (id) do update set name = excluded.name, papers = excluded.papers,
                         usual_days = excluded.usual_days, partners = excluded.partners
+                    where agency_service.name = {stored.Name} and agency_service.usual_days = {stored.UsualDays}
+                        and agency_service.papers = {string.Join('\n', service?.Papers ?? [])}
+                        and agency_service.partners = {allPartners}
                     """
                 );
         });
 
     /// <summary>A link is personal, so it ends when the contact gets another name.</summary>
     public Task<Refusal?> SetContact(Actor by, string id, SetAgencyContact asked) =>
-        Keep(by, id, asked.RequestId, AgencyActions.Change, (agency, now) => Task.FromResult(
-                asked.Id is not null && !agency.Contacts.Any(it => it.Id == asked.Id) ? Rulebook.NotFound
+        Keep(by, id, asked.RequestId, AgencyActions.Change, (agency, now) =>
+        {
+            var contact = Array.Find(agency.Contacts, it => it.Id == asked.Id);
+            return Task.FromResult(
+                asked.Id is not null && contact is null ? Rulebook.NotFound
                 : asked.Removed && asked.Id is not null
                     ? new Changes().Must($"delete from agency_contact where id = {asked.Id}")
-                : (Name(asked.Name), CaseFile.Clean(asked.Phone, needed: false, NameMost)) is not ({ } name, { } phone)
+                : Edits.Merge(asked, asked with { Name = contact?.Name, Phone = contact?.Phone }, out var edit)
+                    is { } clash
+                    ? clash
+                : (Name(edit.Name), CaseFile.Clean(edit.Phone, needed: false, NameMost)) is not ({ } name, { } phone)
                     ? AgencyRefusals.Values
                 : asked.Id is null && agency.Contacts.Length >= Most ? AgencyRefusals.Full
                 : new Changes()
@@ -151,9 +185,12 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
                         insert into agency_contact (id, agency, name, phone, created_at)
                         values ({asked.Id ?? Ids.New("ap-")}, {id}, {name}, {phone}, {now})
                         on conflict (id) do update set name = excluded.name, phone = excluded.phone
+                        where agency_contact.name = {contact?.Name ?? ""} and agency_contact.phone = {contact?.Phone
+                            ?? ""}
                         """
                     )
-            ));
+            );
+        });
 
     /// <summary>Gives the contact a new link, which ends the one before.</summary>
     /// <param name="secret">What <see cref="CaseCaller.SecretOf"/> makes of its code; null revokes it.</param>

@@ -11,8 +11,9 @@ public sealed record CorrectProject(
     string? Sites,
     string? Partners,
     int Places,
-    string? Reason
-);
+    string? Reason,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <summary>Corrects a project, and takes back its end.</summary>
 public sealed class ProjectAmendments(
@@ -29,19 +30,33 @@ public sealed class ProjectAmendments(
             || !Hosts.ActsFor(by, row.Node)
                 ? Rulebook.NotFound
             : row.State == ProjectState.Withdrawn ? ProjectRefusals.Changed
-            : ActivityRules.Line(asked.Title) is not { } title
-            || ActivityRules.Text(asked.About) is not { } about
-            || ActivityRules.Text(asked.Sites, needed: false) is not { } sites
-            || ActivityRules.Text(asked.Partners, needed: false) is not { } partners
+            : Edits.Merge(
+                asked,
+                asked with
+                {
+                    Title = row.Title,
+                    About = row.About,
+                    Sites = row.Sites,
+                    Partners = row.Partners,
+                    Places = row.Places,
+                },
+                out var edit
+            )
+                is { } clash
+                ? clash
+            : ActivityRules.Line(edit.Title) is not { } title
+            || ActivityRules.Text(edit.About) is not { } about
+            || ActivityRules.Text(edit.Sites, needed: false) is not { } sites
+            || ActivityRules.Text(edit.Partners, needed: false) is not { } partners
                 ? ActivityRefusals.Text
-            : asked.Places is < 0 or > ActivityRules.PlacesMost ? ProjectRefusals.Places
-            : asked.Places < row.Taken ? ProjectRefusals.PlacesTaken
+            : edit.Places is < 0 or > ActivityRules.PlacesMost ? ProjectRefusals.Places
+            : edit.Places < row.Taken ? ProjectRefusals.PlacesTaken
             : Replaced(
                 (row.Title, title),
                 (row.About, about),
                 (row.Sites, sites),
                 (row.Partners, partners),
-                ($"{row.Places}", $"{asked.Places}")
+                ($"{row.Places}", $"{edit.Places}")
             )
                 is not [_, ..] was
                 ? AmendmentRefusals.Same
@@ -51,8 +66,8 @@ public sealed class ProjectAmendments(
                 .Must(
                     $"""
                     update project set title = {title}, about = {about}, sites = {sites}, partners = {partners},
-                        places = {asked.Places}
-                    where id = {id} and (select count(*) from project_place where project = {id}) <= {asked.Places}
+                        places = {edit.Places}
+                    where id = {id} and (select count(*) from project_place where project = {id}) <= {edit.Places}
                     """
                 )
                 .TellOpenPages(ActivityNotices.Project, id)

@@ -13,7 +13,12 @@ public sealed record CirclePolicy(long Version, DateOnly Day, int Metres, string
 /// <param name="Version">The last one that the officer has seen; 0 for none.</param>
 public sealed record SetCirclePolicy(string? RequestId, long Version, int Metres, string? Source);
 
-public sealed record SetRegisteredPlace(string? RequestId, string? Address, Coordinates? Position);
+public sealed record SetRegisteredPlace(
+    string? RequestId,
+    string? Address,
+    Coordinates? Position,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <param name="Position">Null: its registered place is not known.</param>
 /// <param name="Nearest">Of the venues that are open.</param>
@@ -132,16 +137,36 @@ public sealed class Circle(
     }
 
     public Task<Refusal?> Set(Actor by, string node, SetRegisteredPlace asked) =>
-        commands.Run(by.Member, asked.RequestId, $"registered place {node}", async _ => await organisation.Node(
-                node,
-                default
-            )
-                is not { } unit
-            || !Hosts.Organises(by, unit.Path)
-                ? Rulebook.NotFound
-            : (ActivityRules.Line(asked.Address), Position.Of(asked.Position)) is not ({ } address, { } at)
+        commands.Run(by.Member, asked.RequestId, $"registered place {node}", async _ =>
+        {
+            if (await organisation.Node(node, default) is not { } unit || !Hosts.Organises(by, unit.Path))
+            {
+                return Rulebook.NotFound;
+            }
+
+            var (known, latitude, longitude) = await database.First<(string?, long, long)>(
+                $"select address, latitude, longitude from registered_place where node = {node}"
+            );
+            var place = Position.OfStored(latitude, longitude);
+            var position = known is null
+                ? null
+                : new Coordinates(CoordinateSystem.Wgs84, place.Latitude, place.Longitude);
+            if (Edits.Merge(asked, asked with { Address = known, Position = position }, out var edit) is { } clash)
+            {
+                return clash;
+            }
+
+            Sql changed = $"""
+                registered_place where node = {node}
+                    and (address <> {known ?? ""} or latitude <> {latitude} or longitude <> {longitude})
+                """;
+            return (ActivityRules.Line(edit.Address), Position.Of(edit.Position)) is not ({ } address, { } at)
                 ? VenueRefusals.Place
-            : Place(node, address, at).Audit(VenueActions.Place, node));
+                : new Changes()
+                    .Must($"update node set name = name where id = {node} and not {Sql.AnyRow(changed)}")
+                    .Then(Place(node, address, at))
+                    .Audit(VenueActions.Place, node);
+        });
 
     /// <summary>It applies from the first day of the next month.</summary>
     public Task<Refusal?> Set(Actor by, SetCirclePolicy asked) =>

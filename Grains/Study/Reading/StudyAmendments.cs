@@ -3,7 +3,8 @@ using Storage;
 
 namespace Grains.Study;
 
-public sealed record CorrectStudio(string? RequestId, string? Name, [Optional] string? About);
+public sealed record CorrectStudio(string? RequestId, string? Name, [Optional] string? About, FieldValues? Was = null)
+    : IEdit;
 
 public sealed record RemoveStudio(string? RequestId);
 
@@ -15,21 +16,28 @@ public sealed class StudyAmendments(CommandRunner commands, HubDatabase database
     : IFeature
 {
     public Task<Refusal?> Correct(Actor by, string id, CorrectStudio asked) =>
-        OnStudio(by, id, asked.RequestId, StudyActions.CorrectStudio, () =>
+        OnStudio(by, id, asked.RequestId, StudyActions.CorrectStudio, studio =>
         {
-            var (name, about) = (PlainText.Clean(asked.Name), PlainText.Clean(asked.About, lines: true));
+            if (Edits.Merge(asked, asked with { Name = studio.Name, About = studio.About }, out var edit) is { } clash)
+            {
+                return Task.FromResult<Changes>(clash);
+            }
+
+            var (name, about) = (PlainText.Clean(edit.Name), PlainText.Clean(edit.About, lines: true));
             Sql items = $"select item from study_text where studio = {id}";
             return Task.FromResult(
                 PlainText.CodePoints(name) is 0 or > StudyRules.TitleCodePoints ? StudyRefusals.Title
                 : PlainText.CodePoints(about) > StudyRules.NewsCodePoints ? Rulebook.Invalid
                 : new Changes()
-                    .Must($"update study_studio set name = {name}, about = {about} where id = {id}")
+                    .Must(
+                        $"update study_studio set name = {name}, about = {about} where id = {id} and name = {studio.Name} and about = {studio.About}"
+                    )
                     .Then(Seen(items))
             );
         });
 
     public Task<Refusal?> Remove(Actor by, string id, RemoveStudio asked) =>
-        OnStudio(by, id, asked.RequestId, StudyActions.RemoveStudio, async () =>
+        OnStudio(by, id, asked.RequestId, StudyActions.RemoveStudio, async _ =>
         {
             Sql used = $"""
                 select (select count(*) from study_text where studio = {id})
@@ -66,10 +74,16 @@ public sealed class StudyAmendments(CommandRunner commands, HubDatabase database
                 $"update study_item set changed = (select version from study_state where id = 1) where id in ({items})"
             );
 
-    private Task<Refusal?> OnStudio(Actor by, string id, string? request, string action, Func<Task<Changes>> decide) =>
+    private Task<Refusal?> OnStudio(
+        Actor by,
+        string id,
+        string? request,
+        string action,
+        Func<StudioRow, Task<Changes>> decide
+    ) =>
         Run(by, request, $"{action} {id}", async () =>
             await study.Studio(id) is { } studio && StudyRules.AskPublish(by, studio.Node) is null
-                ? new Changes().Audit(action, studio.Node, id).Then(await decide())
+                ? new Changes().Audit(action, studio.Node, id).Then(await decide(studio))
                 : Rulebook.NotFound
         );
 

@@ -6,7 +6,7 @@ namespace Grains.Study;
 public sealed record RemoveParticipant(string? RequestId, string? Member);
 
 /// <summary>Changes the number of places, also after the class has started.</summary>
-public sealed record SetClassPlaces(string? RequestId, int Places);
+public sealed record SetClassPlaces(string? RequestId, int Places, FieldValues? Was = null) : IEdit;
 
 /// <summary>
 /// Places and the waiting list. Who gets a place is decided in SQL, inside the transaction, so a class is never
@@ -55,8 +55,12 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
                 is not { Online: false } row
                 ? Rulebook.NotFound
             : !row.IsOpen(now) ? TrainingRefusals.Closed
-            : asked.Places is < 1 or > ClassRules.MaxPlaces ? TrainingRefusals.Places
-            : row.Lock().Audit(TrainingActions.Save, row.Node, id).Then(await Resize(id, asked.Places, now)));
+            : Edits.Merge(asked, asked with { Places = row.Places }, out var edit) is { } clash ? clash
+            : edit.Places is < 1 or > ClassRules.MaxPlaces ? TrainingRefusals.Places
+            : row.Lock()
+                .Must($"update training_class set places = places where id = {id} and places = {row.Places}")
+                .Audit(TrainingActions.Save, row.Node, id)
+                .Then(await Resize(id, edit.Places, now)));
 
     /// <summary>Nobody loses a place when a class shrinks.</summary>
     internal async Task<Changes> Resize(string id, int places, DateTimeOffset now) =>

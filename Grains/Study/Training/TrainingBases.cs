@@ -7,7 +7,14 @@ using Storage.Queries;
 namespace Grains.Study;
 
 /// <summary>Creates or changes a training base. <paramref name="Hosts"/> are the names of the people who receive visitors.</summary>
-public sealed record SaveBase(string? RequestId, string? Name, string? Address, string? About, string[]? Hosts);
+public sealed record SaveBase(
+    string? RequestId,
+    string? Name,
+    string? Address,
+    string? About,
+    string[]? Hosts,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <summary>Offers a visit with one of the base's hosts. <paramref name="StartsAt"/> is in Unix milliseconds.</summary>
 public sealed record AddVisit(string? RequestId, long StartsAt, string? Host, int Places);
@@ -125,8 +132,29 @@ public sealed class TrainingBases(
 
     public Task<Refusal?> Save(Actor by, string id, SaveBase asked) =>
         commands.Run(by.Member, asked.RequestId, $"save {id}", async _ =>
-            await Find(by, id) is { CanManage: true } row ? Write(id, row.Node, asked) : Rulebook.NotFound
-        );
+        {
+            if (await Find(by, id) is not { CanManage: true } row)
+            {
+                return Rulebook.NotFound;
+            }
+
+            var stored = asked with
+            {
+                Name = row.Name,
+                Address = row.Address,
+                About = row.About,
+                Hosts = row.Hosts.Split('\n'),
+            };
+            return Edits.Merge(asked, stored, out var edit)
+                ?? new Changes()
+                    .Must(
+                        $"""
+                        update training_base set name = name where id = {id} and name = {row.Name}
+                            and address = {row.Address} and about = {row.About} and hosts = {row.Hosts}
+                        """
+                    )
+                    .Then(Write(id, row.Node, edit));
+        });
 
     /// <summary>Earlier classes and visits keep its name.</summary>
     public Task<Refusal?> Remove(Actor by, string id, TrainingRequest asked) =>

@@ -2,7 +2,7 @@ using Grains.Organisation;
 
 namespace Grains.Supervision;
 
-public sealed record RenameTaskBook(string? RequestId, string? Title);
+public sealed record RenameTaskBook(string? RequestId, string? Title, FieldValues? Was = null) : IEdit;
 
 /// <summary>Corrects the wording of an open measure. One with a wrong lead or proof is dropped and added anew.</summary>
 public sealed record CorrectMeasure(
@@ -28,10 +28,11 @@ public sealed class TaskAmendments(
         {
             var (refusal, book) = await books.Issued(by, id);
             return refusal is not null ? refusal
-                : Oversight.Text(asked.Title, lines: false) is not { } title ? AssessmentRefusals.Text
+                : Edits.Merge(asked, asked with { Title = book!.Title }, out var edit) is { } clash ? clash
+                : Oversight.Text(edit.Title, lines: false) is not { } title ? AssessmentRefusals.Text
                 : Oversight
-                    .Tell([book!.Node])
-                    .Must($"update task_book set title = {title} where id = {id}")
+                    .Tell([book.Node])
+                    .Must($"update task_book set title = {title} where id = {id} and title = {book.Title}")
                     .Audit(TaskActions.Rename, book.Node, id);
         });
 

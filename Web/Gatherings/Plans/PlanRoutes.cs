@@ -30,7 +30,12 @@ public sealed class PlanRoutes : IRoutes
                 Moments.Is(asked.OpensAt)
                     ? await plans.Submit(
                         it.Id,
-                        new Reschedule(it.Actor, DateTimeOffset.FromUnixTimeMilliseconds(asked.OpensAt), asked.Place)
+                        new Reschedule(
+                            it.Actor,
+                            DateTimeOffset.FromUnixTimeMilliseconds(asked.OpensAt),
+                            asked.Place,
+                            asked.Was
+                        )
                     )
                     : GatheringRefusals.OpensAtPast
             )
@@ -109,7 +114,7 @@ public sealed record ReplyRequest([property: JsonRequired] bool Coming);
 public sealed record ExcuseRequest(string? Reason);
 
 /// <summary>The new start in Unix milliseconds, and the new place if it changes.</summary>
-public sealed record TimeRequest(long OpensAt, [Optional] string? Place);
+public sealed record TimeRequest(long OpensAt, [Optional] string? Place, FieldValues? Was = null) : IEdit;
 
 /// <summary>Cancels a planned meeting, and with <paramref name="Following"/> the rest of its series.</summary>
 public sealed record CancelRequest(string? Reason, [Optional] bool Following);

@@ -7,7 +7,7 @@ using Web.Core;
 
 namespace Web.Gatherings;
 
-public sealed record AgendaRequest(AgendaItem[]? Items);
+public sealed record AgendaRequest(AgendaItem[]? Items, FieldValues? Was = null) : IEdit;
 
 /// <param name="Item">Its number on the agenda, from 1.</param>
 public sealed record ItemRequest(int Item);
@@ -113,7 +113,7 @@ public sealed class ProceedingsRoutes : IRoutes
         var known = entrance.Gathering.Terms.Proceedings.Agenda.Select(static item => item.Study);
         return asked.Items is null || AgendaItem.Checked(asked.Items) is not { } items ? AgendaRefusals.Agenda
             : await checks.MayStudy(entrance.Actor, items.ExceptBy(known, static item => item.Study))
-                ? await Submit(entrance, rooms, by => new SetAgenda(by, items))
+                ? await Submit(entrance, rooms, by => new SetAgenda(by, items, asked.Was))
             : AgendaRefusals.Study;
     }
 

@@ -7,7 +7,8 @@ public sealed record RefusalView(
     string Zh,
     string En,
     IReadOnlyDictionary<string, RuleView>? Fields = null,
-    string? FaultId = null
+    string? FaultId = null,
+    FieldValues? Stored = null
 )
 {
     public static RefusalView Of(Refusal refusal, IReadOnlyDictionary<string, Refusal>? fields = null) =>
@@ -16,7 +17,8 @@ public sealed record RefusalView(
             refusal.Zh,
             refusal.En,
             fields?.ToDictionary(static f => f.Key, static f => RuleView.Of(f.Value), StringComparer.Ordinal),
-            refusal.FaultId
+            refusal.FaultId,
+            refusal.Stored
         );
 }
 

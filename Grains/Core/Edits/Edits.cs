@@ -1,0 +1,83 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+
+namespace Grains.Core;
+
+/// <summary>A request that writes back values which its sender has read before.</summary>
+public interface IEdit
+{
+    FieldValues? Was { get; }
+}
+
+/// <summary>
+/// Lays an edit over what is stored now (docs/edits.md). Call it after the check of rights, because a clash tells stored
+/// values. The write has to fail if they have changed since they were read, so that the command is decided again.
+/// </summary>
+public static class Edits
+{
+    private static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
+    };
+
+    /// <param name="stored">The request with the stored values in place of the sent ones.</param>
+    /// <param name="merged">What is to be checked and written.</param>
+    public static Refusal? Merge<T>(T sent, T stored, out T merged)
+        where T : IEdit => Merge(sent.Was, sent, stored, out merged);
+
+    /// <summary>For a room's command, whose fields are not those of the request.</summary>
+    public static Refusal? Merge<T>(FieldValues? was, T sent, T stored, out T merged)
+    {
+        merged = sent;
+        if (was is null)
+        {
+            return null;
+        }
+
+        var (mine, theirs, clashes) = (FieldsOf(sent), FieldsOf(stored), new JsonObject());
+        foreach (var (name, start) in was.Parse())
+        {
+            if (Same(theirs[name], start) || Same(theirs[name], mine[name]))
+            {
+                continue;
+            }
+
+            var target = Same(mine[name], start) ? mine : clashes;
+            target[name] = theirs[name]?.DeepClone();
+        }
+
+        if (clashes.Count > 0)
+        {
+            return Rulebook.EditClash with { Stored = new FieldValues(clashes.ToJsonString()) };
+        }
+
+        merged = mine.Deserialize<T>(Options)!;
+        return null;
+    }
+
+    private static JsonObject FieldsOf<T>(T request) => JsonSerializer.SerializeToNode(request, Options)!.AsObject();
+
+    private static bool Same(JsonNode? one, JsonNode? other) => JsonNode.DeepEquals(Plain(one), Plain(other));
+
+    /// <summary>A value as it would be stored: texts are cleaned, and what is empty or false is absent.</summary>
+    private static JsonNode? Plain(JsonNode? value)
+    {
+        JsonNode? plain = value switch
+        {
+            JsonObject fields => new JsonObject(
+                fields
+                    .Select(static it => KeyValuePair.Create(it.Key, Plain(it.Value)))
+                    .Where(static it => it.Value is not null)
+            ),
+            JsonArray items => new JsonArray([.. items.Select(Plain).OfType<JsonNode>()]),
+            _ when value?.GetValueKind() == JsonValueKind.String => JsonValue.Create(
+                PlainText.Clean((string?)value, lines: true)
+            ),
+            _ => value?.DeepClone(),
+        };
+        return plain?.ToJsonString() is "{}" or "[]" or "\"\"" or "false" ? null : plain;
+    }
+}
