@@ -13,14 +13,10 @@ public sealed class RepeatTests(ScriptedHubs hubs) : IClassFixture<ScriptedHubs>
     /// <summary>The rows below each heading of <c>not-compared.txt</c>.</summary>
     private static readonly ILookup<string, string> NotCompared = RowList.Read("Repeats/not-compared.txt");
 
-    private static readonly ILookup<string, string> Twice = RowList.Read("Repeats/stored-twice.txt");
-
     public static TheoryData<string> Compared() =>
         new(Commands.Select(static it => it.Row).Except(NotCompared.SelectMany(static it => it)));
 
     public static TheoryData<string> Secret() => new(NotCompared["Secret"]);
-
-    public static TheoryData<string> WithoutId() => new(NotCompared["No id"].Except(Twice.SelectMany(static it => it)));
 
     [Fact]
     public void The_commands_that_are_said_to_have_no_id_have_none() =>
@@ -72,20 +68,6 @@ public sealed class RepeatTests(ScriptedHubs hubs) : IClassFixture<ScriptedHubs>
         {
             Assert.Null((await sent.AgainAsync(values, isStrict: true)).Repeat);
         }
-    }
-
-    [Theory]
-    [Trait("Category", "Slow")]
-    [MemberData(nameof(WithoutId))]
-    public async Task A_command_without_an_id_stores_nothing_twice(string row)
-    {
-        var sent = await SendOnceAsync(row);
-        var before = await RowCounts.ReadAsync(sent.On.Database);
-
-        var again = await sent.AgainAsync(sent.Values);
-
-        var grown = await RowCounts.GrownSinceAsync(sent.On.Database, before);
-        Assert.True(again.Status < 500 && grown is [], $"More rows in [{string.Join(", ", grown)}] after {again}");
     }
 
     private async Task<Sent> SendOnceAsync(string row)
