@@ -20,10 +20,13 @@ it('sends a field that was put back after a lost answer', async () => {
   onTestFinished(() => page.unmount())
   await page.get('button').trigger('click')
 
-  for (const name of ['六部', '张伟']) {
+  for (const [name, was] of [
+    ['六部', '张伟'],
+    ['张伟', '六部'],
+  ]) {
     await page.get('input').setValue(name)
     await page.get('form').trigger('submit')
     await vi.runAllTimersAsync()
-    expect(sent.pop()).toEqual({ requestId: expect.any(String), name, reason: '' })
+    expect(sent.pop()).toEqual({ requestId: expect.any(String), name, reason: '', was: { name: was } })
   }
 })

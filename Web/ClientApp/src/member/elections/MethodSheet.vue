@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import ChoiceField from './ChoiceField.vue'
 import PeopleField from './PeopleField.vue'
 import { idsOf, type StepProps } from './step'
@@ -9,15 +10,24 @@ import { idsOf, type StepProps } from './step'
 const props = defineProps<StepProps>()
 const emit = defineEmits<{ close: [] }>()
 const { id, method, races } = props.view.election
+const edit = useEdit({
+  onPhones: 'elections.phones',
+  scrutineers: ['elections.pickScrutineers', (ids: string[]) => ids.map(nameOf)],
+})
 const onPhones = ref(props.view.phonesAllowed && !!method?.onPhones)
 const scrutineers = ref(method?.scrutineers ?? [])
 const candidates = races.flatMap((it) => [...it.candidates, ...it.elected, ...it.tied])
 
+edit.begin({ onPhones: method?.onPhones, scrutineers: idsOf(scrutineers.value) })
+
+function nameOf(member: string): string {
+  const known = [...scrutineers.value, ...(props.view.election.method?.scrutineers ?? [])]
+  return known.find((it) => it.member === member)?.name ?? '…'
+}
+
 async function save() {
-  await post(
-    '/api/elections/{id}/method',
-    { onPhones: onPhones.value, scrutineers: idsOf(scrutineers.value) },
-    { id },
+  await edit.save({ onPhones: onPhones.value, scrutineers: idsOf(scrutineers.value) }, (values, was) =>
+    post('/api/elections/{id}/method', { ...values, was }, { id }),
   )
   await props.reload()
   emit('close')

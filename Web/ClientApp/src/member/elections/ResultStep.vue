@@ -4,6 +4,7 @@ import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import SelectField from '@/member/dues/SelectField.vue'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import type { StepProps } from './step'
 
 /** The posts that the election gives, and how the new committee shares out its portfolios. */
@@ -21,7 +22,14 @@ const options = computed(() => [
   ...committee.value.map((it) => [it.member, it.name] as const),
 ])
 const shares = ref<typeof election.value.portfolios>()
-function edit() {
+const edit = useEdit({
+  portfolios: [
+    'elections.share',
+    (all: typeof election.value.portfolios) => all.map((it) => [term('role', it.role), nameOf(it.member)]),
+  ],
+})
+function open() {
+  edit.begin(election.value)
   shares.value = PORTFOLIOS.map((role) => ({
     role,
     member: election.value.portfolios.find((it) => it.role === role)?.member ?? '',
@@ -29,10 +37,8 @@ function edit() {
 }
 
 async function save() {
-  await post(
-    '/api/elections/{id}/portfolios',
-    { portfolios: shares.value!.filter((it) => it.member) },
-    { id: election.value.id },
+  await edit.save({ portfolios: shares.value!.filter((it) => it.member) }, (values, was) =>
+    post('/api/elections/{id}/portfolios', { ...values, was }, { id: election.value.id }),
   )
   await props.reload()
   shares.value = undefined
@@ -50,7 +56,7 @@ async function save() {
     type="button"
     class="button"
     data-testid="election-share"
-    @click="edit"
+    @click="open"
   >
     {{ t('elections.share') }}
   </button>

@@ -5,12 +5,13 @@ import type { DuesPolicy } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import FactList from '@/member/dues/FactList.vue'
 import Loaded from '@/member/dues/Loaded.vue'
-import { monthFromNow, rateText, useMoney } from '@/member/dues/money'
+import { yuan, monthFromNow, rateText, useMoney } from '@/member/dues/money'
 import MoneyField from '@/member/dues/MoneyField.vue'
 import MonthField from '@/member/dues/MonthField.vue'
 import TextField from '@/shared/pages/TextField.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useFigures } from '@/member/dues/useFigures'
+import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 import AccountFields from './AccountFields.vue'
 
 const AMOUNTS = [
@@ -27,6 +28,22 @@ const SWITCHES = ['yearly', 'foreign', 'abroadRests', 'retiredByBranch'] as cons
 
 const { t, date, month, accountName } = useMoney()
 const all = useFigures(() => get('/api/dues/policies'))
+const edit = useEdit(
+  {
+    ...fieldsUnder('funds.policy', [...NUMBERS.map(([key]) => key), ...SWITCHES]),
+    farmerFen: ['funds.policy.farmerFen', yuan],
+    leastFen: ['funds.policy.leastFen', yuan],
+    accounts: [
+      'funds.policy.accounts',
+      (rules: DuesPolicy['accounts']) =>
+        rules?.map((it) => [it.name || accountName(it.account), it.closed ? t('funds.policy.closed') : '']),
+    ],
+  },
+  async () => {
+    const { policies } = await get('/api/dues/policies')
+    return { ...policies.at(-1)!, version: policies.length }
+  },
+)
 const policy = ref<DuesPolicy>()
 const rate = ref<{ currency: string; month: string; millionths?: number }>()
 
@@ -37,7 +54,7 @@ async function save() {
       currency: rate.value.currency.toUpperCase(),
       millionths: rate.value.millionths!,
     })
-  else await post('/api/dues/policies', { policy: policy.value! })
+  else await edit.save(policy.value!, (values) => post('/api/dues/policies', { policy: values }))
   policy.value = rate.value = undefined
   await all.load()
 }
@@ -53,12 +70,12 @@ async function save() {
           class="button"
           data-testid="policy-new"
           @click="
-            policy = {
+            policy = edit.begin({
               ...data.policies.at(-1)!,
               version: data.policies.length,
               since: monthFromNow(1),
               source: '',
-            }
+            })
           "
         >
           {{ t('funds.policy.new') }}

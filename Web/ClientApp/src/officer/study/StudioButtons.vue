@@ -4,12 +4,18 @@ import { post } from '@/shared/api/http'
 import type { StudioRow } from '@/shared/api/schema'
 import ActButton from '@/shared/pages/ActButton.vue'
 import TextField from '@/shared/pages/TextField.vue'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 
 /** Corrects or removes a studio. */
 const props = defineProps<{ studio: StudioRow }>()
 const emit = defineEmits<{ done: [] }>()
 const seen = ({ name, about }: StudioRow) => ({ name, about })
+const edit = useEdit({ name: 'study.desk.studioName', about: 'study.desk.about' })
 const form = ref(seen(props.studio))
+const save = () =>
+  edit.save(form.value, (values, was) =>
+    post('/api/study/studios/{id}/correct', { ...values, was }, { id: props.studio.id }),
+  )
 </script>
 
 <template>
@@ -18,8 +24,8 @@ const form = ref(seen(props.studio))
       :label="$t('study.desk.editStudio')"
       :confirm="$t('act.save')"
       testid="studio-correct"
-      :run="() => post('/api/study/studios/{id}/correct', form, { id: studio.id })"
-      @open="form = seen(studio)"
+      :run="save"
+      @open="form = edit.begin(seen(studio))"
       @done="emit('done')"
     >
       <TextField v-model="form.name" :label="$t('study.desk.studioName')" />

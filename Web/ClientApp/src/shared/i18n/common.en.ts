@@ -25,6 +25,17 @@ const words: typeof zh = {
     waiting: '{n} waiting',
     replied: '{n} with a new reply',
   },
+  clash: {
+    title: 'Someone else changed this too',
+    lead: 'Your changes are not saved yet. Choose which version of each to keep.',
+    theirs: 'Saved by someone else',
+    mine: 'Mine',
+    save: 'Save as chosen',
+    back: 'Back to the form',
+    empty: '(empty)',
+    yes: 'Yes',
+    no: 'No',
+  },
   saving: {
     confirming: 'Checking whether it was saved',
     lost: 'The server has not answered. Trying again; nothing is saved twice.',

@@ -24,6 +24,17 @@ export default {
     waiting: '{n} 件等你',
     replied: '{n} 件有新答复',
   },
+  clash: {
+    title: '别人也修改了这些内容',
+    lead: '你的修改还没有保存。请逐项选择保留哪一个。',
+    theirs: '别人已保存的',
+    mine: '我填写的',
+    save: '按所选保存',
+    back: '返回修改',
+    empty: '（空）',
+    yes: '是',
+    no: '否',
+  },
   saving: {
     confirming: '正在确认是否已保存',
     lost: '没有收到服务器的回应，正在重试，不会重复保存。',

@@ -15,6 +15,7 @@ import { deviceStorage } from '@/shared/storage'
 import { useLive } from '@/shared/stores/live'
 import { OFFLINE_WEEK, useSession } from '@/shared/stores/session'
 import { useArrival } from './arrive'
+import ClashSheet from '@/shared/forms/edits/ClashSheet.vue'
 import CommandPrompts from './CommandPrompts.vue'
 import NavBar from './NavBar.vue'
 import { pageFault } from './pageFault'
@@ -115,6 +116,7 @@ watch(
     </div>
   </div>
   <CommandPrompts />
+  <ClashSheet />
 </template>
 
 <style scoped>

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
-import { post } from '@/shared/api/http'
+import { get, post } from '@/shared/api/http'
 import type { ActivityPage, HostUnit } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import TextField from '@/shared/pages/TextField.vue'
+import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 import UnitSelect from '../UnitSelect.vue'
 
 /** Proposes an activity to one of `units`, or changes `activity`. */
@@ -13,9 +14,30 @@ const KINDS = ['roadshow', 'matching', 'sharing', 'visit', 'aid', 'show', 'other
 const OPTIONS_MOST = 3
 const props = defineProps<{ units?: HostUnit[]; activity?: ActivityPage }>()
 const emit = defineEmits<{ close: []; saved: [id: string] }>()
-const { t } = useFormat()
+const { t, dayClock } = useFormat()
 // The page goes on reading while the sheet is open; what is saved names the plan that it began with.
 const was = props.activity
+const planOf = ({ revision, brief, about, place, options }: ActivityPage) => ({
+  ...brief,
+  version: revision,
+  about,
+  place,
+  options: options.map(({ title, startsAt, endsAt, places }) => ({ title, startsAt, endsAt, places })),
+})
+const edit = useEdit(
+  {
+    ...fieldsUnder('activity.fields', ['title', 'place', 'about']),
+    kind: ['activity.fields.kind', (it: string) => t(`activity.kinds.${it}`)],
+    membersOnly: 'activity.membersOnly',
+    options: [
+      'activity.fields.options',
+      (all: ActivityPage['options']) =>
+        all.map((it) => [it.title, dayClock(it.startsAt), dayClock(it.endsAt), it.places]),
+    ],
+  },
+  async () => planOf(await get('/api/activities/{id}', { id: was!.brief.id })),
+)
+if (was) edit.begin(planOf(was))
 const node = ref(props.units?.[0]?.id ?? '')
 const form = reactive({
   kind: was?.brief.kind ?? 'sharing',
@@ -42,7 +64,10 @@ async function save() {
       endsAt: fromField(to),
     })),
   }
-  if (was) await post('/api/activities/{id}', { revision: was.revision, plan }, { id: was.brief.id })
+  if (was)
+    await edit.save({ ...plan, version: was.revision }, ({ version, ...plan }) =>
+      post('/api/activities/{id}', { revision: version, plan }, { id: was.brief.id }),
+    )
   emit('saved', was?.brief.id ?? (await post('/api/activities', { node: node.value, plan })).id)
   emit('close')
 }

@@ -62,6 +62,7 @@ export default {
     place: 'Place',
     about: 'About',
     who: 'Who can come',
+    options: 'Times and places',
     option: 'Task or time {n}',
     from: 'Begins',
     to: 'Ends',

@@ -62,6 +62,7 @@ export default {
     place: '地点',
     about: '说明',
     who: '谁能参加',
+    options: '时间和名额',
     option: '任务或场次 {n}',
     from: '开始',
     to: '结束',

@@ -7,6 +7,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import TextField from '@/shared/pages/TextField.vue'
 import { usePaged } from '@/shared/reading/usePaged'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import PositionFields from './PositionFields.vue'
 import { useVenueWords } from './useVenueWords'
 
@@ -19,15 +20,21 @@ const { word, items, refusal, load } = usePaged(
   { key: () => props.node },
 )
 const data = computed(() => items.value?.[0])
+const edit = useEdit({
+  address: 'venues.circle.address',
+  position: ['venues.fields.position', (it: Coordinates) => `${it.longitude}, ${it.latitude}`],
+})
 const place = ref<{ id: string; name: string; address: string; position: Partial<Coordinates> }>()
 const policy = reactive({ open: false, metres: 1000, source: '' })
 
-function edit({ id, name, address, position }: CircleUnit) {
-  place.value = { id, name, address: address ?? '', position: { ...position } }
+function open({ id, name, address, position }: CircleUnit) {
+  place.value = edit.begin({ id, name, address: address ?? '', position: { ...position } })
 }
 async function savePlace() {
   const { id, address, position } = place.value!
-  await post('/api/nodes/{id}/registered-place', { address, position: position as Coordinates }, { id })
+  await edit.save({ address, position: position as Coordinates }, (values, was) =>
+    post('/api/nodes/{id}/registered-place', { ...values, was }, { id }),
+  )
   place.value = undefined
   await load()
 }
@@ -78,7 +85,7 @@ async function savePolicy() {
           <p v-if="it.nearest" class="small quiet">
             {{ t('venues.nearest', { name: it.nearest.name, far: distance(it.nearest.metres) }) }}
           </p>
-          <button type="button" class="button slim soft" @click="edit(it)">
+          <button type="button" class="button slim soft" @click="open(it)">
             {{ t('venues.circle.place') }}
           </button>
         </li>

@@ -1,12 +1,14 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import { useRouter } from 'vue-router'
-import { post } from '@/shared/api/http'
+import { get, post } from '@/shared/api/http'
 import type { Coordinates, HostUnit, VenuePlan, VenueView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import Hours from '../Hours.vue'
 import TextField from '@/shared/pages/TextField.vue'
+import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
+import { clockOfMinutes } from '@/later/services/minutes'
 import UnitSelect from '../UnitSelect.vue'
 import PositionFields from './PositionFields.vue'
 
@@ -16,6 +18,20 @@ const emit = defineEmits<{ close: [] }>()
 const { t } = useFormat()
 const router = useRouter()
 const { venue } = { ...props }
+const edit = useEdit(
+  {
+    ...fieldsUnder('venues.fields', ['name', 'address', 'phone', 'seats', 'daysOff', 'approves']),
+    kind: ['venues.fields.kind', (it: string) => t(`venues.kinds.${it}`)],
+    opens: ['venues.fields.opens', clockOfMinutes],
+    closes: ['venues.fields.closes', clockOfMinutes],
+    position: ['venues.fields.position', (it: Coordinates) => `${it.longitude}, ${it.latitude}`],
+  },
+  async () => {
+    const { version, plan } = await get('/api/venues/{id}', { id: venue!.id })
+    return { ...plan, version }
+  },
+)
+if (venue) edit.begin(venue.plan)
 const node = ref(props.units?.[0]?.id ?? '')
 const position = ref<Partial<Coordinates>>({ ...venue?.plan.position })
 const form = reactive<Omit<VenuePlan, 'position'>>({
@@ -34,7 +50,9 @@ const form = reactive<Omit<VenuePlan, 'position'>>({
 async function send() {
   const plan = { ...form, position: position.value as Coordinates }
   if (venue) {
-    await post('/api/venues/{id}', { version: venue.version, plan }, { id: venue.id })
+    await edit.save({ ...plan, version: venue.version }, ({ version, ...plan }) =>
+      post('/api/venues/{id}', { version, plan }, { id: venue.id }),
+    )
     return emit('close')
   }
   const { id } = await post('/api/venues', { node: node.value, plan })

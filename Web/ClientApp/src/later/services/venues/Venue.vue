@@ -75,7 +75,7 @@ const facts = computed(() => {
         </button>
         <RefusalNote :refusal="fault" />
         <p v-if="data.keeps" class="row">
-          <button type="button" class="button slim" @click="sheet = 'change'">
+          <button type="button" class="button slim" data-testid="venue-edit" @click="sheet = 'change'">
             {{ t('venues.change') }}
           </button>
           <button type="button" class="button slim soft" data-testid="venue-close" @click="sheet = 'close'">

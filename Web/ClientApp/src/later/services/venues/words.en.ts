@@ -63,6 +63,8 @@ const words: typeof zh = {
     closes: 'Closes',
     daysOff: 'Open on days off',
     approves: 'Bookings need approval',
+    kind: 'Kind',
+    position: 'Coordinates',
     system: 'Coordinate system',
     longitude: 'Longitude',
     latitude: 'Latitude',

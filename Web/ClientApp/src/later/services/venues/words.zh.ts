@@ -61,6 +61,8 @@ export default {
     closes: '关门',
     daysOff: '休息日也开放',
     approves: '预订需要审批',
+    kind: '类型',
+    position: '经纬度',
     system: '坐标系',
     longitude: '经度',
     latitude: '纬度',

@@ -1,19 +1,26 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { post } from '@/shared/api/http'
+import { get, post } from '@/shared/api/http'
 import type { KeptColumnsKeeper, KeptValue } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 
 /** Corrects or drops one member's value, or renames or drops its whole column. */
 const props = defineProps<{ member: string; value: KeptValue; keeper: KeptColumnsKeeper }>()
 const emit = defineEmits<{ changed: []; close: [] }>()
 const step = ref<'value' | 'rename' | 'drop'>('value')
 const heading = props.value.heading
-const text = ref(props.value.text)
+const edit = useEdit({ text: [() => heading] }, async () => {
+  const { values } = await get('/api/members/{id}/columns', { id: props.member })
+  return { text: values.find((it) => it.heading === heading)?.text }
+})
+const text = ref(edit.begin(props.value).text)
 const renamed = ref(heading)
 
 async function saveValue() {
-  await post('/api/members/{id}/columns', { heading, text: text.value }, { id: props.member })
+  await edit.save({ heading, text: text.value }, (values, was) =>
+    post('/api/members/{id}/columns', { ...values, was }, { id: props.member }),
+  )
   emit('changed')
 }
 async function saveColumn() {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, watch, type Ref } from 'vue'
+import { nextTick, ref, watch } from 'vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useForm } from '@/shared/forms/useForm'
 import { readMembers, type Run, type VirtualMember, type VirtualView } from './api'
@@ -7,31 +7,38 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
 import { inNameOrder } from '@/shared/pages/people'
+import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 import CountyPicker from './CountyPicker.vue'
 
 /** For who leads: what it is called, how people join, who summons, which county, and handing the post over. */
 const props = defineProps<{ view: VirtualView; run: Run }>()
 const { t } = useFormat()
 const session = useSession()
-const name = ref('')
-const topic = ref('')
-const about = ref('')
-const open = ref(false)
-const summons = ref(true)
+const edit = useEdit({
+  ...fieldsUnder('virtual', ['name', 'topic', 'about', 'memberSummons']),
+  openJoining: 'virtual.joinOpen',
+})
+const settingsOf = ({ name, topic, about, openJoining, memberSummons }: VirtualView) => ({
+  name,
+  topic,
+  about,
+  openJoining,
+  memberSummons,
+})
+const form = ref(edit.begin(settingsOf(props.view)))
+const refill = () => (form.value = edit.begin(settingsOf(props.view)))
 const county = ref('')
 const word = ref('')
 const found = ref<VirtualMember[]>()
 
-// Field by field: the view is read again whenever somebody joins, which must not undo what is being typed.
-function follow<T>(field: Ref<T>, stored: () => T) {
-  watch([stored, () => props.view.id], () => (field.value = stored()), { immediate: true })
-}
-follow(name, () => props.view.name)
-follow(topic, () => props.view.topic)
-follow(about, () => props.view.about)
-follow(open, () => props.view.openJoining)
-follow(summons, () => props.view.memberSummons)
-follow(county, () => props.view.county?.node ?? '')
+// The view is read again whenever somebody joins, which must not undo what is being typed.
+watch(
+  () => props.view,
+  (view, before) => (view.id !== before.id || !edit.isChanged(form.value)) && refill(),
+)
+watch([() => props.view.county?.node, () => props.view.id], ([node]) => (county.value = node ?? ''), {
+  immediate: true,
+})
 
 const {
   busy,
@@ -47,13 +54,11 @@ const {
 } = useForm(async () => {
   const moved = county.value !== (props.view.county?.node ?? '')
   const to = county.value || undefined
-  await props.run('settings', {
-    name: name.value,
-    topic: topic.value,
-    about: about.value,
-    openJoining: open.value,
-    memberSummons: summons.value,
-  })
+  const sent = { ...form.value }
+  await edit.save(sent, (values, was) => props.run('settings', { ...values, was }))
+  edit.begin(sent)
+  await nextTick()
+  if (!edit.isChanged(form.value)) refill()
   if (moved) await props.run('county', { county: to, reason: '' })
 })
 const look = () =>
@@ -73,17 +78,19 @@ const offer = (member?: string) =>
     <summary data-testid="virtual-settings">{{ t('virtual.settings') }}</summary>
     <form :ref="attach" class="stack" @submit.prevent="save">
       <label class="field">
-        <span>{{ t('virtual.name') }}</span><input v-model="name" class="input" required />
+        <span>{{ t('virtual.name') }}</span><input v-model="form.name" class="input" required />
       </label>
       <label class="field">
-        <span>{{ t('virtual.topic') }}</span><input v-model="topic" class="input" required />
+        <span>{{ t('virtual.topic') }}</span><input v-model="form.topic" class="input" required />
       </label>
       <label class="field">
-        <span>{{ t('virtual.about') }}</span><textarea v-model="about" class="input" rows="2" />
+        <span>{{ t('virtual.about') }}</span><textarea v-model="form.about" class="input" rows="2" />
       </label>
-      <label class="row check"><input v-model="open" type="checkbox" />{{ t('virtual.joinOpen') }}</label>
       <label class="row check"
-        ><input v-model="summons" type="checkbox" data-testid="settings-summons" />{{
+        ><input v-model="form.openJoining" type="checkbox" />{{ t('virtual.joinOpen') }}</label
+      >
+      <label class="row check"
+        ><input v-model="form.memberSummons" type="checkbox" data-testid="settings-summons" />{{
           t('virtual.memberSummons')
         }}</label
       >

@@ -4,11 +4,19 @@ import { post } from '@/shared/api/http'
 import type { BaseView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 
 /** Edits a training base, or creates one for `node`. */
 const props = defineProps<{ node: string; base?: BaseView }>()
 const emit = defineEmits<{ close: []; saved: [] }>()
 const { t } = useFormat()
+const edit = useEdit({
+  name: 'training.fields.title',
+  address: 'training.base.address',
+  about: 'training.base.about',
+  hosts: 'training.base.hostLines',
+})
+if (props.base) edit.begin(props.base)
 const form = reactive({
   name: props.base?.name ?? '',
   address: props.base?.address ?? '',
@@ -18,7 +26,10 @@ const form = reactive({
 
 async function save() {
   const body = { ...form, hosts: form.hosts.split('\n').filter((it) => it.trim()) }
-  if (props.base) await post('/api/training/bases/{id}', body, { id: props.base.id })
+  if (props.base)
+    await edit.save(body, (values, was) =>
+      post('/api/training/bases/{id}', { ...values, was }, { id: props.base!.id }),
+    )
   else await post('/api/nodes/{id}/training/bases', body, { id: props.node })
   emit('saved')
   emit('close')

@@ -54,7 +54,7 @@ const cancel = (id: string) => act(() => post('/api/training/visits/{id}/cancel'
         <button type="button" class="button slim" data-testid="visit-add" @click="sheet = 'visit'">
           {{ t('training.base.addVisit') }}
         </button>
-        <button type="button" class="button slim" @click="sheet = 'base'">
+        <button type="button" class="button slim" data-testid="base-edit" @click="sheet = 'base'">
           {{ t('training.desk.edit') }}
         </button>
         <ActButton :label="t('training.base.remove')" testid="base-remove" :run="remove">

@@ -4,7 +4,8 @@ import type { MessagesPolicyView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
-import { setMessagePolicy } from './api'
+import { useEdit } from '@/shared/forms/edits/useEdit'
+import { readMessagePolicy, setMessagePolicy } from './api'
 
 /** What messages to phones may do: the secretary of the topmost organisation decides, the others see it. */
 const props = defineProps<{ outside: MessagesPolicyView }>()
@@ -28,7 +29,19 @@ const linesOf = ({
 /** Decided, and still to come. */
 const next = computed(() => props.outside.next.version !== props.outside.policy.version && props.outside.next)
 
+const edit = useEdit(
+  {
+    topic: 'operate.policy.topic',
+    founded: 'operate.policy.foundedField',
+    sms: 'operate.policy.smsField',
+    proofMonths: 'operate.policy.proofField',
+    outsideDays: 'operate.policy.outsideField',
+    factorOver: 'operate.policy.factorField',
+  },
+  async () => (await readMessagePolicy()).next,
+)
 const form = ref<{
+  version: number
   topic: boolean
   founded: number
   sms: number | ''
@@ -40,8 +53,11 @@ const form = ref<{
   day: string
 }>()
 function open() {
-  const { topic, founded, sms, proofMonths, outsideDays, factorOver } = props.outside.next
+  const { version, topic, founded, sms, proofMonths, outsideDays, factorOver } = edit.begin(
+    props.outside.next,
+  )
   form.value = {
+    version,
     topic,
     founded,
     sms: sms ?? '',
@@ -54,21 +70,9 @@ function open() {
   }
 }
 async function decide() {
-  const { topic, founded, sms, proofMonths, outsideDays, factorOver, reason, source, day } = form.value!
+  const { sms, day, ...typed } = form.value!
   const since = new Date(`${day}T00:00`).getTime()
-  const version = props.outside.next.version
-  await setMessagePolicy({
-    version,
-    topic,
-    founded,
-    sms: sms === '' ? undefined : sms,
-    proofMonths,
-    outsideDays,
-    factorOver,
-    reason,
-    source,
-    since,
-  })
+  await edit.save({ ...typed, sms: sms === '' ? undefined : sms, since }, setMessagePolicy)
   form.value = undefined
   emit('change')
 }

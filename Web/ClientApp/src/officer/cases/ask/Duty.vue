@@ -8,17 +8,26 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useGet } from '@/shared/reading/useGet'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 
 /** When the whole desk is alerted of a question, and who is outside those hours. */
 const { t, date } = useFormat()
 const { data, refusal, load } = useGet('/api/desk-duty')
 const rota = ref<{ desk: DeskRota; officers: string[] }>()
+const edit = useEdit({
+  officers: [
+    'ask.duty.rota',
+    (ids: string[]) => ids.map((id) => rota.value?.desk.officers.find((it) => it.member === id)?.name),
+  ],
+})
 const hours = ref<DeskHours & { starts: string; source: string }>()
 const span = ({ opens, closes }: DeskHours) => t('ask.duty.span', { opens, closes })
 
 async function save() {
   await (rota.value
-    ? post('/api/nodes/{id}/desk-rota', { officers: rota.value.officers }, { id: rota.value.desk.node })
+    ? edit.save({ officers: rota.value.officers }, (values, was) =>
+        post('/api/nodes/{id}/desk-rota', { ...values, was }, { id: rota.value!.desk.node }),
+      )
     : post('/api/desk-duty/hours', hours.value!))
   rota.value = hours.value = undefined
   await load()
@@ -42,7 +51,7 @@ async function save() {
             type="button"
             class="button slim"
             data-testid="rota-set"
-            @click="rota = { desk, officers: [...new Set(desk.weeks.map((it) => it.member))] }"
+            @click="rota = edit.begin({ desk, officers: [...new Set(desk.weeks.map((it) => it.member))] })"
           >
             {{ t('ask.duty.rota') }}
           </button>

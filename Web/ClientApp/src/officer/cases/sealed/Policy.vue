@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { post } from '@/shared/api/http'
+import { get, post } from '@/shared/api/http'
 import type { DisclosurePolicy } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
@@ -10,17 +10,22 @@ import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useGet } from '@/shared/reading/useGet'
+import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 import Quarters from './Quarters.vue'
 
 /** How often reports are delivered and how long they are kept. */
 const HOURS = [1, 2, 3, 4, 6, 8, 12, 24]
 const { t, date } = useFormat()
 const { data, refusal, load } = useGet('/api/disclosure-policy')
+const edit = useEdit(
+  fieldsUnder('sealed', ['hours', 'years']),
+  async () => (await get('/api/disclosure-policy')).policy,
+)
 const form = ref<DisclosurePolicy>()
 const tomorrow = toField(serverNow() + 86_400_000).slice(0, 10)
 
 async function save() {
-  await post('/api/disclosure-policy', form.value!)
+  await edit.save(form.value!, (values) => post('/api/disclosure-policy', values))
   form.value = undefined
   await load()
 }
@@ -42,7 +47,7 @@ async function save() {
           <button
             type="button"
             class="button slim"
-            @click="form = { ...data.policy, reason: '', source: '', since: tomorrow }"
+            @click="form = edit.begin({ ...data.policy, reason: '', source: '', since: tomorrow })"
           >
             {{ t('sealed.amend') }}
           </button>

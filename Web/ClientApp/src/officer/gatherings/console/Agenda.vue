@@ -9,12 +9,14 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Gists from '@/member/gatherings/agenda/Gists.vue'
 import Observers from '@/member/gatherings/agenda/Observers.vue'
 import AgendaEditor from '@/officer/gatherings/summon/AgendaEditor.vue'
+import { useAgendaEdit } from '@/officer/gatherings/plans/useAgendaEdit'
 import Chair from './Chair.vue'
 import type { ConsoleView } from './useConsole'
 
 /** The meeting item by item, with the gist of each. */
 const props = defineProps<{ view: ConsoleView; live: boolean }>()
 const { id, brief, counts, proceedings, chairs, load } = props.view
+const edit = useAgendaEdit(id)
 const editing = ref<AgendaItem[]>()
 const refusal = ref<Refusal>()
 
@@ -40,7 +42,7 @@ async function resumeRecording(): Promise<void> {
 }
 
 async function save() {
-  await post('/api/gatherings/{id}/agenda', { items: editing.value! }, { id })
+  await edit.save(editing.value!)
   editing.value = undefined
   await load()
 }
@@ -54,7 +56,7 @@ async function save() {
         type="button"
         class="button bare slim"
         data-testid="agenda-edit"
-        @click="editing = proceedings.agenda"
+        @click="editing = edit.begin(proceedings.agenda)"
       >
         {{ $t('agenda.edit') }}
       </button>

@@ -13,6 +13,8 @@ const props = defineProps<{ view: ConsoleView }>()
 const emit = defineEmits<{ close: [] }>()
 const { id, brief, proceedings, chairing, room } = props.view
 const chair = ref(room.me)
+// Only a role that is changed here is sent: somebody else may be changing the other.
+const start = { ...proceedings.value }
 const recorder = ref(proceedings.value.recorder)
 const lecturer = ref(proceedings.value.lecturer)
 
@@ -33,8 +35,9 @@ function choices(named: NamedPerson | undefined, guests: boolean) {
 }
 
 async function save() {
-  await post('/api/gatherings/{id}/recorder', { member: recorder.value?.member }, { id })
-  if (lecturer.value?.member !== proceedings.value.lecturer?.member)
+  if (recorder.value?.member !== start.recorder?.member)
+    await post('/api/gatherings/{id}/recorder', { member: recorder.value?.member }, { id })
+  if (lecturer.value?.member !== start.lecturer?.member)
     await post('/api/gatherings/{id}/lecturer', { member: lecturer.value?.member }, { id })
   if (chair.value !== room.me) await post('/api/gatherings/{id}/chair', { member: chair.value }, { id })
   await props.view.load()

@@ -5,6 +5,7 @@ import { post } from '@/shared/api/http'
 import type { AgendaItem, MeetingPlanView, Recurrence } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useAgendaEdit } from './useAgendaEdit'
 import NewTime from './NewTime.vue'
 import StartNow from './StartNow.vue'
 
@@ -14,17 +15,18 @@ const { t } = useFormat()
 const { id } = props.plan.brief
 const sheet = ref<string>()
 const actions = computed(() => ['agenda', 'move', ...(props.plan.series.length ? [] : ['repeat']), 'cancel'])
+const edit = useAgendaEdit(id)
 const items = ref<AgendaItem[]>([])
 const series = ref({ every: 'monthly' as Recurrence, times: 6 })
 const cancellation = ref({ reason: '', following: false })
 
 function open(action: string) {
-  items.value = props.plan.agenda.map((item) => ({ ...item }))
+  items.value = edit.begin(props.plan.agenda)
   sheet.value = action
 }
 const close = () => (sheet.value = undefined)
 const done = () => props.reload().then(close)
-const saveAgenda = () => post('/api/gatherings/{id}/agenda', { items: items.value }, { id }).then(done)
+const saveAgenda = () => edit.save(items.value).then(done)
 const repeat = () => post('/api/gatherings/{id}/series', series.value, { id }).then(done)
 const cancel = () => post('/api/gatherings/{id}/cancel', cancellation.value, { id }).then(done)
 </script>

@@ -7,23 +7,24 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 
 /** Moves a planned meeting to another time or place. */
 const props = defineProps<{ brief: Brief; place: string }>()
 const emit = defineEmits<{ close: [] }>()
-const { t } = useFormat()
-const time = ref(toField(props.brief.opensAt))
+const { t, dayClock } = useFormat()
+const edit = useEdit({ opensAt: ['plans.move.time', dayClock], place: 'plans.move.place' })
+const start = edit.begin({ opensAt: props.brief.opensAt, place: props.place })
+const time = ref(toField(start.opensAt))
 const newPlace = ref(props.place)
 // The field drops seconds, which must not count as a change of time.
 const opensAt = computed(() =>
-  time.value === toField(props.brief.opensAt) ? props.brief.opensAt : fromField(time.value),
+  time.value === toField(start.opensAt) ? start.opensAt : fromField(time.value),
 )
 
 async function save() {
-  await post(
-    '/api/gatherings/{id}/time',
-    { opensAt: opensAt.value, place: newPlace.value },
-    { id: props.brief.id },
+  await edit.save({ opensAt: opensAt.value, place: newPlace.value }, (values, was) =>
+    post('/api/gatherings/{id}/time', { ...values, was }, { id: props.brief.id }),
   )
   emit('close')
 }

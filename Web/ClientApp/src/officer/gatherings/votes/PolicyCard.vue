@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { post } from '@/shared/api/http'
+import { get, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useGet } from '@/shared/reading/useGet'
+import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 
 /** The meeting policy and its versions. The root's secretary can change it. */
 const SWITCHES = [
@@ -16,10 +17,23 @@ const SWITCHES = [
 const DEFAULT_GRACE_MINUTES = 3
 const { t, date } = useFormat()
 const { data, load } = useGet('/api/meeting-policy')
+const edit = useEdit(
+  {
+    ...Object.fromEntries(SWITCHES.map((it) => [it, `votes.policy.${it}.name`])),
+    ...fieldsUnder('votes.policy', ['logYears', 'graceMinutes']),
+    notApproving: [
+      'votes.policy.notApproving',
+      (ids: string[]) => data.value?.committees.filter((it) => ids.includes(it.id)).map((it) => it.name),
+    ],
+  },
+  async () => {
+    const { version, policy } = draft(await get('/api/meeting-policy'))
+    return { ...policy, version }
+  },
+)
 const form = ref<ReturnType<typeof draft>>()
 
-function draft() {
-  const { versions, policy, today } = data.value!
+function draft({ versions, policy, today } = data.value!) {
   return {
     version: versions.length,
     policy: { graceMinutes: DEFAULT_GRACE_MINUTES, ...(versions[0]?.policy ?? policy) },
@@ -29,8 +43,15 @@ function draft() {
   }
 }
 
+function open() {
+  form.value = { ...draft(), policy: edit.begin(draft().policy) }
+}
+
 async function save() {
-  await post('/api/meeting-policy', form.value!)
+  const { version, policy, ...grounds } = form.value!
+  await edit.save({ ...policy, version }, ({ version, ...policy }) =>
+    post('/api/meeting-policy', { ...grounds, version, policy }),
+  )
   await load()
   form.value = undefined
 }
@@ -62,7 +83,7 @@ async function save() {
       {{ it.reason }}
     </p>
     <p v-if="data.maySet">
-      <button type="button" class="button slim" data-testid="policy-edit" @click="form = draft()">
+      <button type="button" class="button slim" data-testid="policy-edit" @click="open">
         {{ t('votes.policy.change') }}
       </button>
     </p>

@@ -7,6 +7,7 @@ import type { NodeKind, TreeNode } from '@/officer/organisation/tree/api'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import NodePicker from '@/officer/organisation/tree/NodePicker.vue'
+import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 
 /** Registers an enterprise, or changes what is on record of one. */
 const props = defineProps<{ enterprise?: Enterprise }>()
@@ -14,6 +15,12 @@ const emit = defineEmits<{ close: []; done: [] }>()
 const COVERS: readonly NodeKind[] = ['committee', 'generalBranch', 'branch', 'jointBranch', 'cluster', 'grid']
 const { t } = useFormat()
 const router = useRouter()
+const edit = useEdit({
+  ...fieldsUnder('enterprise.field', ['name', 'region', 'industry', 'staff']),
+  kind: ['coverage.kindLabel', (it: string) => t(`coverage.kind.${it}`)],
+  large: 'coverage.kind.large',
+})
+if (props.enterprise) edit.begin(props.enterprise)
 const name = ref(props.enterprise?.name ?? '')
 const region = ref(props.enterprise?.region ?? '')
 const industry = ref(props.enterprise?.industry ?? '')
@@ -32,7 +39,8 @@ async function submit() {
     large: large.value,
   }
   if (props.enterprise) {
-    await changeEnterprise(props.enterprise.id, 'amend', fields)
+    const { id } = props.enterprise
+    await edit.save(fields, (values, was) => changeEnterprise(id, 'amend', { ...values, was }))
   } else {
     const { id } = await registerEnterprise({ ...fields, node: node.value!.id })
     await router.push(`/org/enterprises/${id}`)

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { post } from '@/shared/api/http'
-import { isDoubtful, refusalOf } from '@/shared/api/refusal'
+import { get, post } from '@/shared/api/http'
+import { onlyChanged } from '@/shared/forms/edits/values'
 import type { Category, MemberFileView, Relation, RosterOutcome } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import ActButton from '@/shared/pages/ActButton.vue'
 import TextField from '@/shared/pages/TextField.vue'
+import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 import { today } from './today'
 
 /** Edits a person in place. Only what differs is sent, so another officer's edit of another field survives. */
@@ -23,43 +24,40 @@ const CATEGORIES: Category[] = [
 ]
 const RELATIONS: Relation[] = ['registered', 'temporaryLetter', 'activityCard', 'pocket', 'unknown']
 
-const stored = computed(() => ({
-  name: props.file.person.name,
-  phone: props.file.phone ?? '',
-  joined: props.file.joinedOn ?? '',
-  department: props.file.department ?? '',
-  category: props.file.person.category,
-  relation: props.file.person.relation,
-}))
-const typed = ref({ ...stored.value })
-const reason = ref('')
-/** Fields that may be stored with another value, because their answer was lost. */
-const inDoubt = ref<string[]>([])
-const edits = computed(() =>
-  Object.fromEntries(
-    Object.entries(typed.value).filter(
-      ([field, value]) =>
-        inDoubt.value.includes(field) || value !== stored.value[field as keyof typeof typed.value],
-    ),
-  ),
+const valuesOf = (file: MemberFileView) => ({
+  name: file.person.name,
+  phone: file.phone ?? '',
+  joined: file.joinedOn ?? '',
+  department: file.department ?? '',
+  category: file.person.category,
+  relation: file.person.relation,
+})
+const edit = useEdit(
+  {
+    ...fieldsUnder('roll.kinds', ['name', 'phone', 'joined', 'department']),
+    category: ['roll.kinds.category', (it: string) => term('category', it)],
+    relation: ['roll.kinds.relation', (it: string) => term('relation', it)],
+  },
+  async () => valuesOf(await get('/api/members/{id}/file', { id: props.file.person.member })),
 )
-const changesVotes = computed(() => 'category' in edits.value || 'relation' in edits.value)
+const stored = ref(valuesOf(props.file))
+const typed = ref(valuesOf(props.file))
+const reason = ref('')
+const changesVotes = computed(
+  () => typed.value.category !== stored.value.category || typed.value.relation !== stored.value.relation,
+)
 const categories = computed(() => new Set([...CATEGORIES, stored.value.category ?? 'full']))
 
 function begin() {
-  typed.value = { ...stored.value }
+  stored.value = valuesOf(props.file)
+  typed.value = edit.begin(stored.value)
   reason.value = ''
-  inDoubt.value = []
 }
-async function save() {
-  const asked = { ...edits.value, reason: reason.value }
-  try {
+const save = () =>
+  edit.save(typed.value, async (values, was) => {
+    const asked = { ...onlyChanged(values, was!), reason: reason.value }
     emit('done', await post('/api/members/{id}/edit', asked, { id: props.file.person.member }))
-  } catch (error) {
-    if (isDoubtful(refusalOf(error))) inDoubt.value = Object.keys(asked)
-    throw error
-  }
-}
+  })
 </script>
 
 <template>
@@ -81,7 +79,9 @@ async function save() {
     <TextField
       v-model="typed.phone"
       :label="t('roll.kinds.phone')"
-      :hint="'phone' in edits && !file.person.notJoined ? t('members.edit.phoneInUse') : undefined"
+      :hint="
+        typed.phone !== stored.phone && !file.person.notJoined ? t('members.edit.phoneInUse') : undefined
+      "
       optional
       autocomplete="off"
       testid="edit-phone"

@@ -6,17 +6,21 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useGet } from '@/shared/reading/useGet'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 
 /** What on a member's file decides how they sign in. */
 const props = defineProps<{ person: MemberLine }>()
 const id = props.person.member
 const { data, refusal, load } = useGet('/api/members/{id}/account', () => ({ id }))
+const edit = useEdit({ staffNumber: 'members.staff.title' })
 const typed = ref<string>()
 const removing = ref(false)
 const remove = () => post('/api/members/{id}/factors/remove', {}, { id }).then(() => load())
 
 async function save() {
-  await post('/api/members/{id}/staff-number', { staffNumber: typed.value ?? '' }, { id })
+  await edit.save({ staffNumber: typed.value ?? '' }, (values, was) =>
+    post('/api/members/{id}/staff-number', { ...values, was }, { id }),
+  )
   typed.value = undefined
   await load()
 }
@@ -35,7 +39,7 @@ async function save() {
         type="button"
         class="button slim"
         data-testid="staff-change"
-        @click="typed = data.staffNumber.text ?? ''"
+        @click="typed = edit.begin({ staffNumber: data.staffNumber.text ?? '' }).staffNumber"
       >
         {{ $t('members.staff.change') }}
       </button>

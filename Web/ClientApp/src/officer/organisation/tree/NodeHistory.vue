@@ -8,6 +8,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import PaperFields from './PaperFields.vue'
 
 /** What happened to a node and to those that went up in it, newest first. */
@@ -31,11 +32,14 @@ const {
 
 watch(() => props.version, load)
 
+const edit = useEdit({ paper: 'tree.paper.correct' })
 const correcting = ref<{ change: number; paper: NodePaper }>()
 const correct = (it: NodeChange) =>
-  (correcting.value = { change: it.seq, paper: { day: it.paperDay, number: it.paperNumber } })
+  (correcting.value = edit.begin({ change: it.seq, paper: { day: it.paperDay, number: it.paperNumber } }))
 async function save() {
-  await post('/api/org/nodes/{id}/paper', correcting.value!, { id: props.id })
+  await edit.save(correcting.value!, (values, was) =>
+    post('/api/org/nodes/{id}/paper', { ...values, was }, { id: props.id }),
+  )
   correcting.value = undefined
   await load()
 }

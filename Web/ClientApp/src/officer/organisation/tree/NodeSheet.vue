@@ -17,6 +17,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import NodePicker from './NodePicker.vue'
 import PaperFields from './PaperFields.vue'
 import TooLong from '@/shared/components/TooLong.vue'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 
 /** The form of one change, with what it carries along told before it is done. */
 const props = defineProps<{ verb: NodeVerb | 'found'; place: TreePlace }>()
@@ -26,7 +27,8 @@ const { t, term, count } = useFormat()
 const node = computed(() => props.place.node)
 const kinds = kindsBelow(props.place.node.kind)
 const kind = ref<NodeKind>(kinds[0] ?? 'branch')
-const name = ref(props.verb === 'rename' ? props.place.node.name : '')
+const edit = useEdit({ name: 'tree.form.name' })
+const name = ref(props.verb === 'rename' ? edit.begin(props.place.node).name : '')
 const region = ref('')
 const target = shallowRef<TreeNode>()
 const clear = ref(false)
@@ -80,7 +82,9 @@ function send() {
         region: region.value.trim(),
       })
     case 'rename':
-      return changeNode(id, 'rename', { name: name.value.trim() })
+      return edit.save({ name: name.value.trim() }, (values, was) =>
+        changeNode(id, 'rename', { ...values, was }),
+      )
     case 'move':
       return changeNode(id, 'move', { parent: to, paper: paper.value })
     case 'merge':
@@ -94,7 +98,7 @@ function send() {
 
 async function submit() {
   const ack = await send()
-  emit('done', props.verb === 'dissolve' && empty.value ? node.value.parent : ack.id)
+  emit('done', props.verb === 'dissolve' && empty.value ? node.value.parent : ack?.id)
 }
 
 const cap = (word: string) => word.charAt(0).toUpperCase() + word.slice(1)

@@ -6,6 +6,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useCommand } from '@/shared/forms/useCommand'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import ContactSheet from './ContactSheet.vue'
 import LinkSheet from './LinkSheet.vue'
 import ServiceSheet from './ServiceSheet.vue'
@@ -21,8 +22,13 @@ const sheet = shallowRef<
   | { is: 'link'; contact: AgencyContact }
   | { is: 'rename' | 'remove' }
 >()
+const edit = useEdit({ name: 'agencies.name' })
 const name = ref(props.agency.name)
 
+function open(is: 'service' | 'contact' | 'rename' | 'remove') {
+  name.value = edit.begin(props.agency).name
+  sheet.value = { is }
+}
 function done() {
   sheet.value = undefined
   emit('changed')
@@ -32,6 +38,10 @@ const change = (asked: Omit<ChangeAgency, 'requestId'>) => async () => {
   done()
 }
 const { refusal, submit: moveUp } = useCommand(change({ movesUp: true }))
+const rename = () =>
+  edit
+    .save({ name: name.value }, (values, was) => post('/api/agencies/{id}', { ...values, was }, { id }))
+    .then(done)
 </script>
 
 <template>
@@ -85,7 +95,7 @@ const { refusal, submit: moveUp } = useCommand(change({ movesUp: true }))
           type="button"
           class="button soft slim"
           :data-testid="`agency-${is}`"
-          @click="sheet = { is }"
+          @click="open(is)"
         >
           {{ t(`agencies.do.${is}`) }}
         </button>
@@ -109,7 +119,7 @@ const { refusal, submit: moveUp } = useCommand(change({ movesUp: true }))
       :title="agency.name"
       :confirm="t(`agencies.do.${sheet.is}`)"
       testid="agency-change"
-      :run="change({ name, removed: sheet.is === 'remove' })"
+      :run="sheet.is === 'remove' ? change({ removed: true }) : rename"
       @close="sheet = undefined"
     >
       <p v-if="sheet.is === 'remove'" class="quiet">{{ t('agencies.removeAsk') }}</p>

@@ -2,13 +2,18 @@
 import { reactive } from 'vue'
 import { post } from '@/shared/api/http'
 import type { AgencyContact } from '@/shared/api/schema'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import EntrySheet from './EntrySheet.vue'
 
 const props = defineProps<{ agency: string; contact?: AgencyContact }>()
 const { id, name = '', phone = '' } = props.contact ?? {}
+const edit = useEdit({ name: 'agencies.person', phone: 'agencies.phone' })
+if (props.contact) edit.begin(props.contact)
 const form = reactive({ id, name, phone })
 const save = (asked: { removed: boolean }) =>
-  post('/api/agencies/{id}/contacts', { ...asked, ...form }, { id: props.agency })
+  edit.save({ ...asked, ...form }, (values, was) =>
+    post('/api/agencies/{id}/contacts', { ...values, was }, { id: props.agency }),
+  )
 </script>
 
 <template>

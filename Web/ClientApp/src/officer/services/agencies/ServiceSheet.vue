@@ -3,17 +3,26 @@ import { reactive, ref } from 'vue'
 import AgencyChoice from '@/later/services/requests/AgencyChoice.vue'
 import { post } from '@/shared/api/http'
 import type { AgencyView, OfferedService } from '@/shared/api/schema'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import EntrySheet from './EntrySheet.vue'
 
 const props = defineProps<{ agency: AgencyView; service?: OfferedService; others: AgencyView[] }>()
 const { id, name = '', usualDays = 3, partners = [] } = props.service ?? {}
+const edit = useEdit({
+  name: 'agencies.name',
+  papers: 'agencies.papers',
+  usualDays: 'agencies.days',
+  partners: [
+    'agencies.partners',
+    (ids: string[]) => props.others.filter((it) => ids.includes(it.id)).map((it) => it.name),
+  ],
+})
+if (props.service) edit.begin(props.service)
 const form = reactive({ id, name, usualDays, partners: [...partners] })
 const papers = ref(props.service?.papers.join('\n') ?? '')
 const save = (asked: { removed: boolean }) =>
-  post(
-    '/api/agencies/{id}/services',
-    { ...asked, ...form, papers: papers.value.split('\n') },
-    { id: props.agency.id },
+  edit.save({ ...asked, ...form, papers: papers.value.split('\n') }, (values, was) =>
+    post('/api/agencies/{id}/services', { ...values, was }, { id: props.agency.id }),
   )
 </script>
 

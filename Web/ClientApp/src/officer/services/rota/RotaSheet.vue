@@ -1,18 +1,45 @@
 <script setup lang="ts">
-import { reactive } from 'vue'
+import { nextTick, reactive } from 'vue'
 import { usualHours } from '@/later/services/rota/hours'
 import HoursFields from '@/later/services/rota/HoursFields.vue'
 import { post } from '@/shared/api/http'
-import type { DutyBoard } from '@/shared/api/schema'
+import type { DutyBoard, DutyHours } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import { useEdit } from '@/shared/forms/edits/useEdit'
+import { useFormat } from '@/shared/format/useFormat'
+import { clockOfMinutes } from '@/later/services/minutes'
 
 const props = defineProps<{ board: DutyBoard; reload: () => Promise<unknown> }>()
 const emit = defineEmits<{ close: [] }>()
 const { id, version, rota } = props.board
+const { t } = useFormat()
+const edit = useEdit(
+  {
+    weekdays: ['rota.weekdays', (days: number[]) => days.map((it) => t(`rota.weekday.${it}`))],
+    hours: [
+      'rota.plan',
+      (it: DutyHours) => [
+        `${clockOfMinutes(it.starts)}–${clockOfMinutes(it.ends)}`,
+        [t('rota.slotMinutes'), it.slotMinutes],
+        it.place,
+      ],
+    ],
+  },
+  async () => {
+    await props.reload()
+    await nextTick()
+    return { ...props.board.rota, version: props.board.version }
+  },
+)
+edit.begin({ ...rota })
 const plan = reactive({ weekdays: [...(rota?.weekdays ?? [2, 4])], hours: usualHours(props.board) })
 
 async function send() {
-  await post('/api/nodes/{id}/rota', { version, plan }, { id }).finally(props.reload)
+  await edit
+    .save({ ...plan, version }, ({ version, ...plan }) =>
+      post('/api/nodes/{id}/rota', { version, plan }, { id }),
+    )
+    .finally(props.reload)
   emit('close')
 }
 </script>

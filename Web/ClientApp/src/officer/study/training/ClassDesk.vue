@@ -13,6 +13,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
 import { useGet } from '@/shared/reading/useGet'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import ParticipantList from './ParticipantList.vue'
 
 /** One class for its organiser: places, waiting list, the code for the hall, certificates. */
@@ -22,6 +23,7 @@ const router = useRouter()
 const at = { id: props.id }
 const { data, refusal, load } = useGet('/api/training/classes/{id}/desk', () => at)
 const { act, busy, fault } = useCommands(load)
+const edit = useEdit({ places: 'training.fields.places' })
 const places = ref<number>()
 const reason = ref<string>()
 const isDraft = computed(() => data.value?.brief.state === 'draft')
@@ -46,7 +48,9 @@ onUnmounted(() => clearTimeout(reload))
 
 const open = () => busy.value || act(() => post('/api/training/classes/{id}/open', {}, at))
 async function resize() {
-  await post('/api/training/classes/{id}/places', { places: places.value! }, at)
+  await edit.save({ places: places.value! }, (values, was) =>
+    post('/api/training/classes/{id}/places', { ...values, was }, at),
+  )
   await load()
   places.value = undefined
 }
@@ -99,7 +103,7 @@ async function cancel() {
               type="button"
               class="button"
               data-testid="class-places"
-              @click="places = data.plan.places"
+              @click="places = edit.begin(data.plan).places"
             >
               {{ t('training.desk.places') }}
             </button>

@@ -14,13 +14,14 @@ import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import { useReader } from '@/shared/reading/useReader'
+import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 import { useNode } from './useNode'
 
 /** Plans a class or an online course. A draft needs only a title. */
 const FIELDS = ['curriculum', 'teachers', 'funding', 'delivery', 'certification'] as const
 const DAY_MS = 86_400_000
 const props = defineProps<{ id?: string }>()
-const { t } = useFormat()
+const { t, dayClock } = useFormat()
 const [{ query }, router] = [useRoute(), useRouter()]
 const { node } = useNode()
 const plan = ref<ClassPlan>({
@@ -40,11 +41,45 @@ const plan = ref<ClassPlan>({
 const questions = ref<QuizQuestion[] | undefined>([])
 const schedule = ref<{ starts: string; ends: string }[]>([])
 
+const readDesk = () => get('/api/training/classes/{id}/desk', { id: props.id! })
+const valuesOf = ({ plan, version, questions }: Awaited<ReturnType<typeof readDesk>>) => ({
+  ...plan,
+  version,
+  questions,
+})
+const edit = useEdit(
+  {
+    ...fieldsUnder('training.fields', [...FIELDS, 'title', 'places', 'openToHeads', 'examMinutes']),
+    hours: 'training.hours.title',
+    base: [
+      'training.fields.base',
+      (id: string): unknown => data.value?.bases.find((it) => it.id === id)?.name,
+    ],
+    halfDays: [
+      'training.fields.halfDays',
+      (all: ClassPlan['halfDays']) => all.map((it) => [it.startsAt, it.endsAt].map(dayClock)),
+    ],
+    questions: [
+      'training.exam.title',
+      (all: QuizQuestion[]) =>
+        all.map((it) => [
+          it.text,
+          it.options.map((option, nth) => (nth === it.right ? `✓${option}` : option)),
+          it.why,
+        ]),
+    ],
+  },
+  async () => valuesOf(await readDesk()),
+)
+/** The form is filled once: a later read leaves what is typed. */
+let start: (ReturnType<typeof valuesOf> & { id?: string }) | undefined
+
 const { data, refusal, load } = useReader(
   async () => {
-    const desk = props.id ? await get('/api/training/classes/{id}/desk', { id: props.id }) : undefined
+    const desk = props.id ? await readDesk() : undefined
     node.value = desk?.node ?? String(query.node ?? node.value)
-    if (desk) {
+    if (desk && start?.id !== props.id) {
+      start = edit.begin({ ...valuesOf(desk), id: props.id })
       plan.value = desk.plan
       questions.value = desk.questions
       schedule.value = desk.plan.halfDays.map((it) => ({
@@ -52,10 +87,7 @@ const { data, refusal, load } = useReader(
         ends: toField(it.endsAt),
       }))
     }
-    return {
-      version: desk?.version ?? 0,
-      ...(await get('/api/nodes/{id}/training/bases', { id: node.value })),
-    }
+    return get('/api/nodes/{id}/training/bases', { id: node.value })
   },
   { key: () => props.id },
 )
@@ -74,7 +106,8 @@ function addHalfDay() {
 const showKey = useCommand(async () => {
   const at = { id: props.id! }
   await post('/api/training/classes/{id}/show-key', {}, at)
-  questions.value = (await get('/api/training/classes/{id}/desk', at)).questions
+  questions.value = (await readDesk()).questions
+  edit.begin({ ...start, questions: questions.value })
 })
 
 const save = useForm(
@@ -84,11 +117,16 @@ const save = useForm(
       endsAt: fromField(it.ends),
     }))
     const body = {
-      version: data.value!.version,
+      version: start?.version ?? 0,
       plan: { ...plan.value, halfDays },
       questions: questions.value,
     }
-    if (props.id) await post('/api/training/classes/{id}', body, { id: props.id })
+    if (props.id)
+      await edit.save(
+        { ...body.plan, version: body.version, questions: body.questions },
+        ({ version, questions, ...plan }) =>
+          post('/api/training/classes/{id}', { version, plan, questions }, { id: props.id! }),
+      )
     const id = props.id || (await post('/api/nodes/{id}/training/classes', body, { id: node.value })).id
     await router.replace(`/org/classes/${id}`)
   },

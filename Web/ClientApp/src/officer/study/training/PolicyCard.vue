@@ -1,21 +1,26 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { post } from '@/shared/api/http'
+import { get, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import { useGet } from '@/shared/reading/useGet'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 
 /** The officers' target and the validity of certificates. The root's secretary can change them. */
 const { t, date } = useFormat()
 const { data, load } = useGet('/api/training/policy')
 const today = toField(serverNow()).slice(0, 10)
 const draft = () => ({ ...data.value!.policy, reason: '', source: '', since: today })
+const edit = useEdit(
+  { officerHours: 'training.policy.hours', certificateYears: 'training.policy.years' },
+  async () => (await get('/api/training/policy')).policy,
+)
 const form = ref<ReturnType<typeof draft>>()
 
 async function save() {
-  await post('/api/training/policy', form.value!)
+  await edit.save(form.value!, (values) => post('/api/training/policy', values))
   await load()
   form.value = undefined
 }
@@ -32,7 +37,7 @@ async function save() {
       {{ data.policy.reason }}
     </p>
     <p v-if="data.canChange">
-      <button type="button" class="button slim" data-testid="policy-edit" @click="form = draft()">
+      <button type="button" class="button slim" data-testid="policy-edit" @click="form = edit.begin(draft())">
         {{ t('training.desk.edit') }}
       </button>
     </p>

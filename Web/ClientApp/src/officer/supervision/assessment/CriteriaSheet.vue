@@ -1,18 +1,44 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { post } from '@/shared/api/http'
+import { get, post } from '@/shared/api/http'
 import type { Criterion, SchemesView } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import StepSheet from './StepSheet.vue'
 
 /** The next version of the criteria, beginning as a copy of the last. */
 const props = defineProps<{ view: SchemesView; sector?: string }>()
 const { t, say } = useFormat()
 const last = props.view.versions[0]
+const schemeOf = ({ versions: [newest], named, attached }: SchemesView) => ({
+  ...newest,
+  version: newest?.version ?? 0,
+  nodes: named.filter((id) => attached.some((it) => it.id === id)),
+})
+const sayCriterion = (it: Criterion) => [
+  it.name,
+  it.weight,
+  props.view.figures.filter(({ id }) => it.figures.includes(id)).map(say),
+]
+const edit = useEdit(
+  {
+    criteria: ['assessment.criteria.name', (all: Criterion[]) => all.map(sayCriterion)],
+    stars: [
+      'assessment.criteria.change',
+      (all: number[]) => all.map((it, nth) => [t('assessment.criteria.star', { n: nth + 2 }), it]),
+    ],
+    nodes: [
+      'assessment.sector.named',
+      (ids: string[]) => props.view.attached.filter((it) => ids.includes(it.id)).map((it) => it.name),
+    ],
+  },
+  async () => schemeOf(await get('/api/assessment/criteria', { sector: props.sector })),
+)
+const start = edit.begin(schemeOf(props.view))
 const blank = (): Criterion => ({ name: '', weight: 10, figures: [] })
 const criteria = ref((last?.criteria ?? [blank()]).map((it) => ({ ...it, figures: [...it.figures] })))
 const stars = ref([...(last?.stars ?? [])])
-const nodes = ref(props.view.named.filter((id) => props.view.attached.some((it) => it.id === id)))
+const nodes = ref(start.nodes)
 const sum = computed(() => criteria.value.reduce((all, it) => all + Number(it.weight), 0))
 const hasClimate = computed(() => criteria.value.some((it) => it.figures.includes('flagsInTime')))
 const FIGURES_MOST = 3
@@ -24,16 +50,9 @@ function choose(it: Criterion, nth: number, event: Event) {
   it.figures = [...new Set(it.figures.filter(Boolean))]
 }
 const save = (source: string) =>
-  post(
-    '/api/assessment/criteria',
-    {
-      version: last?.version ?? 0,
-      criteria: criteria.value,
-      stars: stars.value,
-      nodes: nodes.value,
-      source,
-    },
-    { sector: props.sector },
+  edit.save(
+    { version: start.version, criteria: criteria.value, stars: stars.value, nodes: nodes.value, source },
+    (values) => post('/api/assessment/criteria', values, { sector: props.sector }),
   )
 </script>
 

@@ -3,9 +3,10 @@ import { ref } from 'vue'
 import TextField from '@/shared/pages/TextField.vue'
 import NumberField from '@/member/elections/NumberField.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
-import { post } from '@/shared/api/http'
+import { get, post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import { useGet } from '@/shared/reading/useGet'
+import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 import DayField from './DayField.vue'
 import { inDays } from './days'
 
@@ -13,8 +14,12 @@ import { inDays } from './days'
 const { t, date } = useFormat()
 const { data, load } = useGet('/api/enterprise-contact/policy')
 const draft = () => ({ ...data.value!.versions[0]!, reason: '', source: '', since: inDays(0) })
+const edit = useEdit(
+  fieldsUnder('contacts.policy', ['passMark', 'answerDays']),
+  async () => (await get('/api/enterprise-contact/policy')).versions[0]!,
+)
 const form = ref<ReturnType<typeof draft>>()
-const save = () => post('/api/enterprise-contact/policy', form.value!)
+const save = () => edit.save(form.value!, (values) => post('/api/enterprise-contact/policy', values))
 </script>
 
 <template>
@@ -30,7 +35,7 @@ const save = () => post('/api/enterprise-contact/policy', form.value!)
         :confirm="t('act.save')"
         testid="policy"
         :run="save"
-        @open="form = draft()"
+        @open="form = edit.begin(draft())"
         @done="load"
       >
         <template v-if="form">

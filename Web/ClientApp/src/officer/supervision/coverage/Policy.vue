@@ -1,12 +1,13 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { post } from '@/shared/api/http'
+import { get, post } from '@/shared/api/http'
 import type { CoveragePolicy, Cycle } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useGet } from '@/shared/reading/useGet'
+import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 import Frame from './Frame.vue'
 
 /** The versions of the policy on visits and ties, and the form for the next. */
@@ -19,19 +20,23 @@ const NUMBERS = [
 ] as const
 const { t, date } = useFormat()
 const { data, refusal, load } = useGet('/api/coverage/policy')
+const edit = useEdit(
+  {
+    ...fieldsUnder(
+      'coverage.policy',
+      NUMBERS.map((it) => it.key),
+    ),
+    visitEvery: ['coverage.policy.visitEvery', (it: Cycle) => t(`coverage.cycle.${it}`)],
+  },
+  async () => (await get('/api/coverage/policy')).versions[0]!,
+)
 const draft = ref<CoveragePolicy>()
 
 async function save() {
   const { version, tiesMost, visitEvery, largeTies, socialTies, massMonths, source } = draft.value!
-  await post('/api/coverage/policy', {
-    version,
-    tiesMost,
-    visitEvery,
-    largeTies,
-    socialTies,
-    massMonths,
-    source,
-  })
+  await edit.save({ version, tiesMost, visitEvery, largeTies, socialTies, massMonths, source }, (values) =>
+    post('/api/coverage/policy', values),
+  )
   draft.value = undefined
   await load()
 }
@@ -48,7 +53,7 @@ async function save() {
         type="button"
         class="button"
         data-testid="policy-change"
-        @click="draft = { ...data.versions[0]!, source: '' }"
+        @click="draft = edit.begin({ ...data.versions[0]!, source: '' })"
       >
         {{ t('coverage.policy.change') }}
       </button>

@@ -1,11 +1,13 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import { post } from '@/shared/api/http'
+import { nextTick, ref } from 'vue'
+import { get, post } from '@/shared/api/http'
 import type { BulletinView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useForm } from '@/shared/forms/useForm'
+import { same } from '@/shared/forms/edits/values'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 
 /** The officer's words for a draft. */
 const props = defineProps<{ bulletin: BulletinView; reload: () => Promise<unknown> }>()
@@ -13,13 +15,30 @@ const { t } = useFormat()
 const [title, words, saved] = [ref(props.bulletin.title), ref(props.bulletin.words), ref(false)]
 // The version that these words began from, whatever is read meanwhile.
 let version = props.bulletin.version
+// Title and words are one field, so that nobody publishes words that they have not seen.
+const textOf = ({ version, title, words }: BulletinView) => ({ version, text: { title, words } })
+const edit = useEdit({ text: 'records.bulletins.words' }, async () =>
+  textOf(await get('/api/bulletins/{id}', { id: props.bulletin.id })),
+)
+edit.begin(textOf(props.bulletin))
 let publish = false
 const { busy, refusal, submit, attach } = useForm(async () => {
-  const asked = { version, title: title.value, words: words.value, publish }
-  await post('/api/bulletins/{id}', asked, { id: props.bulletin.id })
-  version++
-  saved.value = true
+  const typed = { version, text: { title: title.value, words: words.value } }
+  const stored = await edit.save(typed, async (values) => {
+    // Somebody else's words are shown first, and published by the next press.
+    const isOwn = same(values.text, typed.text)
+    await post(
+      '/api/bulletins/{id}',
+      { version: values.version, ...values.text, publish: publish && isOwn },
+      { id: props.bulletin.id },
+    )
+    return isOwn && { ...values, version: values.version + 1 }
+  })
   await props.reload()
+  await nextTick()
+  version = edit.begin(stored || textOf(props.bulletin)).version
+  if (!stored) [title.value, words.value] = [props.bulletin.title, props.bulletin.words]
+  saved.value = true
 })
 function send(event: SubmitEvent) {
   publish = event.submitter?.getAttribute('name') === 'publish'

@@ -9,6 +9,7 @@ import { percent } from '@/shared/format/percent'
 import { useFormat } from '@/shared/format/useFormat'
 import ActButton from '@/shared/pages/ActButton.vue'
 import TextField from '@/shared/pages/TextField.vue'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import ImportSheet from './ImportSheet.vue'
 import MeasureLine from './MeasureLine.vue'
 import MeasureSheet from './MeasureSheet.vue'
@@ -20,7 +21,12 @@ const { data, refusal, load } = useView(() => get('/api/task-books/{id}', { id: 
   key: () => props.id,
 })
 const open = ref<'add' | 'import'>()
+const edit = useEdit({ title: 'tasks.newTitle' })
 const title = ref('')
+const rename = () =>
+  edit.save({ title: title.value }, (values, was) =>
+    post('/api/task-books/{id}/rename', { ...values, was }, { id: props.id }),
+  )
 const tasks = computed(() => data.value?.areas.flatMap((it) => it.tasks) ?? [])
 const fraction = (it: TaskProgress) => t('tasks.reached', { n: Number(it.reached.toFixed(3)), of: it.base })
 const summary = (it: TaskProgress) => `${percent(it.tenths)} (${fraction(it)})`
@@ -65,8 +71,8 @@ const isShort = computed(() => !!data.value && data.value.progress.base <= SHORT
             :label="t('tasks.rename')"
             :confirm="t('act.save')"
             testid="book-rename"
-            :run="() => post('/api/task-books/{id}/rename', { title }, { id })"
-            @open="title = data.book.title"
+            :run="rename"
+            @open="title = edit.begin(data.book).title"
             @done="load"
           >
             <TextField v-model="title" :label="t('tasks.newTitle')" :most="500" />
@@ -88,6 +94,7 @@ const isShort = computed(() => !!data.value && data.value.progress.base <= SHORT
           <ul class="list">
             <MeasureLine
               v-for="it in task.measures"
+              :book="id"
               :key="it.id"
               :measure="it"
               :as-of="data.asOf"

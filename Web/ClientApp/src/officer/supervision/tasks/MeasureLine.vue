@@ -10,7 +10,7 @@ import EvidenceLine from './EvidenceLine.vue'
 import MeasureAmends from './MeasureAmends.vue'
 
 /** A measure as an `li`. Only its owner sees it in ochre when it is overdue. */
-const props = defineProps<{ measure: MeasureView; asOf: number }>()
+const props = defineProps<{ book: string; measure: MeasureView; asOf: number }>()
 const emit = defineEmits<{ changed: [] }>()
 const { t, date, term } = useFormat()
 const chosen = ref<{ step: MeasureView['steps'][number]; version: number }>()
@@ -74,7 +74,7 @@ const send = (text: string) =>
       >
         {{ t(`tasks.step.${step}`) }}
       </button>
-      <MeasureAmends :measure="measure" @done="emit('changed')" />
+      <MeasureAmends :book="book" :measure="measure" @done="emit('changed')" />
     </div>
     <StepSheet
       v-if="chosen"

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { nextTick, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { DutyPolicy } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
+import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 import { FIGURES, MONTHS } from './cells'
 
 /** The next version of the list of duties. */
@@ -16,15 +17,30 @@ const [year, month] = toField(serverNow()).split('-').map(Number) as [number, nu
 const starts = Array.from({ length: 13 }, (_, ahead) =>
   new Date(Date.UTC(year, month + ahead)).toISOString().slice(0, 10),
 )
-const form = ref({
-  ...props.latest,
-  since: starts[0]!,
-  source: '',
-  duties: props.latest.duties.map((it) => ({ ...it })),
-})
+const edit = useEdit(
+  {
+    ...fieldsUnder('year.policy', Object.keys(FIGURES) as (keyof typeof FIGURES)[]),
+    duties: [
+      'year.policy.change',
+      (all: DutyPolicy['duties']) =>
+        all.map((it) => [
+          it.zh,
+          it.en,
+          t(`year.every.${it.cycle}`),
+          it.measured ? t('year.policy.measured') : '',
+        ]),
+    ],
+  },
+  async () => {
+    await props.reload()
+    await nextTick()
+    return props.latest
+  },
+)
+const form = ref(edit.begin({ ...props.latest, since: starts[0]!, source: '' }))
 
 async function save() {
-  await post('/api/duty-policy', form.value).finally(props.reload)
+  await edit.save(form.value, (values) => post('/api/duty-policy', values)).finally(props.reload)
   emit('close')
 }
 </script>

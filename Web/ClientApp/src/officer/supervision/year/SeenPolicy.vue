@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { watchEffect, computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { UnseenView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -8,12 +8,15 @@ import { useFormat } from '@/shared/format/useFormat'
 /** Whether presence in a virtual branch or club counts as being seen. The branch decides. */
 const props = defineProps<{ node: string; view: UnseenView; reload: () => Promise<void> }>()
 const { t, date } = useFormat()
-const declines = computed(() => props.view.policy?.declines ?? false)
-const change = computed(() => t(declines.value ? 'year.seen.accept' : 'year.seen.decline'))
+// An open sheet keeps the policy that it began with, or its button would come to mean the opposite.
 const source = ref<string>()
+const policy = ref(props.view.policy)
+watchEffect(() => source.value === undefined && (policy.value = props.view.policy))
+const declines = computed(() => policy.value?.declines ?? false)
+const change = computed(() => t(declines.value ? 'year.seen.accept' : 'year.seen.decline'))
 
 async function save() {
-  const version = props.view.policy?.version ?? 0
+  const version = policy.value?.version ?? 0
   const asked = { version, declines: !declines.value, source: source.value! }
   await post('/api/nodes/{id}/seen-policy', asked, { id: props.node }).finally(props.reload)
   source.value = undefined
