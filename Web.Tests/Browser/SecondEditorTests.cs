@@ -23,7 +23,7 @@ public sealed class SecondEditorTests(SmallHub hub) : IClassFixture<SmallHub>, I
             )
         ),
         ["member"] = new(
-            "/org/members/m-member",
+            "/org/members?node=b-one&member=m-member",
             "file-change",
             (3, 0),
             $"select department, name from member where id = 'm-member'"
