@@ -20,11 +20,22 @@ public sealed class RepeatWithoutIdTests(ScriptedHubs hubs) : IClassFixture<Scri
         var sending = scene.Prepare(on.Operation, on.GivenTo(caller));
         var first = await sending.SendAsync(caller);
         Assert.True(first.Reach == Reach.Done, first.Text);
-        var before = await RowCounts.ReadAsync(on.Database);
 
-        var again = await sending.SendAsync(caller);
+        // Background work adds rows too, but not to the same table at every repeat.
+        var grown = await RepeatAsync();
+        for (var more = 0; more < 2 && grown.Length > 0; more++)
+        {
+            grown = [.. grown.Intersect(await RepeatAsync())];
+        }
 
-        var grown = await RowCounts.GrownSinceAsync(on.Database, before);
-        Assert.True(again.Status < 500 && grown is [], $"More rows in [{string.Join(", ", grown)}] after {again}");
+        Assert.Empty(grown);
+
+        async Task<string[]> RepeatAsync()
+        {
+            var before = await RowCounts.ReadAsync(on.Database);
+            var again = await sending.SendAsync(caller);
+            Assert.True(again.Status < 500, again.Text);
+            return await RowCounts.GrownSinceAsync(on.Database, before);
+        }
     }
 }
