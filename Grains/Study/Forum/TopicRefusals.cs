@@ -21,10 +21,4 @@ public static class TopicRefusals
         "Only its author and its moderators can correct the title.",
         403
     );
-
-    public static readonly Refusal TitleChanged = new(
-        "topic.title-changed",
-        "别人刚刚改了标题，请先看看新的标题。",
-        "Somebody else has just changed the title. Look at the new one first."
-    );
 }

@@ -6,8 +6,8 @@ using Storage;
 namespace Grains.Study;
 
 /// <summary>Corrects the title of a topic.</summary>
-/// <param name="Was">The title that the caller has seen.</param>
-public sealed record CorrectTopicTitle(string? RequestId, string? Title, string? Reason, [Optional] string? Was);
+public sealed record CorrectTopicTitle(string? RequestId, string? Title, string? Reason, FieldValues? Was = null)
+    : IEdit;
 
 /// <summary>A topic's author and its moderators correct its title. Only they read the earlier ones, which may have given offence.</summary>
 public sealed class TopicTitles(CommandRunner commands, HubDatabase database, Topics topics, Amendments amendments)
@@ -26,7 +26,12 @@ public sealed class TopicTitles(CommandRunner commands, HubDatabase database, To
                 return TopicRefusals.TitleOwner;
             }
 
-            if (CaseFile.Clean(request.Title, most: RoomLimits.TopicCodePoints) is not { } title)
+            if (Edits.Merge(request, request with { Title = was }, out var edit) is { } clash)
+            {
+                return clash;
+            }
+
+            if (CaseFile.Clean(edit.Title, most: RoomLimits.TopicCodePoints) is not { } title)
             {
                 return TopicRefusals.Text;
             }
@@ -34,11 +39,6 @@ public sealed class TopicTitles(CommandRunner commands, HubDatabase database, To
             if (title == was)
             {
                 return AmendmentRefusals.Same;
-            }
-
-            if (request.Was is not null && request.Was != was)
-            {
-                return TopicRefusals.TitleChanged;
             }
 
             var record = new DecisionRecord(AmendmentKind.TopicTitle, id, title) { Was = was, Members = [author] };

@@ -31,8 +31,6 @@ internal sealed class Steps(Setting on, Callers callers)
 
     public Setting Setting => on;
 
-    public Task PlayAsync() => PlayAsync(Script.LinesOf(on.Operation.Row));
-
     public async Task PlayAsync(IEnumerable<string> lines)
     {
         foreach (var line in lines)

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { Topic } from '@/shared/api/schema'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import AmendButton from '@/shared/pages/AmendButton.vue'
 import TextField from '@/shared/pages/TextField.vue'
 
@@ -9,18 +10,22 @@ import TextField from '@/shared/pages/TextField.vue'
 const props = defineProps<{ topic: Topic }>()
 const emit = defineEmits<{ done: [] }>()
 const title = ref('')
+const edit = useEdit({ title: 'forum.newTitle' })
 
 const correct = ({ reason }: { reason: string }) =>
-  post(
-    '/api/topics/{id}/title',
-    { title: title.value, was: props.topic.title, reason },
-    { id: props.topic.id },
+  edit.save({ title: title.value, reason }, (values, was) =>
+    post('/api/topics/{id}/title', { ...values, was }, { id: props.topic.id }),
   )
 </script>
 
 <template>
   <p class="row">
-    <AmendButton kind="topicTitle" :run="correct" @open="title = topic.title" @done="emit('done')">
+    <AmendButton
+      kind="topicTitle"
+      :run="correct"
+      @open="title = edit.begin(topic).title"
+      @done="emit('done')"
+    >
       <p class="quiet">{{ topic.title }}</p>
       <TextField v-model="title" :label="$t('forum.newTitle')" testid="topic-title" />
     </AmendButton>
