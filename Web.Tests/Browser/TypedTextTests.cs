@@ -128,6 +128,32 @@ public sealed class TypedTextTests(SmallHub hub) : IClassFixture<SmallHub>, IAsy
         await Expect(_phone.At(form.Field)).ToHaveCountAsync(0);
     }
 
+    [Fact]
+    public async Task A_form_asks_before_it_loses_a_row_that_its_draft_cannot_hold()
+    {
+        await _phone.ReturnAsync((Tenant.Member.Number, Person.Password));
+        await _phone.Page.GotoAsync("/activities/all");
+        await _phone.TapAsync("activity-propose");
+        await _phone.At("plan-title").FillAsync("两场");
+        await _phone.Page.GetByText("加一个任务或场次").ClickAsync();
+
+        await _phone.Page.Keyboard.PressAsync("Escape");
+
+        await Expect(_phone.At("unsent")).ToBeVisibleAsync();
+    }
+
+    [Fact]
+    public async Task Closing_after_a_lost_answer_says_that_it_may_be_stored()
+    {
+        var form = Forms["supervision"];
+        await BeginAsync(form, "也许存了");
+        await _phone.SendUnansweredAsync(form.Send);
+
+        await _phone.Page.Keyboard.PressAsync("Escape");
+
+        await Expect(_phone.At("unsent")).ToContainTextAsync("可能已经保存");
+    }
+
     private async Task BeginAsync(Form form, string text)
     {
         await _phone.ReturnAsync((form.Writer.Number, Person.Password));

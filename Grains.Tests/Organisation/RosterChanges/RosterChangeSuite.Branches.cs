@@ -28,6 +28,7 @@ public abstract partial class RosterChangeSuite
         var change = Assert.Single(
             await Dues.Get<RosterChangeQueries>().Below(right.Secretary, right.Node.Path, null, 0)
         );
+        Assert.Equal($"{_room.Branch.Node.Name} · 一组", change.Was);
         Assert.Equal(RosterChangeRefusals.UndoAbove, await _room.UndoAsync(right.Secretary, member));
 
         hub.Clock.Advance(TimeSpan.FromSeconds(1));

@@ -170,7 +170,12 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
             .. people.Values.Select(static it => it.Person.Node),
         ];
         var nodes = (
-            await database.Query<NodeRow>($"select id, parent, kind, name, path from node where id in {places}")
+            await database.Query<NodeRow>(
+                $"""
+                select id, parent, kind, name, path from node
+                where id in (select id from node where id in {places} union select parent from node where id in {places})
+                """
+            )
         ).ToDictionary(static it => it.Id);
         var officers = new Dictionary<string, Actor[]>();
         foreach (var path in changes.Where(IsWaiting).Select(it => people[it.Member].Path).Distinct())
@@ -188,6 +193,12 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
         }
 
         return [.. changes.Select(ViewOf)];
+
+        // The groups of different branches often have the same names.
+        string PlaceName(RosterChange change, NodeRow place) =>
+            change.IsBranchCorrection && place.Kind == NodeKind.Group
+                ? $"{nodes[place.Parent!].Name} · {place.Name}"
+                : place.Name;
 
         RosterChangeView ViewOf(RosterChange it)
         {
@@ -209,8 +220,8 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
                 entry.Person.Name,
                 nodes[it.Node].Name,
                 home.Path,
-                it.Kind == RosterChangeKind.Place ? nodes[it.Was].Name : it.Was,
-                it.Kind == RosterChangeKind.Place ? nodes[it.Wanted].Name : it.Wanted,
+                it.Kind == RosterChangeKind.Place ? PlaceName(it, nodes[it.Was]) : it.Was,
+                it.Kind == RosterChangeKind.Place ? PlaceName(it, nodes[it.Wanted]) : it.Wanted,
                 it.Reason,
                 it.Day,
                 NameOf(it.Other),

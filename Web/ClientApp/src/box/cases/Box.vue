@@ -11,7 +11,7 @@ import Write from './Write.vue'
 /** Writing a report, or opening one by its code. The address never changes. */
 const asking = ref(false)
 const typed = ref('')
-const open = shallowRef<{ receipt: string; report?: OwnDisclosure; files?: File[] }>()
+const open = shallowRef<{ receipt: string; report?: OwnDisclosure; files?: File[]; unsaved?: string }>()
 const { busy, refusal, submit } = useCommand(async () => {
   // People copy the code by hand, and its alphabet has no O, I or L.
   const receipt = typed.value.normalize('NFKC').replace(/o/gi, '0').replace(/[il]/gi, '1')
@@ -58,7 +58,7 @@ const enlarge = () => document.documentElement.classList.toggle('large-type')
         <button class="button primary" :aria-busy="busy" data-testid="box-open">{{ words.open }}</button>
       </form>
       <KeepAlive>
-        <Write v-if="!asking" @sent="(receipt, files) => (open = { receipt, files })" />
+        <Write v-if="!asking" @sent="(receipt, files, unsaved) => (open = { receipt, files, unsaved })" />
       </KeepAlive>
     </template>
     <footer class="row small">

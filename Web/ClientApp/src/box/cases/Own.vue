@@ -10,7 +10,7 @@ import Pictures from './Pictures.vue'
 import { locale, words } from './words'
 
 /** A report as its code shows it. Right after sending there is no `report` yet, and `files` are still to follow. */
-const props = defineProps<{ receipt: string; report?: OwnDisclosure; files?: File[] }>()
+const props = defineProps<{ receipt: string; report?: OwnDisclosure; files?: File[]; unsaved?: string }>()
 const emit = defineEmits<{ leave: [] }>()
 const shown = shallowRef(props.report)
 const left = shallowRef(props.files ?? [])
@@ -32,7 +32,11 @@ const { busy, refusal, submit } = useCommand(async () => {
     shown.value = await call<OwnDisclosure>('/api/box/open', { receipt })
   }
 })
-onMounted(() => props.report ?? submit())
+onMounted(async () => {
+  if (!props.report) await submit()
+  // A correction that came after the report was stored can be sent as an addition.
+  text.value ||= props.unsaved ?? ''
+})
 </script>
 
 <template>

@@ -12,7 +12,7 @@ import UnitPicker from './UnitPicker.vue'
 import { words } from './words'
 
 /** The report, then its code. The code is made here and proved to be written down before anything is sent. */
-const emit = defineEmits<{ sent: [receipt: string, files: File[]] }>()
+const emit = defineEmits<{ sent: [receipt: string, files: File[], unsaved?: string] }>()
 const NAMES = 5
 const receipt = newReceipt()
 const said = reactive({ unitName: '', names: [''], text: '', reporter: '', contact: '' })
@@ -113,7 +113,7 @@ const { busy, refusal, submit } = useCommand(async () => {
       type="button"
       class="button primary"
       data-testid="box-saved"
-      @click="emit('sent', receipt, files)"
+      @click="emit('sent', receipt, files, said.text)"
     >
       {{ words.openSaved }}
     </button>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
 import type { DuesView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -11,6 +11,7 @@ import { useMoney } from '@/member/dues/money'
 import { useBill } from '@/member/dues/useBill'
 
 const props = defineProps<{ member: string; view: DuesView }>()
+const emit = defineEmits<{ stale: [] }>()
 const { t, monthsOf } = useMoney()
 const { choice, bill, asked } = useBill(() => props.view)
 const taken = ref(false)
@@ -26,6 +27,8 @@ const { busy, refusal, submit, attach } = useForm(async () => {
   else await post('/api/members/{id}/dues/cash', asked.value, { id: props.member })
   taken.value = true
 })
+// An earlier payment may have changed what is open.
+watch(refusal, (it) => /^(dues\.|request\.changed)/.test(it?.rule ?? '') && emit('stale'))
 </script>
 
 <template>

@@ -14,7 +14,7 @@ import EntrySheet from '@/officer/dues/funds/EntrySheet.vue'
 import CashForm from './CashForm.vue'
 import DecideSheet from './DecideSheet.vue'
 
-/** One member for the finance officer. It is read once and never refreshed, because each reading is a recorded look. */
+/** One member for the finance officer. It follows no notices, because each reading is a recorded look. */
 const props = defineProps<{ member: string; name: string }>()
 const emit = defineEmits<{ close: [] }>()
 const { t, month, monthsOf, amount, baseText } = useMoney()
@@ -50,6 +50,7 @@ const isOwn = useSession().me?.member === props.member
         v-if="data.dues.bills.length || data.dues.receipts.length"
         :member="member"
         :view="data.dues"
+        @stale="payer.load"
       />
       <details v-if="data.own" class="fold" :open="!data.bases.length">
         <summary>{{ t('dues.base') }}</summary>

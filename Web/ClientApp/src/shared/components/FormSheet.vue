@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
+import { UNCONFIRMED } from '@/shared/api/refusal'
 import type { Refusal } from '@/shared/api/wire'
 import DraftNote from '@/shared/forms/DraftNote.vue'
 import { useForm } from '@/shared/forms/useForm'
@@ -37,7 +38,8 @@ const {
   draft: props.draft ? `${props.testid}.${props.draft}` : undefined,
 })
 const isAsking = ref(false)
-const close = () => (wouldLoseText() ? (isAsking.value = true) : emit('close'))
+const isInDoubt = computed(() => refusal.value?.rule === UNCONFIRMED.rule)
+const close = () => (wouldLoseText() || isInDoubt.value ? (isAsking.value = true) : emit('close'))
 function discard() {
   isAsking.value = false
   emit('close')
@@ -66,7 +68,7 @@ const press = (send: () => unknown) => element.value!.reportValidity() && send()
       </div>
     </form>
     <Sheet v-if="isAsking" :title="$t('saving.unsent')" data-testid="unsent" @close="isAsking = false">
-      <p>{{ $t('saving.leave') }}</p>
+      <p>{{ $t(isInDoubt ? 'saving.doubt' : 'saving.leave') }}</p>
       <button type="button" class="button primary" data-testid="unsent-stay" @click="isAsking = false">
         {{ $t('saving.stay') }}
       </button>

@@ -11,6 +11,8 @@ export interface FormOptions {
    * other people's data, or for editing what is stored: without it the form asks before it loses text.
    */
   draft?: string
+  /** What is sent besides the fields, in words. It tells two versions apart after a lost answer. */
+  about?: () => string[]
 }
 
 /** Sends a form and looks after what was typed into it: `<form :ref="attach" @submit.prevent="submit">`. */
@@ -23,7 +25,10 @@ export function useForm(run: () => Promise<unknown>, options: FormOptions = {}) 
   let done: SentIds | undefined
   let press: Press
 
-  const typed = () => fieldsOf(element.value).filter((it) => isText(it) && it.value.trim() && touched.has(it))
+  const typed = () =>
+    fieldsOf(element.value).filter(
+      (it) => isText(it) && it.value.trim() && (touched.has(it) || isKeptByPage(it)),
+    )
   const isKeptByPage = (field: Field) => [...keptTexts].some((it) => it.value === field.value)
   const open: OpenForm = {
     hasText: () => typed().length > 0,
@@ -58,7 +63,7 @@ export function useForm(run: () => Promise<unknown>, options: FormOptions = {}) 
   const command = useCommand(send, (it) => {
     press = it
     it.repeats ??= done
-    it.shown = fieldsOf(element.value).map(describe).filter(Boolean)
+    it.shown = [...(options.about?.() ?? []), ...fieldsOf(element.value).map(describe)].filter(Boolean)
   })
 
   // "You are not signed in" is no longer true.

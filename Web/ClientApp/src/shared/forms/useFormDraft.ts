@@ -1,12 +1,12 @@
-import { ref, watch, type Ref } from 'vue'
+import { nextTick, ref, watch, type Ref } from 'vue'
 import { draftKey } from '@/shared/live/outboxStore'
 import { deviceStorage } from '@/shared/storage'
 import { useSession } from '@/shared/stores/session'
-import { fieldsByName, fill, valueOf, type Field, type Value } from './fields'
+import { fieldsByName, fieldsOf, fill, valueOf, type Field, type Value } from './fields'
 
 export interface FormDraft {
   isRestored: Ref<boolean>
-  /** Whether the device really has it. */
+  /** Whether the device really has all of it. */
   isKept: () => boolean
   keep: (touched: ReadonlySet<Field>) => void
   forget: () => void
@@ -26,16 +26,37 @@ export function useFormDraft(form: Ref<HTMLFormElement | undefined>, name: strin
   /** Values whose field has not appeared yet. */
   let waiting = new Map<string, Value>()
   const blank = new Map<Field, Value>()
+  /** A button has added, moved or removed rows. Filling in fields cannot bring that back, so the draft stops there. */
+  let isReshaped = false
+  let beforeButton: string | undefined
 
+  /** One field at a time, because a choice may replace the fields below it. */
   function restore(): void {
     if (!waiting.size) return
     const fields = fieldsByName(form.value)
     for (const field of fields.values()) if (!blank.has(field)) blank.set(field, valueOf(field))
-    for (const [name, field] of fields)
-      if (waiting.has(name) && fill(field, waiting.get(name)!)) waiting.delete(name)
+    const filled = [...fields].find(([name, it]) => waiting.has(name) && fill(it, waiting.get(name)!))
+    if (!filled) return
+    waiting.delete(filled[0])
+    void nextTick(restore)
+  }
+
+  const values = () => JSON.stringify(fieldsOf(form.value).map(valueOf))
+  const isButton = ({ target }: Event) => (target as Element).closest('button[type=button]')
+
+  function beforeClick(event: Event): void {
+    if (isButton(event)) beforeButton = values()
+  }
+
+  async function afterClick(event: Event): Promise<void> {
+    await nextTick()
+    if (!isButton(event) || !beforeButton || values() === beforeButton) return
+    isReshaped = true
+    waiting.clear()
   }
 
   function keep(touched: ReadonlySet<Field>): void {
+    if (isReshaped) return
     const filled = [...fieldsByName(form.value)].filter(([, it]) => touched.has(it) && !isConsent(it))
     for (const [name] of filled) waiting.delete(name)
     deviceStorage.setItem(
@@ -51,6 +72,7 @@ export function useFormDraft(form: Ref<HTMLFormElement | undefined>, name: strin
   }
 
   function discard(): void {
+    beforeButton = undefined
     for (const field of fieldsByName(form.value).values())
       if (blank.has(field)) fill(field, blank.get(field)!)
     forget()
@@ -61,6 +83,8 @@ export function useFormDraft(form: Ref<HTMLFormElement | undefined>, name: strin
     (element, _, onCleanup) => {
       waiting = new Map(JSON.parse(deviceStorage.getItem(key) ?? '[]') as [string, Value][])
       isRestored.value = waiting.size > 0
+      element?.addEventListener('click', beforeClick, true)
+      element?.addEventListener('click', afterClick)
       if (!element || !waiting.size) return
       const observer = new MutationObserver(restore)
       observer.observe(element, { childList: true, subtree: true })
@@ -70,6 +94,6 @@ export function useFormDraft(form: Ref<HTMLFormElement | undefined>, name: strin
     },
     { flush: 'post' },
   )
-  const isKept = () => deviceStorage.getItem(key) !== null && !deviceStorage.isInMemory(key)
+  const isKept = () => !isReshaped && deviceStorage.getItem(key) !== null && !deviceStorage.isInMemory(key)
   return { isRestored, isKept, keep, forget, discard }
 }

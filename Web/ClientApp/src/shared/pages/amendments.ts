@@ -34,7 +34,7 @@ export const AMENDMENTS: Record<AmendmentKind, Text> = {
   term: { zh: '更正任期', en: 'Correct the term' },
   meetingVoided: { zh: '作废', en: 'Void the meeting' },
   meetingRestored: { zh: '撤回作废', en: 'Restore the meeting' },
-  classCancelled: { zh: '取消培训', en: 'Cancel the class' },
+  classCancelled: { zh: '停办', en: 'Cancel the class' },
   classRestored: { zh: '恢复培训', en: 'Restore the class' },
   activityCancelled: { zh: '取消活动', en: 'Cancel the activity' },
   activityRestored: { zh: '恢复活动', en: 'Restore the activity' },

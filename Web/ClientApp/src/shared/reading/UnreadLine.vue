@@ -18,6 +18,9 @@ const retry = () => failed.value.forEach((it) => it.load())
 
 <style scoped>
 .unread {
+  position: sticky;
+  top: 0;
+  z-index: 2;
   padding: 6px 16px;
   background: var(--ochre-soft);
 }

@@ -42,10 +42,9 @@ const versions = computed(() => {
       <b class="small quiet">{{ $t(`saving.${it.name}`) }}</b>
       <p v-for="(text, at) in it.texts" :key="at">{{ text }}</p>
     </div>
+    <p v-if="!earlier.isSame && !versions.length">{{ $t('saving.look') }}</p>
     <p v-if="earlier.offers.includes('both')" class="small quiet">{{ $t('saving.bothHint') }}</p>
-    <button type="button" class="button primary" data-testid="earlier-back" @click="answer()">
-      {{ $t('saving.back') }}
-    </button>
+
     <button
       v-for="offer in earlier.offers"
       :key="offer"
@@ -55,6 +54,10 @@ const versions = computed(() => {
       @click="answer(offer)"
     >
       {{ $t(`saving.offer.${offer}`) }}
+    </button>
+    <!-- Last, where a second tap on the form's button lands. -->
+    <button type="button" class="button primary" autofocus data-testid="earlier-back" @click="answer()">
+      {{ $t('saving.back') }}
     </button>
   </Sheet>
 </template>

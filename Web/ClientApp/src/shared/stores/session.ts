@@ -102,6 +102,7 @@ export const useSession = defineStore('session', () => {
     forgetUnsettled()
     ended()
     isHeld.value = false
+    me.value = undefined
   }
 
   async function changePassword(current: string, next: string): Promise<void> {

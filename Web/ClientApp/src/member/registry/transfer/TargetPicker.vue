@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useReader } from '@/shared/reading/useReader'
 import { findTargets, type Target } from './api'
 import Icon from '@/shared/components/Icon.vue'
@@ -9,19 +9,22 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 
 /** Finds a branch by its name; the ones beside the member's own are there without a word. */
-/** `except`: a branch that is not offered. */
-const props = defineProps<{ except?: string }>()
+/** `except`: a branch that is not offered. `forOthers`: only branches, and only by name. */
+const props = defineProps<{ except?: string; forOthers?: boolean }>()
 const emit = defineEmits<{ chosen: [target: Target] }>()
 const { t, term } = useFormat()
 const text = ref('')
 
 const {
-  data: found,
+  data,
   failure: refusal,
   load: search,
-} = useReader(async () => (await findTargets(text.value.trim())).filter((it) => it.id !== props.except), {
+} = useReader(async () => (props.forOthers && !text.value.trim() ? [] : findTargets(text.value.trim())), {
   typed: text,
 })
+const found = computed(() =>
+  data.value?.filter((it) => it.id !== props.except && !(props.forOthers && it.kind === 'group')),
+)
 </script>
 
 <template>
@@ -40,7 +43,7 @@ const {
     <StateBlock v-if="refusal && !found" :refusal="refusal" retry @retry="search" />
     <RefusalNote v-else :refusal="refusal" />
     <Loading v-if="!found && !refusal" :rows="5" />
-    <p v-else-if="found && !found.length" class="quiet" role="status">
+    <p v-else-if="found && !found.length && (text.trim() || !forOthers)" class="quiet" role="status">
       {{ t(text.trim() ? 'transfer.noneFound' : 'transfer.noneNear') }}
     </p>
     <ul class="list" aria-live="polite">

@@ -6,6 +6,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import BigAmount from '@/member/dues/BigAmount.vue'
 import { today, useMoney } from '@/member/dues/money'
 import { useForm } from '@/shared/forms/useForm'
+import { nameOf } from '@/shared/pages/people'
 import { totalOf } from './sheet'
 
 const props = defineProps<{ id: string; people: SheetPerson[] }>()
@@ -16,17 +17,24 @@ const day = ref(today())
 const others = computed(() => props.people.filter((it) => !it.own))
 const own = computed(() => props.people.find((it) => it.own))
 const several = computed(() => others.value.filter((it) => it.bill!.lines.length > 1).length)
-const { busy, refusal, submit, attach } = useForm(async () => {
-  const lines = props.people.map(({ member, bill }) => ({ member, upTo: bill!.upTo, fen: bill!.fen }))
-  const sentences = [
-    others.value.length &&
-      t('collection.taken', { n: others.value.length, amount: amount(totalOf(others.value)) }),
-    own.value && t('collection.ownAsked'),
-  ]
-  await post('/api/nodes/{id}/dues/collections', { way: way.value, day: day.value, lines }, { id: props.id })
-  emit('done', sentences.filter(Boolean).join(' '))
-})
-watch(refusal, (it) => it?.rule === 'dues.line-changed' && emit('stale'))
+const { busy, refusal, submit, attach } = useForm(
+  async () => {
+    const lines = props.people.map(({ member, bill }) => ({ member, upTo: bill!.upTo, fen: bill!.fen }))
+    const sentences = [
+      others.value.length &&
+        t('collection.taken', { n: others.value.length, amount: amount(totalOf(others.value)) }),
+      own.value && t('collection.ownAsked'),
+    ]
+    await post(
+      '/api/nodes/{id}/dues/collections',
+      { way: way.value, day: day.value, lines },
+      { id: props.id },
+    )
+    emit('done', sentences.filter(Boolean).join(' '))
+  },
+  { about: () => [props.people.map((it) => `${nameOf(it)} ${amount(it.bill!.fen)}`).join('\n')] },
+)
+watch(refusal, (it) => ['dues.line-changed', 'request.changed'].includes(it?.rule ?? '') && emit('stale'))
 </script>
 
 <template>

@@ -45,7 +45,7 @@ async function correct() {
   >
     <p>{{ nameOf(person) }} · {{ person.nodeName }}</p>
     <p class="small quiet">{{ $t('members.branch.effect') }}</p>
-    <TargetPicker v-if="!branch" :except="person.node" @chosen="choose" />
+    <TargetPicker v-if="!branch" for-others :except="person.node" @chosen="choose" />
     <template v-else>
       <p class="spread">
         <b>{{ [branch.name, branch.above].filter(Boolean).join(' · ') }}</b>
