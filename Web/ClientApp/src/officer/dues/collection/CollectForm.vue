@@ -32,7 +32,12 @@ const { busy, refusal, submit, attach } = useForm(
     )
     emit('done', sentences.filter(Boolean).join(' '))
   },
-  { about: () => [props.people.map((it) => `${nameOf(it)} ${amount(it.bill!.fen)}`).join('\n')] },
+  {
+    about: () => [
+      ...props.people.map((it) => `${nameOf(it)} ${amount(it.bill!.fen)}`),
+      amount(totalOf(props.people)),
+    ],
+  },
 )
 watch(refusal, (it) => ['dues.line-changed', 'request.changed'].includes(it?.rule ?? '') && emit('stale'))
 </script>

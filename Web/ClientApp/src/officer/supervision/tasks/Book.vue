@@ -94,8 +94,8 @@ const isShort = computed(() => !!data.value && data.value.progress.base <= SHORT
           <ul class="list">
             <MeasureLine
               v-for="it in task.measures"
-              :book="id"
               :key="it.id"
+              :book="id"
               :measure="it"
               :as-of="data.asOf"
               @changed="load"
