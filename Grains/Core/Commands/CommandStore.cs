@@ -36,6 +36,10 @@ public sealed record CommandFact(
             {Sent(actor, Making(ids), at, "make", "").Insert}
             on conflict (actor, id) do update set fingerprint = excluded.fingerprint
             """;
+
+    /// <summary>For a thing that must leave no trace of who made it.</summary>
+    internal static Sql ForgetMade(Sql actor, string id) =>
+        $"delete from command where actor = ({actor}) and id = {Making(id)}";
 }
 
 /// <summary>

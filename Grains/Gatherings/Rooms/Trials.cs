@@ -31,12 +31,7 @@ public static class Trials
                 """
             ),
             PlanFact.May(DueLines.Forget(id, Listed(id))),
-            PlanFact.May(
-                $"""
-                delete from command
-                where id = {CommandFact.Making(id)} and actor = (select summoner from gathering where id = {id})
-                """
-            ),
+            PlanFact.May(CommandFact.ForgetMade($"select summoner from gathering where id = {id}", id)),
             PlanFact.May($"delete from attendance_mark where gathering = {id}"),
             PlanFact.May($"delete from reaction where gathering = {id}"),
             PlanFact.May($"delete from ballot where gathering = {id}"),
