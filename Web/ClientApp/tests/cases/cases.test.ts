@@ -1,5 +1,5 @@
 import { disableAutoUnmount, enableAutoUnmount, mount, RouterLinkStub } from '@vue/test-utils'
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { afterEach, beforeAll, describe, expect, it } from 'vitest'
 import AnswerText from '@/member/cases/AnswerText.vue'
 import CaseRow from '@/member/cases/CaseRow.vue'
 import Thread from '@/member/cases/Thread.vue'
@@ -20,8 +20,8 @@ function line(entry: Partial<CaseEntryView>) {
 }
 
 // A composer that stays mounted would take the files that later tests paste.
+disableAutoUnmount()
 enableAutoUnmount(afterEach)
-afterAll(disableAutoUnmount)
 beforeAll(async () => {
   await useLocale('en')
   await withKinds(useWords(['cases', 'requests']))

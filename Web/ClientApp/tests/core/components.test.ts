@@ -1,6 +1,6 @@
 import { disableAutoUnmount, enableAutoUnmount, mount } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { RouterLinkStub } from '@vue/test-utils'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import ConnectionLine from '@/shared/components/ConnectionLine.vue'
@@ -39,8 +39,8 @@ const refusal = {
 }
 
 // A composer that stays mounted would take the files that later tests paste.
+disableAutoUnmount()
 enableAutoUnmount(afterEach)
-afterAll(disableAutoUnmount)
 beforeAll(async () => {
   await useWords(['votes', 'ask', 'console'])
   await useLocale('en')

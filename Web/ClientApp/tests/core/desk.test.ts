@@ -1,6 +1,6 @@
 import { disableAutoUnmount, enableAutoUnmount, mount, RouterLinkStub } from '@vue/test-utils'
 import { createPinia } from 'pinia'
-import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { DeskName, MatterView } from '@/shared/api/schema'
 import '@/officer'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
@@ -33,8 +33,8 @@ const row = (matter: Partial<MatterView>) =>
   })
 const leadsTo = (matter: Partial<MatterView>) => row(matter).findComponent(RouterLinkStub).props('to')
 
+disableAutoUnmount()
 enableAutoUnmount(afterEach)
-afterAll(disableAutoUnmount)
 beforeAll(async () => {
   await useLocale('zh')
   await useWords(['org'])

@@ -1,6 +1,6 @@
 import { RouterLinkStub, enableAutoUnmount, disableAutoUnmount, flushPromises, mount } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { defineComponent, h } from 'vue'
 import OutboxRow from '@/member/gatherings/room/OutboxRow.vue'
 import Room from '@/member/gatherings/room/Room.vue'
@@ -48,8 +48,8 @@ afterEach(() => {
   deviceStorage.removeAll(draftKey('m-1'))
 })
 // Runs before the above: a page that goes saves its draft.
+disableAutoUnmount()
 enableAutoUnmount(afterEach)
-afterAll(disableAutoUnmount)
 
 describe('unsent words in a room that has closed', () => {
   it.each([
