@@ -10,7 +10,7 @@ export interface OpenForm {
 export const openForms = new Set<OpenForm>()
 /** Texts that their page keeps on the device by itself. */
 export const keptTexts = new Set<Ref<string>>()
-/** A session has ended under typed text. The page waits out of sight for the same person. */
+/** The session expired while a form had unsent text. The page waits out of sight for the same person. */
 export const isHeld = ref(false)
 
 export const hasUnsentText = (): boolean => [...openForms].some((it) => it.hasText())

@@ -34,7 +34,7 @@ const found = ref<VirtualMember[]>()
 // The view is read again whenever somebody joins, which must not undo what is being typed.
 watch(
   () => props.view,
-  (view, before) => (view.id !== before.id || !edit.isChanged(form.value)) && refill(),
+  (view, before) => (view.id === before.id ? edit.follow(form.value, view) : refill()),
 )
 watch([() => props.view.county?.node, () => props.view.id], ([node]) => (county.value = node ?? ''), {
   immediate: true,
@@ -58,7 +58,7 @@ const {
   await edit.save(sent, (values, was) => props.run('settings', { ...values, was }))
   edit.begin(sent)
   await nextTick()
-  if (!edit.isChanged(form.value)) refill()
+  edit.follow(form.value, props.view)
   if (moved) await props.run('county', { county: to, reason: '' })
 })
 const look = () =>

@@ -95,5 +95,12 @@ export function useEdit<K extends string>(
     }
   }
 
-  return { begin, save, isChanged: (typed: Holding<K>) => !same(pick(typed, names), start) }
+  /** For a form that stays open: the fields that have not been changed here take over what is stored now. */
+  function follow(typed: Holding<K>, stored: Holding<K>): void {
+    const mine = pick(typed, names)
+    const untouched = names.filter((it) => same(mine[it], start![it]) && !sentBefore(it).length)
+    for (const target of [typed, start!]) Object.assign(target, copyOf(pick(stored, untouched)))
+  }
+
+  return { begin, save, follow }
 }
