@@ -18,6 +18,8 @@ public static class Trials
             ? GatheringRefusals.TrialPlain
         : null;
 
+    private static Sql SummonerOf(string id) => $"select summoner from gathering where id = {id}";
+
     /// <summary>
     /// Takes away all that a room stores. The rows of the log stay without their content, because a log has no gaps.
     /// </summary>
@@ -31,7 +33,7 @@ public static class Trials
                 """
             ),
             PlanFact.May(DueLines.Forget(id, Listed(id))),
-            PlanFact.May(CommandFact.ForgetMade($"select summoner from gathering where id = {id}", id)),
+            PlanFact.May(CommandFact.ForgetMade(SummonerOf(id), id)),
             PlanFact.May($"delete from attendance_mark where gathering = {id}"),
             PlanFact.May($"delete from reaction where gathering = {id}"),
             PlanFact.May($"delete from ballot where gathering = {id}"),
