@@ -72,6 +72,7 @@ internal sealed class BreakableCommits : IJournalProbe
 {
     private int _before;
     private int _after;
+    private volatile bool _breaksAll;
 
     /// <summary>The next commit breaks, and nothing of it is written.</summary>
     public void BreakBefore() => Volatile.Write(ref _before, 1);
@@ -79,7 +80,29 @@ internal sealed class BreakableCommits : IJournalProbe
     /// <summary>The next commit is made, and its answer is lost.</summary>
     public void BreakAfter() => Volatile.Write(ref _after, 1);
 
-    void IJournalProbe.BeforeCommit() => Break(ref _before);
+    /// <summary>Every commit breaks meanwhile. Open rooms write by themselves, so the next commit may be theirs.</summary>
+    public async Task<T> BreakDuringAsync<T>(Func<Task<T>> call)
+    {
+        _breaksAll = true;
+        try
+        {
+            return await call();
+        }
+        finally
+        {
+            _breaksAll = false;
+        }
+    }
+
+    void IJournalProbe.BeforeCommit()
+    {
+        if (_breaksAll)
+        {
+            BreakBefore();
+        }
+
+        Break(ref _before);
+    }
 
     void IJournalProbe.AfterCommit() => Break(ref _after);
 

@@ -63,11 +63,10 @@ public abstract class InboxSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task A_summons_whose_commit_broke_calls_nobody()
     {
         var charter = Charter();
-        hub.Commits.BreakBefore();
 
-        var answer = await hub
-            .Grains.GetGrain<IGatheringGrain>(charter.Id)
-            .Summon(_people.Officer, charter, TimeSpan.FromMinutes(30));
+        var answer = await hub.Commits.BreakDuringAsync(() =>
+            hub.Grains.GetGrain<IGatheringGrain>(charter.Id).Summon(_people.Officer, charter, TimeSpan.FromMinutes(30))
+        );
 
         Assert.NotNull(answer.Refusal);
         Assert.Empty(await UnreadAsync(charter.Id));
@@ -117,8 +116,8 @@ public abstract class InboxSuite(GrainsOverStorage hub) : IAsyncLifetime
         var room = hub.Grains.GetGrain<IGatheringGrain>(gathering);
         Assert.Null((await room.Submit("n", [new Remind(_people.Officer, _people.Member.Member)]))[0].Refusal);
         // The failed commit ends the activation, and the next call loads the room again.
-        hub.Commits.BreakBefore();
-        Assert.NotNull((await room.Submit("n", [new Enter(_people.Officer, "d-1")]))[0].Refusal);
+        var answers = await hub.Commits.BreakDuringAsync(() => room.Submit("n", [new Enter(_people.Officer, "d-1")]));
+        Assert.NotNull(answers[0].Refusal);
         await hub.UpAsync();
 
         Assert.Equal(
