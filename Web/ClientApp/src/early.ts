@@ -5,7 +5,7 @@
  */
 import { glanceAt, stalled } from '@/member/now/glance'
 import { prepareToday, readToday } from '@/member/now/read'
-import { getAhead } from '@/shared/api/http'
+import { getAhead } from '@/shared/api/reads'
 import { pointsKey } from '@/shared/api/points'
 import type { RefusedError } from '@/shared/api/refusal'
 import { knownLocale } from '@/shared/i18n/choice'

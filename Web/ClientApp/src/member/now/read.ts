@@ -1,4 +1,4 @@
-import { getTogether, readAhead } from '@/shared/api/http'
+import { getTogether, readAhead } from '@/shared/api/reads'
 import type { TodayView } from '@/shared/api/schema'
 
 let asked: Promise<TodayView>

@@ -1,4 +1,4 @@
-import { get } from './http'
+import { get } from './reads'
 
 export const readPoints = (before?: number, rule?: string) => get('/api/points', { before, rule })
 

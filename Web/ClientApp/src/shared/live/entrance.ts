@@ -1,4 +1,5 @@
-import { call, get, waitingReads } from '@/shared/api/http'
+import { call } from '@/shared/api/exchange'
+import { get, waitingReads } from '@/shared/api/reads'
 import type { RefusedError } from '@/shared/api/refusal'
 import type { Me } from '@/shared/api/wire'
 

@@ -1,4 +1,4 @@
-import { toJson } from '@/shared/api/http'
+import { toJson } from '@/shared/api/exchange'
 import { PAGE_FAULT, RefusedError, unreachableError, reportBug } from '@/shared/api/refusal'
 import { openSocket, prefersPolling, type OpenChannel } from './channel'
 import type { Wire } from './connection'

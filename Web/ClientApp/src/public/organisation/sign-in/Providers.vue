@@ -1,16 +1,32 @@
 <script setup lang="ts">
-import { watch } from 'vue'
+import { shallowRef, watch } from 'vue'
 import { useRoute } from 'vue-router'
+import { get } from '@/shared/api/http'
+import { refusalOf } from '@/shared/api/refusal'
 import type { ProviderView } from '@/shared/api/schema'
-import { useGet } from '@/shared/reading/useGet'
+import type { Refusal } from '@/shared/api/wire'
+import { useWatchedByShell } from '@/shared/reading/readings'
 import { tabStorage } from '@/shared/storage'
 import { BY_HAND } from '@/shared/stores/session'
 
 /** A button for each of the company's sign-ins that is connected. In a provider's own app the sign-in starts by itself. */
 const props = defineProps<{ to: string }>()
 const { from, failed } = useRoute().query
-const { data: providers } = useGet('/api/sign-in/providers')
+const providers = shallowRef<ProviderView[]>()
+const outage = shallowRef<Refusal>()
 const linkOf = (it: ProviderView) => `${it.entrance}?scan=true&to=${encodeURIComponent(props.to)}`
+
+// Without `useGet`, whose download would hold up the sign-in form.
+async function load() {
+  try {
+    providers.value = await get('/api/sign-in/providers')
+    outage.value = undefined
+  } catch (error) {
+    outage.value = refusalOf(error)
+  }
+}
+useWatchedByShell({ data: providers, outage, load })
+void load()
 
 watch(providers, (all) => {
   const app = all?.find((it) => it.isOwnApp)
