@@ -18,6 +18,18 @@ async function page<T>(setup: () => T) {
   return made
 }
 
+it('lets a caller whose read was overtaken wait for the answer that counts', async () => {
+  const answers: ((fen: number) => void)[] = []
+  const { data, load } = await page(() => useReader(() => new Promise<number>((done) => answers.push(done))))
+  const seen = load().then(() => data.value)
+  await flushPromises()
+  void load()
+  answers[1]!(100)
+  await flushPromises()
+  answers[2]!(200)
+  expect(await seen).toBe(200)
+})
+
 it("never shows one branch's figures under another's name", async () => {
   const branch = ref('甲')
   const answers: Record<string, (fen: number) => void> = {}

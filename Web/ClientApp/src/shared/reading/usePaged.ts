@@ -1,19 +1,25 @@
-import { computed, ref } from 'vue'
+import { computed, ref, type Ref } from 'vue'
 import { useReader, type Reader, type ReaderOptions } from './useReader'
 
 export interface Page<T> {
   items: T[]
   next?: string
 }
-export type List<T> = Omit<ReturnType<typeof usePaged<T>>, 'pages' | 'first'>
+export type List<T> = Omit<ReturnType<typeof usePaged<T>>, 'pages' | 'first' | 'answered'>
+
+interface PagedOptions<P> extends Omit<ReaderOptions, 'typed' | 'kept'> {
+  /** The search word, where the page has its own. */
+  word?: Ref<string>
+  /** What was found for that word before. */
+  keptPages?: P[]
+}
 
 /** A list that is read page by page. Reading again keeps its length; another key or word starts it over. */
 export function usePaged<T, Rest = unknown>(
   read: (word: string | undefined, from?: string) => Promise<Page<T> & Rest>,
-  options: Omit<ReaderOptions, 'typed'> = {},
+  { word = ref(''), keptPages, ...options }: PagedOptions<NoInfer<Page<T> & Rest>> = {},
 ) {
   type Pages = { word?: string; pages: (Page<T> & Rest)[] }
-  const word = ref('')
   /** The list to which a page is to be added. It is remembered, because a refresh may overtake that read. */
   let growing: Pages | undefined
   let keepsPages = false
@@ -28,7 +34,8 @@ export function usePaged<T, Rest = unknown>(
     return { word: asked, pages }
   }
 
-  const { data, ...reader }: Reader<Pages> = useReader(readPages, { ...options, typed: word })
+  const kept = keptPages && { answer: { word: word.value.trim(), pages: keptPages }, at: 0 }
+  const { data, ...reader }: Reader<Pages> = useReader(readPages, { ...options, kept, typed: word })
   const pages = computed(() => data.value?.pages)
   const next = computed(() => pages.value?.at(-1)?.next)
 
@@ -42,5 +49,7 @@ export function usePaged<T, Rest = unknown>(
     await loading
   }
   const items = computed(() => pages.value?.flatMap((it): T[] => it.items))
-  return { ...reader, word, pages, first: computed(() => pages.value?.[0]), items, next, more }
+  /** The word for which the rows were found. */
+  const answered = computed(() => data.value?.word)
+  return { ...reader, word, answered, pages, first: computed(() => pages.value?.[0]), items, next, more }
 }

@@ -12,7 +12,7 @@ export interface ReaderOptions {
   /** While this is false, only `load` reads. */
   when?: () => unknown
   /** What is being searched for. It is read at a pause in typing, and the last rows stay meanwhile. */
-  typed?: Ref<string>
+  typed?: Readonly<Ref<string>>
   /** An earlier answer to begin with, for a page without a key that has to work offline. */
   kept?: { answer: unknown; at: number }
   /** For a room, whose commands do not depend on this answer and must never wait for it. */
@@ -49,6 +49,7 @@ export function useReader<T>(read: () => Promise<T>, options: ReaderOptions = {}
   const cache = useQueryCache()
   let isClosed = false
   let justAsked: string | undefined
+  let typing: ReturnType<typeof setTimeout> | undefined
   const query = useQuery({
     ...UNSHARED,
     key,
@@ -61,9 +62,13 @@ export function useReader<T>(read: () => Promise<T>, options: ReaderOptions = {}
     },
   })
 
+  const running = () => cache.get(key())?.pending?.refreshCall
   async function load(): Promise<void> {
+    clearTimeout(typing)
     // `refresh` joins the read that has just begun; `refetch` overtakes an older one.
     if (!isClosed) await (justAsked === asked.value ? query.refresh() : query.refetch())
+    // The answer of a read that was overtaken is dropped, so the caller waits for the one that counts.
+    while (!isClosed && running()) await running()!.catch(() => undefined)
   }
 
   const data = computed({
@@ -87,8 +92,8 @@ export function useReader<T>(read: () => Promise<T>, options: ReaderOptions = {}
   watch(
     () => options.typed?.value,
     (_, __, onCleanup) => {
-      const timer = setTimeout(load, TYPING_MS)
-      onCleanup(() => clearTimeout(timer))
+      typing = setTimeout(load, TYPING_MS)
+      onCleanup(() => clearTimeout(typing))
     },
   )
   onScopeDispose(() => (isClosed = true))
