@@ -8,6 +8,20 @@ const contract = [
   { regex: '^\\.+/(api/)?wire$', message: "Import from '@/shared/api/wire'." },
 ]
 
+const sharedWays = [
+  ...floor.rules['no-restricted-syntax'],
+  { selector: 'ImportSpecifier[imported.name="requestId"]', message: '`post` gives a command its id.' },
+  {
+    selector: 'Identifier[name=/^use(Submit|Action|List|Loaded|Resource)$/]',
+    message: 'Send with `useForm` or `useCommand`; read with `useGet`, `usePaged` or `useReader`.',
+  },
+  {
+    selector:
+      'CallExpression[callee.name="onMounted"] AssignmentExpression CallExpression[callee.name=/^(get|read[A-Z].*)$/]',
+    message: 'Read with `useGet`, `usePaged` or `useReader`.',
+  },
+]
+
 export default ts.config(
   { ignores: ['node_modules/', '../wwwroot/', 'src/shared/api/schema.d.ts'] },
   ...ts.configs.recommended,
@@ -70,17 +84,28 @@ export default ts.config(
     files: ['src/**/*.{ts,vue}'],
     ignores: ['src/shared/api/**'],
     rules: {
+      'no-restricted-syntax': sharedWays,
+    },
+  },
+  {
+    files: ['src/{admin,box,later,member,officer,public}/**/*.{ts,vue}'],
+    ignores: [
+      // These follow the live connection, or stream media.
+      'src/member/gatherings/{room,voice,stage,replay,groups}/**',
+      'src/**/{useThread,useReflections,useRoster,outbox}.ts',
+      // These send in the background, one request after the other.
+      'src/**/{useFields,useWork,useTable}.ts',
+      // These come before a session, and before the readers' code has loaded.
+      'src/public/organisation/sign-in/*',
+      'src/**/useOperator.ts',
+    ],
+    rules: {
       'no-restricted-syntax': [
-        ...floor.rules['no-restricted-syntax'],
-        { selector: 'ImportSpecifier[imported.name="requestId"]', message: '`post` gives a command its id.' },
-        {
-          selector: 'Identifier[name=/^use(Submit|Action|List|Loaded|Resource)$/]',
-          message: 'Send with `useForm` or `useCommand`; read with `useGet`, `usePaged` or `useReader`.',
-        },
+        ...sharedWays,
         {
           selector:
-            'CallExpression[callee.name="onMounted"] AssignmentExpression CallExpression[callee.name=/^(get|read[A-Z].*)$/]',
-          message: 'Read with `useGet`, `usePaged` or `useReader`.',
+            'AssignmentExpression[left.object.name=/^(refusal|fault|fail)/] Identifier[name="refusalOf"]',
+          message: '`useCommand`, `useForm` and the readers keep the refusal.',
         },
       ],
     },

@@ -2,12 +2,14 @@
 import { createApp } from 'vue'
 import { sayFaults } from '@/shared/components/faults'
 import { guardComposition } from '@/shared/components/ime'
+import { guardUnloading, startAnew } from '@/shared/forms/unsent'
 import '@/shared/styles/tokens.css'
 import '@/shared/styles/base.css'
 import Box from './cases/Box.vue'
 
 // Going back must not bring up what the last person had open.
-addEventListener('pageshow', (event) => event.persisted && location.reload())
+addEventListener('pageshow', (event) => event.persisted && startAnew())
 sayFaults()
 guardComposition()
+guardUnloading()
 createApp(Box).mount('#app')

@@ -3,6 +3,7 @@ import { onMounted, ref, shallowRef } from 'vue'
 import { idInMemory } from '@/shared/api/commands/secret'
 import type { OwnDisclosure } from '@/shared/api/schema'
 import { dateOf } from '@/shared/format/time'
+import { useOpenForm } from '@/shared/forms/unsent'
 import { useCommand } from '@/shared/forms/useCommand'
 import { call } from './call'
 import Note from './Note.vue'
@@ -37,6 +38,8 @@ onMounted(async () => {
   // A correction that came after the report was stored can be sent as an addition.
   text.value ||= props.unsaved ?? ''
 })
+const hasText = () => !!text.value.trim()
+useOpenForm({ hasText, wouldLoseText: hasText })
 </script>
 
 <template>

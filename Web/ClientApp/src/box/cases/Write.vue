@@ -4,6 +4,7 @@ import { newReceipt } from '@/member/organisation/rights/api'
 import { SAVED_OTHERWISE } from '@/shared/api/refusal'
 import type { FileDisclosure, NamedUnit } from '@/shared/api/schema'
 import { vFault } from '@/shared/components/faults'
+import { useOpenForm } from '@/shared/forms/unsent'
 import { useCommand } from '@/shared/forms/useCommand'
 import { call } from './call'
 import Note from './Note.vue'
@@ -32,6 +33,8 @@ const { busy, refusal, submit } = useCommand(async () => {
   await call('/api/box/send', { ...said, receipt, unit: unit.value?.id } satisfies FileDisclosure)
   emit('sent', receipt, files.value)
 })
+const hasText = () => !!said.text.trim()
+useOpenForm({ hasText, wouldLoseText: hasText })
 </script>
 
 <template>

@@ -16,7 +16,15 @@ const { t, date } = useFormat()
   <section class="card stack">
     <div class="spread">
       <h2>{{ title }}</h2>
-      <button v-if="start" type="button" class="button slim" @click="emit('start')">{{ start }}</button>
+      <button
+        v-if="start"
+        type="button"
+        class="button slim"
+        :data-testid="`${$attrs['data-testid']}-start`"
+        @click="emit('start')"
+      >
+        {{ start }}
+      </button>
     </div>
     <p class="small quiet">{{ lead }}</p>
     <p v-if="!rows.length" class="quiet">{{ t('elections.none') }}</p>

@@ -1,24 +1,24 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
 import { get } from '@/shared/api/http'
-import type { StudiedItem } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import { useWords } from '@/shared/i18n'
 import { useEvent } from '@/shared/live/useEvent'
 import { useNotice } from '@/shared/live/useNotice'
+import { useReader } from '@/shared/reading/useReader'
 import { ProseText } from './ProseText'
 
 /** The item on top of a gathering. It unfolds in place, so that reading does not mean leaving the room. */
 const props = defineProps<{ gathering: string }>()
 const { t } = useFormat()
-const studied = shallowRef<StudiedItem>()
+const { data: studied, load } = useReader(
+  async () => {
+    await useWords(['study'])
+    return get('/api/gatherings/{id}/item', { id: props.gathering })
+  },
+  { when: () => false },
+)
 const open = shallowRef(false)
-
-async function load() {
-  await useWords(['study'])
-  // The room's own line says when the hub is out of reach, and a reconnect loads this again.
-  studied.value = await get('/api/gatherings/{id}/item', { id: props.gathering }).catch(() => studied.value)
-}
 useNotice([], load)
 useEvent('study', ({ id }) => id === studied.value?.page?.item.id && void load())
 </script>

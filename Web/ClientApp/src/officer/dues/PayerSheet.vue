@@ -41,7 +41,7 @@ const isOwn = useSession().me?.member === props.member
     @close="emit('close')"
   />
   <EntrySheet v-else-if="voiding" :draft="voiding" @close="emit('close')" />
-  <Sheet v-else :title="name" @close="emit('close')">
+  <Sheet v-else v-slot="{ close }" :title="name" @close="emit('close')">
     <Loaded v-slot="{ data }" :figures="payer">
       <button v-if="data.proposed && !isOwn" type="button" class="button" @click="next = 'proposal'">
         {{ t('funds.checkProposal') }}
@@ -81,6 +81,6 @@ const isOwn = useSession().me?.member === props.member
         </ul>
       </details>
     </Loaded>
-    <button type="button" class="button" @click="emit('close')">{{ t('act.close') }}</button>
+    <button type="button" class="button" @click="close">{{ t('act.close') }}</button>
   </Sheet>
 </template>

@@ -3,8 +3,10 @@ import { useRoute, useRouter } from 'vue-router'
 import { get, post, type Asked } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { QuizQuestion, StudyColumn, WorkView } from '@/shared/api/schema'
+import { reconnects } from '@/shared/api/unreachable'
 import type { Refusal } from '@/shared/api/wire'
 import { fromField, toField } from '@/shared/format/time'
+import { useOpenForm } from '@/shared/forms/unsent'
 import { useNotice } from '@/shared/live/useNotice'
 
 /** So long after the last key what was typed is stored. */
@@ -133,6 +135,13 @@ export function useWork(id: string) {
     theirs.value = undefined
     await save()
   }
+
+  // Leaving stores the text, unless that has just failed.
+  useOpenForm({
+    hasText: () => saving.value !== 'saved',
+    wouldLoseText: () => saving.value !== 'saved' && !!(refusal.value ?? theirs.value),
+  })
+  watch(reconnects, () => refusal.value && !theirs.value && save())
 
   const hide = () => document.visibilityState === 'hidden' && !theirs.value && void save()
   onMounted(() => {

@@ -1,6 +1,4 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
-import { UNCONFIRMED } from '@/shared/api/refusal'
 import type { Refusal } from '@/shared/api/wire'
 import DraftNote from '@/shared/forms/DraftNote.vue'
 import { useForm } from '@/shared/forms/useForm'
@@ -33,23 +31,15 @@ const {
   attach,
   element,
   draft: kept,
-  wouldLoseText,
 } = useForm(() => props.run(), {
   draft: props.draft ? `${props.testid}.${props.draft}` : undefined,
 })
-const isAsking = ref(false)
-const isInDoubt = computed(() => refusal.value?.rule === UNCONFIRMED.rule)
-const close = () => (wouldLoseText() || isInDoubt.value ? (isAsking.value = true) : emit('close'))
-function discard() {
-  isAsking.value = false
-  emit('close')
-}
 /** For a second button, which does something else with what is filled in. */
 const press = (send: () => unknown) => element.value!.reportValidity() && send()
 </script>
 
 <template>
-  <Sheet :title="title" @close="close">
+  <Sheet v-slot="{ close }" :title="title" @close="emit('close')">
     <form :ref="attach" class="stack" @submit.prevent="blocked || submit()">
       <DraftNote :draft="kept" />
       <slot />
@@ -67,15 +57,6 @@ const press = (send: () => unknown) => element.value!.reportValidity() && send()
         </button>
       </div>
     </form>
-    <Sheet v-if="isAsking" :title="$t('saving.unsent')" data-testid="unsent" @close="isAsking = false">
-      <p>{{ $t(isInDoubt ? 'saving.doubt' : 'saving.leave') }}</p>
-      <button type="button" class="button primary" data-testid="unsent-stay" @click="isAsking = false">
-        {{ $t('saving.stay') }}
-      </button>
-      <button type="button" class="button" data-testid="unsent-discard" @click="discard">
-        {{ $t('saving.discard') }}
-      </button>
-    </Sheet>
   </Sheet>
 </template>
 

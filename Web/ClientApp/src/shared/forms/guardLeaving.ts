@@ -1,15 +1,11 @@
 import type { Router } from 'vue-router'
 import { presses } from '@/shared/api/commands/press'
 import { i18n } from '@/shared/i18n/translate'
-import { isHeld, wouldLoseText } from './unsent'
+import { guardUnloading, isHeld, wouldLoseText } from './unsent'
 
 /** Asks before a link, the back button or a reload takes away text that is kept nowhere. */
 export function guardLeaving(router: Router): void {
-  addEventListener('beforeunload', (event) => {
-    if (!wouldLoseText()) return
-    event.preventDefault()
-    event.returnValue = true
-  })
+  guardUnloading()
   router.beforeResolve(
     // A command that is running leads on by itself.
     (to, from) =>

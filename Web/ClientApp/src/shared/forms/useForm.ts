@@ -1,7 +1,8 @@
 import { onScopeDispose, shallowRef, watch } from 'vue'
 import type { Press, SentIds } from '@/shared/api/commands/press'
+import { UNCONFIRMED } from '@/shared/api/refusal'
 import { describe, fieldsOf, isText, type Field } from './fields'
-import { isHeld, keptTexts, openForms, type OpenForm } from './unsent'
+import { isHeld, keptTexts, useOpenForm, type OpenForm } from './unsent'
 import { useCommand } from './useCommand'
 import { useFormDraft } from './useFormDraft'
 
@@ -33,6 +34,8 @@ export function useForm(run: () => Promise<unknown>, options: FormOptions = {}) 
   const open: OpenForm = {
     hasText: () => typed().length > 0,
     wouldLoseText: () => !draft?.isKept() && !typed().every(isKeptByPage),
+    isInDoubt: () => command.refusal.value?.rule === UNCONFIRMED.rule,
+    element,
   }
 
   function onInput({ target }: Event): void {
@@ -68,12 +71,9 @@ export function useForm(run: () => Promise<unknown>, options: FormOptions = {}) 
 
   // "You are not signed in" is no longer true.
   watch(isHeld, (held) => held || (command.refusal.value = undefined))
-  openForms.add(open)
+  useOpenForm(open)
   document.addEventListener('input', onInput)
-  onScopeDispose(() => {
-    openForms.delete(open)
-    document.removeEventListener('input', onInput)
-  })
+  onScopeDispose(() => document.removeEventListener('input', onInput))
   const attach = (it: unknown) => void (element.value = (it as HTMLFormElement | null) ?? undefined)
   return { ...command, ...open, attach, element, draft }
 }

@@ -44,7 +44,7 @@ watch(files, () => (fault.value = refusal.value = undefined))
 </script>
 
 <template>
-  <Sheet :title="$t('https.upload')" @close="emit('close')">
+  <Sheet v-slot="{ close }" :title="$t('https.upload')" @close="emit('close')">
     <form :ref="attach" class="stack" @submit.prevent="submit">
       <template v-if="checked">
         <p role="status">{{ $t('https.checked') }}</p>
@@ -85,7 +85,7 @@ watch(files, () => (fault.value = refusal.value = undefined))
       >
         {{ $t(checked ? 'https.install' : 'https.check') }}
       </button>
-      <button type="button" class="button soft" @click="emit('close')">{{ $t('act.cancel') }}</button>
+      <button type="button" class="button soft" @click="close">{{ $t('act.cancel') }}</button>
     </form>
   </Sheet>
 </template>

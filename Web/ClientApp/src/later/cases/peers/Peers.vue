@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { reactive, ref, shallowRef } from 'vue'
+import { reactive, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
 import TextField from '@/shared/pages/TextField.vue'
@@ -13,8 +13,8 @@ import CardText from './CardText.vue'
 
 /** 书记找书记: the reader's own card, and the others in the order in which they may help. */
 const router = useRouter()
-const view = shallowRef<PeersView>()
-const list = usePaged(async (q, after) => (view.value = await get('/api/peers', { q, after })))
+const list = usePaged<Peer, PeersView>((q, after) => get('/api/peers', { q, after }))
+const view = list.first
 const editing = ref(false)
 const asking = ref<Peer>()
 const form = reactive({ subject: '', text: '' })

@@ -54,7 +54,13 @@ async function call() {
       <p class="small quiet">{{ t(`posts.duty.${form.role}`) }}</p>
       <NumberField v-model="form.nominationDays" :label="t('posts.nominationDays')" :min="3" :max="14" />
       <NumberField v-model="form.votingDays" :label="t('posts.votingDays')" :min="1" :max="7" />
-      <NumberField v-model="form.years" :label="t('elections.term')" :min="1" :max="5" />
+      <NumberField
+        v-model="form.years"
+        :label="t('elections.term')"
+        :min="1"
+        :max="5"
+        data-testid="post-years"
+      />
     </FormSheet>
   </OverviewCard>
 </template>

@@ -1,26 +1,22 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef, watch } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import { LIMITS, type Flagged } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useCommand } from '@/shared/forms/useCommand'
+import { useReader } from '@/shared/reading/useReader'
 import { readFlags } from './api'
 
 /** Flagged messages that wait for who leads the chat; of messages by one of them the organisation in charge decides. */
 const props = defineProps<{ room: RoomView }>()
-const flags = shallowRef<Flagged[]>([])
+const { data, load } = useReader(() => readFlags(props.room.id))
+const flags = computed(() => data.value?.flags ?? [])
 const open = ref(false)
 const hiding = shallowRef<Flagged>()
+watch(flags, (all) => (open.value &&= all.length > 0))
 
-async function load() {
-  flags.value = await readFlags(props.room.id).then(
-    (it) => it.flags,
-    () => flags.value,
-  )
-  if (!flags.value.length) open.value = false
-}
 async function run(method: string, ...args: unknown[]) {
   await props.room.run(method, ...args)
   await load()
@@ -28,7 +24,6 @@ async function run(method: string, ...args: unknown[]) {
 const { refusal, submit: dismiss } = useCommand(async (it: Flagged) => {
   await run('DismissFlags', it.seq)
 })
-onMounted(load)
 watch(
   () => props.room.phase.value,
   (it) => it === 'live' && void load(),

@@ -1,19 +1,19 @@
 <script lang="ts">
 import type { SearchHit } from '@/shared/api/schema'
+import { useSaid } from '@/shared/reading/readings'
+import { usePaged, type Page } from '@/shared/reading/usePaged'
 import type { Records } from './useDirect'
 
 /** What was found stays for the way back from it, and nowhere else: the next search begins with nothing. */
 let left:
-  | { place: unknown; member?: string; words: string; hits?: SearchHit[]; next?: string; records: Records }
+  | { place: unknown; member?: string; words: string; pages?: Page<SearchHit>[]; records: Records }
   | undefined
 </script>
 
 <script setup lang="ts">
-import { computed, nextTick, onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vue'
+import { computed, nextTick, onBeforeUnmount, onMounted, ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
 import { mediaPath } from '@/shared/api/media'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -25,68 +25,52 @@ import Pieces from './Pieces.vue'
 import { useDirect } from './useDirect'
 
 /** The one search box: pages, people, minutes and all texts that the member may read, while they type. */
-const TYPING_MS = 300
 const { t, date, clock } = useFormat()
 const member = useSession().me?.member
 const place = history.state?.position as unknown
 const back = left?.place === place && left?.member === member ? left : undefined
 const words = ref(back?.words ?? '')
-const hits = shallowRef(back?.hits)
-const next = ref(back?.next)
-const refusal = ref<Refusal>()
-const busy = ref(false)
 const field = ref<HTMLInputElement>()
+const results = ref<HTMLElement>()
 const asked = computed(() => words.value.trim())
 const short = computed(() => asked.value.split(/\s+/).some((it) => /^\p{Script=Han}$/u.test(it)))
-const { pages, meetings, records, hasAny, read } = useDirect(asked, back?.records)
-const results = ref<HTMLElement>()
-let turn = 0
-/** What is being looked for. Asked again, it is not begun again: its answer is on the way. */
+/** The words that were last asked for. */
 let under: string | undefined
-let running: Promise<void> | undefined
-let typing: ReturnType<typeof setTimeout> | undefined
 
-async function search(more = false) {
-  clearTimeout(typing)
-  if (busy.value && under === asked.value) return
-  const mine = ++turn
-  under = asked.value
-  refusal.value = undefined
-  busy.value = !!asked.value && !short.value
-  const direct = more
-    ? undefined
-    : read(busy.value).catch((error) => mine === turn && (refusal.value = refusalOf(error)))
-  if (!busy.value) return void (hits.value = next.value = undefined)
-  const found = more ? [...(hits.value ?? [])] : []
-  const before = found.length
-  let after = more ? next.value : undefined
-  try {
+async function readTexts(word = '', after?: string): Promise<Page<SearchHit>> {
+  under = word
+  if (!word || short.value) return { items: [] }
+  for (;;) {
+    const { items, next } = await post('/api/search', { words: word, after })
+    after = next ?? undefined
     // A page may be empty although more follows: the hub looks at so much at a time.
-    do {
-      const page = await post('/api/search', { words: asked.value, after })
-      if (mine !== turn) return
-      found.push(...page.items)
-      after = page.next ?? undefined
-    } while (after && found.length === before)
-    await direct
-    if (mine !== turn) return
-    hits.value = found
-    next.value = after
-  } catch (error) {
-    if (mine === turn) refusal.value = refusalOf(error)
-  } finally {
-    if (mine === turn) busy.value = false
+    if (items.length || !after || under !== word) return { items, next: after }
   }
 }
-watch(words, () => {
-  clearTimeout(typing)
-  typing = setTimeout(() => (running = search()), TYPING_MS)
+
+const { pages, meetings, records, hasAny, reader: direct } = useDirect(asked, short, back?.records)
+const texts = usePaged(readTexts, {
+  when: () => false,
+  word: words,
+  keptPages: back?.pages,
 })
-onMounted(() => back || field.value?.focus())
+const { items: hits, next } = texts
+const refusal = computed(() => texts.failure.value ?? direct.failure.value)
+const busy = computed(() => texts.busy.value || direct.busy.value)
+const isBehind = computed(() => busy.value || texts.answered.value !== asked.value)
+const search = () => Promise.all([direct.load(), texts.load()])
+useSaid(() => direct.failure.value)
+
+onMounted(() => (back ? back.pages || search() : field.value?.focus()))
 onBeforeUnmount(() => {
-  clearTimeout(typing)
-  turn++
-  left = { place, member, words: words.value, hits: hits.value, next: next.value, records: records.value }
+  under = undefined
+  left = {
+    place,
+    member,
+    words: words.value,
+    pages: isBehind.value ? undefined : texts.pages.value,
+    records: records.value,
+  }
 })
 
 const toFirst = () => results.value?.querySelector('a')?.focus()
@@ -94,7 +78,9 @@ const toFirst = () => results.value?.querySelector('a')?.focus()
 /** Enter searches at once, and opens the result if there is only one and it is no piece of a text. */
 async function enter() {
   const typed = asked.value
-  await (running = busy.value && under === typed ? running : search())
+  if (!busy.value || under !== typed) await search()
+  // A search that is on its way is not begun again.
+  if (busy.value) await new Promise((resolve) => watch(busy, resolve, { once: true }))
   await nextTick()
   const links = results.value?.querySelectorAll('a')
   if (typed === asked.value && !hits.value?.length && links?.length === 1) links[0]!.click()
@@ -128,9 +114,9 @@ function pathOf(it: SearchHit): string {
       <p v-if="!asked" class="quiet">{{ t('search.hint') }}</p>
       <Direct :pages="pages" :meetings="meetings" :records="records" />
       <template v-if="asked">
-        <StateBlock v-if="refusal" :refusal="refusal" retry @retry="search()" />
+        <StateBlock v-if="refusal" :refusal="refusal" retry @retry="search" />
         <p v-else-if="short" class="quiet" data-testid="search-short">{{ t('search.short') }}</p>
-        <Loading v-else-if="!hits || (busy && !hits.length)" :rows="5" />
+        <Loading v-else-if="!hits || (isBehind && !hits.length)" :rows="5" />
         <StateBlock
           v-else-if="!hits.length && !hasAny"
           data-testid="search-none"
@@ -162,7 +148,7 @@ function pathOf(it: SearchHit): string {
           class="button"
           :disabled="busy"
           data-testid="search-more"
-          @click="search(true)"
+          @click="texts.more"
         >
           {{ t('act.more') }}
         </button>

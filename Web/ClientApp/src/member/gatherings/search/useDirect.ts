@@ -1,8 +1,9 @@
 import Pinyin from 'pinyin-match'
-import { computed, shallowRef, type Ref } from 'vue'
+import { computed, type Ref } from 'vue'
 import { readNode } from '@/shared/api/gatherings'
 import { post } from '@/shared/api/http'
 import type { FoundMinutes, MemberLine, NodeView } from '@/shared/api/schema'
+import { useReader } from '@/shared/reading/useReader'
 import { sitemap } from '@/shared/shell/sitemap'
 import { useSession } from '@/shared/stores/session'
 import { useNowStore } from '@/shared/stores/now'
@@ -19,8 +20,8 @@ export interface Records {
 const personIn = (words: string) =>
   words.replace(/^(.{2,}?) *的?(电话|手机|联系方式|出勤|档案)(号码?)?$/, '$1')
 
-/** What the search finds above the texts: pages and coming meetings at once, people and minutes when `read` is called. */
-export function useDirect(words: Ref<string>, kept?: Records) {
+/** What the search finds above the texts: pages and coming meetings at once, people and minutes at a pause in typing. */
+export function useDirect(words: Ref<string>, isShort: Ref<boolean>, kept?: Records) {
   const session = useSession()
   const pages = computed(() => findPages(sitemap.value?.places ?? [], session, words.value))
   const now = useNowStore()
@@ -30,7 +31,6 @@ export function useDirect(words: Ref<string>, kept?: Records) {
       (it) => words.value && it.topic.toLowerCase().includes(words.value.toLowerCase()),
     ),
   )
-  const records = shallowRef<Records>(kept ?? { people: [], minutes: [] })
 
   let branch: NodeView | undefined
   async function findOfficers(name: string) {
@@ -40,18 +40,19 @@ export function useDirect(words: Ref<string>, kept?: Records) {
     return branch?.officers.filter((it) => Pinyin.match(it.name, name))
   }
 
-  /** Throws what the hub refuses. */
-  async function read(withMinutes: boolean): Promise<void> {
+  async function read(): Promise<Records> {
     const asked = { words: words.value }
     const [people, minutes, officers] = await Promise.all([
       asked.words && session.keeps ? post('/api/search/people', { words: personIn(asked.words) }) : [],
-      withMinutes ? post('/api/search/minutes', asked) : [],
+      asked.words && !isShort.value ? post('/api/search/minutes', asked) : [],
       findOfficers(personIn(asked.words)),
     ])
-    if (asked.words === words.value) records.value = { people, minutes, officers }
+    return { people, minutes, officers }
   }
+  const reader = useReader(read, { when: () => false, typed: words })
+  const records = computed(() => reader.data.value ?? kept ?? { people: [], minutes: [] })
   const hasAny = computed(() =>
     [pages.value, meetings.value, ...Object.values(records.value)].some((it) => it?.length),
   )
-  return { pages, meetings, records, hasAny, read }
+  return { pages, meetings, records, hasAny, reader }
 }

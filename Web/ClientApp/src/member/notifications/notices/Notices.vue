@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { computed, onMounted, onUnmounted, shallowRef } from 'vue'
+import { computed, onMounted, onUnmounted, watch } from 'vue'
 import { tellRead } from '@/shared/api/own'
+import { useReader } from '@/shared/reading/useReader'
 import { readNotices, type NoticeLine } from './api'
 import { kinds, reloadEvents, textOf } from './kinds'
 import { useFormat } from '@/shared/format/useFormat'
@@ -20,19 +21,18 @@ const props = defineProps<{
 }>()
 const format = useFormat()
 const { t, dayClock } = format
-const all = shallowRef<NoticeLine[]>([])
+const { data, load } = useReader(
+  async () => {
+    const { notices } = await readNotices()
+    if (notices.length) await useWords(['notices'])
+    return notices
+  },
+  { when: () => false },
+)
+const all = computed(() => data.value ?? [])
 const shown = computed(() =>
   props.most ? all.value.filter((it, at) => !at || it.new).slice(0, props.most) : all.value,
 )
-// What cannot be read is not there: the screens that these lines lead to say why.
-const load = () =>
-  readNotices()
-    .then(async (read) => {
-      if (read.notices.length) await useWords(['notices'])
-      all.value = read.notices
-      await tell()
-    })
-    .catch(() => undefined)
 const isSecret = (notice: NoticeLine) => kinds[notice.kind]?.secret
 const lasting = () => all.value.filter((it) => !isSecret(it))
 const pathOf = (notice: NoticeLine) => kinds[notice.kind]?.path?.(notice)
@@ -51,7 +51,8 @@ async function tell() {
 const look = () => void tell().catch(() => undefined)
 onMounted(() => document.addEventListener('visibilitychange', look))
 onUnmounted(() => document.removeEventListener('visibilitychange', look))
-useLiveRead(reloadEvents, () => void load())
+watch(data, look)
+useLiveRead(reloadEvents, load)
 
 // Thousands hear of a plan in the same moment, and a series comes as many events.
 const SPREAD_MS = 1_200

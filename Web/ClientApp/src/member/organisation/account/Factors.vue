@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import QrCode from '@/shared/pages/QrCode.vue'
 import { askBrowser } from '@/public/organisation/factor/passkey'
 import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { AuthenticatorKey } from '@/shared/api/schema'
 import { deviceName } from '@/shared/api/session'
-import type { Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
@@ -21,7 +21,6 @@ import RecoveryCodes from './RecoveryCodes.vue'
 const { t, date } = useFormat()
 const session = useSession()
 const { data, refusal: unread, load } = useGet('/api/me/factors')
-const refusal = ref<Refusal>()
 const offer = shallowRef<AuthenticatorKey>()
 const code = ref('')
 const codes = ref<string[]>([])
@@ -30,15 +29,14 @@ const asking = shallowRef<{ word: 'drop' | 'renew'; work: () => Promise<unknown>
 const waiting = shallowRef<() => Promise<unknown>>()
 const password = ref('')
 
-async function run(work: () => Promise<unknown>) {
-  refusal.value = undefined
+const { refusal, submit: run } = useCommand(async (work: () => Promise<unknown>) => {
   try {
     await work()
   } catch (error) {
-    if (refusalOf(error).rule === 'factor.confirm') waiting.value = work
-    else refusal.value = refusalOf(error)
+    if (refusalOf(error).rule !== 'factor.confirm') throw error
+    waiting.value = work
   }
-}
+})
 async function confirm() {
   await post('/api/me/factors/confirm', { password: password.value })
   const work = waiting.value!

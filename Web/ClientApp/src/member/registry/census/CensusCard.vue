@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { onMounted, onUnmounted, ref, shallowRef } from 'vue'
+import { computed, onMounted, onUnmounted, watch } from 'vue'
+import { useCommand } from '@/shared/forms/useCommand'
+import { useReader } from '@/shared/reading/useReader'
 import { answerCensus, readOwnCensuses, type OwnCensus } from './api'
 import { tellRead } from '@/shared/api/own'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal, Relation } from '@/shared/api/wire'
+import type { Relation } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useWords } from '@/shared/i18n'
@@ -12,17 +13,13 @@ import { useSaved } from '@/member/now/saved'
 
 /** A census that asks me: one tap answers it, another tap changes the answer while it runs. Silent where there is none. */
 const { t, dayClock } = useFormat()
-const asked = shallowRef<OwnCensus[]>([])
-const refusal = ref<Refusal>()
-const busy = ref('')
-
-onMounted(async () => {
-  const found = await readOwnCensuses().catch(() => [])
-  if (!found.length) return
-  await useWords(['census'])
-  asked.value = found
-  look()
+const { data } = useReader(async () => {
+  const found = await readOwnCensuses()
+  if (found.length) await useWords(['census'])
+  return found
 })
+const asked = computed(() => data.value ?? [])
+watch(data, look)
 /** Seen here, no phone rings for it. Nobody sees a hidden page. */
 function look() {
   if (document.visibilityState === 'hidden') return
@@ -33,18 +30,14 @@ function look() {
 }
 onMounted(() => document.addEventListener('visibilitychange', look))
 onUnmounted(() => document.removeEventListener('visibilitychange', look))
-async function answer(it: OwnCensus, relation: Relation) {
-  busy.value = it.census.id
-  refusal.value = undefined
-  try {
-    const done = await answerCensus(it.census.id, relation)
-    asked.value = asked.value.map((other) => (other.census.id === done.census.id ? done : other))
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = ''
-  }
-}
+const {
+  busy,
+  refusal,
+  submit: answer,
+} = useCommand(async (it: OwnCensus, relation: Relation) => {
+  const done = await answerCensus(it.census.id, relation)
+  data.value = asked.value.map((other) => (other.census.id === done.census.id ? done : other))
+})
 useSaved('census', () => asked.value.map((it) => ({ what: it.census.title, line: it.nodeName })))
 </script>
 
@@ -64,7 +57,7 @@ useSaved('census', () => asked.value.map((it) => ({ what: it.census.title, line:
         type="button"
         class="button slim"
         :aria-pressed="it.answer === relation"
-        :disabled="busy === it.census.id"
+        :disabled="busy"
         :data-testid="`census-answer-${relation}`"
         @click="answer(it, relation)"
       >

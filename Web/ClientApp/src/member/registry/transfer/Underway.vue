@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { computed, shallowRef } from 'vue'
-import { readOwnTransfers, type OwnTransfers } from './api'
+import { computed } from 'vue'
+import { useReader } from '@/shared/reading/useReader'
+import { readOwnTransfers } from './api'
 import { useFormat } from '@/shared/format/useFormat'
 import { useWords } from '@/shared/i18n'
 import { useLiveRead } from '@/shared/live/useNotice'
@@ -10,7 +11,14 @@ import { isClosed } from './stages'
 
 /** A transfer of mine that is on its way, for the page of today. Silent where there is none. */
 const { t } = useFormat()
-const own = shallowRef<OwnTransfers>()
+const { data: own, load } = useReader(
+  async () => {
+    const read = await readOwnTransfers()
+    if (read.transfers.length || read.invitation) await useWords(['transfer'])
+    return read
+  },
+  { when: () => false },
+)
 const running = computed(() =>
   own.value?.transfers
     .filter((it) => !isClosed(it.state))
@@ -21,12 +29,6 @@ const running = computed(() =>
     })),
 )
 useSaved('transfers', () => running.value?.map(({ what, line }) => ({ what, line })))
-
-async function load() {
-  const read = await readOwnTransfers().catch(() => undefined)
-  if (read?.transfers.length || read?.invitation) await useWords(['transfer'])
-  own.value = read
-}
 useLiveRead(['transfer'], load)
 </script>
 

@@ -1,8 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
-import { isLasting, refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
+import { isLasting } from '@/shared/api/refusal'
 import BarHeader from '@/shared/components/BarHeader.vue'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
@@ -10,6 +9,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 import { useNotice } from '@/shared/live/useNotice'
 import { useGet } from '@/shared/reading/useGet'
 import LessonPlayer from './LessonPlayer.vue'
@@ -21,17 +21,13 @@ const { data: page, refusal, load } = useGet('/api/lessons/{id}', () => ({ id: p
 const lesson = computed(() => page.value?.lesson)
 const shared = computed(() => page.value?.targets.filter((it) => it.shared) ?? [])
 const sheet = ref<'share' | 'withdraw'>()
-const fault = ref<Refusal>()
 useNotice(['lesson'], load, () => props.id)
 
-async function attempt(command: Promise<unknown>) {
-  fault.value = await command.then(() => undefined, refusalOf)
-  await load()
-}
+const { act, fault } = useCommands(load)
 const share = (node: string, shared: boolean) =>
-  attempt(post('/api/lessons/{id}/share', { node, shared }, { id: props.id }))
+  act(() => post('/api/lessons/{id}/share', { node, shared }, { id: props.id }))
 const review = (node: string, release: boolean) =>
-  attempt(post('/api/lessons/{id}/review', { node, release }, { id: props.id }))
+  act(() => post('/api/lessons/{id}/review', { node, release }, { id: props.id }))
 const withdraw = (why: string) => post('/api/lessons/{id}/withdraw', { why }, { id: props.id }).then(load)
 </script>
 

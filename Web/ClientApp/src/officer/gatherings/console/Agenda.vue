@@ -1,15 +1,14 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
 import type { AgendaItem } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Gists from '@/member/gatherings/agenda/Gists.vue'
 import Observers from '@/member/gatherings/agenda/Observers.vue'
 import AgendaEditor from '@/officer/gatherings/summon/AgendaEditor.vue'
 import { useAgendaEdit } from '@/officer/gatherings/plans/useAgendaEdit'
+import { useCommands } from '@/shared/forms/useCommand'
 import Chair from './Chair.vue'
 import type { ConsoleView } from './useConsole'
 
@@ -18,7 +17,6 @@ const props = defineProps<{ view: ConsoleView; live: boolean }>()
 const { id, brief, counts, proceedings, chairs, load } = props.view
 const edit = useAgendaEdit(id)
 const editing = ref<AgendaItem[]>()
-const refusal = ref<Refusal>()
 
 const missing = computed(() => {
   if (brief.value?.type !== 'democraticLife' || proceedings.value.current || !counts.value) return 0
@@ -26,20 +24,12 @@ const missing = computed(() => {
   return Math.max(0, Math.ceil((2 * counts.value.expected) / 3) - inside)
 })
 
-async function go(step: number) {
+const { act, fault: refusal } = useCommands()
+function go(step: number) {
   const item = proceedings.value.current + step
-  refusal.value = await post('/api/gatherings/{id}/current-item', { item }, { id }).then(
-    () => undefined,
-    refusalOf,
-  )
+  return act(() => post('/api/gatherings/{id}/current-item', { item }, { id }))
 }
-
-async function resumeRecording(): Promise<void> {
-  refusal.value = await post('/api/gatherings/{id}/recording', { on: true }, { id }).then(
-    () => undefined,
-    refusalOf,
-  )
-}
+const resumeRecording = () => act(() => post('/api/gatherings/{id}/recording', { on: true }, { id }))
 
 async function save() {
   await edit.save(editing.value!)

@@ -1,13 +1,13 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal, RosterLine } from '@/shared/api/wire'
+import { computed } from 'vue'
+import type { RosterLine } from '@/shared/api/wire'
 import { handOn } from '@/shared/components/handOn'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Seats from '@/shared/components/Seats.vue'
 import { MOST_SEATS } from '@/shared/components/seats'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 import { serverNow, useNow } from '@/shared/live/clock'
 import { exportPath } from '@/shared/api/gatherings'
 import Course from './Course.vue'
@@ -25,8 +25,6 @@ const props = defineProps<{ view: ConsoleView; live: boolean }>()
 const { t, count } = useFormat()
 const now = useNow()
 const { brief, room, roster, counts, timeline } = props.view
-const refusal = ref<Refusal>()
-const busy = ref(false)
 
 const stateOf = (it: RosterLine): Seated['state'] =>
   it.inside ? 'here' : (({ absent: 'empty', excused: 'excused' } as const)[it.presence as string] ?? 'left')
@@ -48,22 +46,14 @@ const droppedNames = computed(() => {
   const names = [...roster.dropped.values()]
   return names.slice(0, MAX_NAMES).join('、') + (names.length > MAX_NAMES ? '…' : '')
 })
-
-async function attempt(work: Promise<unknown>) {
-  busy.value = true
-  refusal.value = await work.then(() => undefined, refusalOf)
-  busy.value = false
-}
 const reach = useReach(room.id, () => (props.live ? counts.value?.absent : undefined))
-async function remind(member: string) {
-  await attempt(room.run('Remind', member))
-  if (!refusal.value) roster.reminded(serverNow(), member)
-  await reach.read()
-}
-async function remindAll() {
-  await attempt(room.run('SummonAgain'))
-  await reach.read()
-}
+const { act, fault: refusal, busy } = useCommands(async () => void reach.read())
+const remind = (member: string) =>
+  act(async () => {
+    await room.run('Remind', member)
+    roster.reminded(serverNow(), member)
+  })
+const remindAll = () => act(() => room.run('SummonAgain'))
 </script>
 
 <template>

@@ -2,14 +2,14 @@
 import { computed, shallowRef } from 'vue'
 import Purpose from '@/member/registry/data/Purpose.vue'
 import { post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import { LIMITS, type Refusal, type RosterLine } from '@/shared/api/wire'
+import { LIMITS, type RosterLine } from '@/shared/api/wire'
 import { handOn } from '@/shared/components/handOn'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { wholeMinutes } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommands } from '@/shared/forms/useCommand'
 import { useNow } from '@/shared/live/clock'
 import { nameOf } from '@/shared/pages/people'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
@@ -38,11 +38,13 @@ const excusing = shallowRef<RosterLine>()
 
 const excuse = (reason: string) => props.room.run('Excuse', excusing.value?.member, reason)
 const missing = (it: RosterLine) => props.live && it.presence === 'absent' && it.expected && !it.withheld
-const failed = shallowRef<Refusal>()
-async function mark({ member, onSite }: RosterLine) {
+const { act, fault: failed } = useCommands()
+function mark({ member, onSite }: RosterLine) {
   props.roster.hold(member)
-  const marking = post('/api/gatherings/{id}/on-site', { member, on: !onSite }, { id: props.room.id })
-  failed.value = await marking.then(() => void props.roster.marked(member, !onSite), refusalOf)
+  return act(async () => {
+    await post('/api/gatherings/{id}/on-site', { member, on: !onSite }, { id: props.room.id })
+    props.roster.marked(member, !onSite)
+  })
 }
 
 /** 已提醒 is said only of those whom a call has reached, whatever was pressed. */

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { LIMITS, type Refusal } from '@/shared/api/wire'
+import { LIMITS } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import Composer from '@/member/gatherings/room/Composer.vue'
 import Conversation from '@/member/gatherings/room/Conversation.vue'
@@ -18,12 +18,11 @@ const SLOW = [0, 5, 10, 30, 60]
 const { brief, isOpen, slowSeconds, seat } = props.room
 const replyTo = shallowRef<RoomMessage>()
 const asking = ref<'slow' | 'rules'>()
-const refusal = ref<Refusal>()
 
-async function attempt(work: Promise<unknown>) {
-  refusal.value = await work.then(() => undefined, refusalOf)
-  if (!refusal.value) asking.value = undefined
-}
+const { refusal, submit: slowDown } = useCommand(async (seconds: number) => {
+  await props.room.run('SlowMode', seconds)
+  asking.value = undefined
+})
 </script>
 
 <template>
@@ -72,7 +71,7 @@ async function attempt(work: Promise<unknown>) {
         type="button"
         class="button wide"
         :aria-pressed="seconds === slowSeconds"
-        @click="attempt(room.run('SlowMode', seconds))"
+        @click="slowDown(seconds)"
       >
         {{ seconds ? $t('console.seconds', { n: seconds }) : $t('console.slowOff') }}
       </button>

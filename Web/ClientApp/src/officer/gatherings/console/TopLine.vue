@@ -1,7 +1,5 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Countdown from '@/shared/components/Countdown.vue'
 import Icon from '@/shared/components/Icon.vue'
@@ -10,6 +8,7 @@ import QrButton from '@/member/registry/data/QrButton.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import HallTools from '@/officer/gatherings/hall/HallTools.vue'
 import StartNow from '@/officer/gatherings/plans/StartNow.vue'
+import { useCommand } from '@/shared/forms/useCommand'
 import Ending from './Ending.vue'
 import GuestLink from './GuestLink.vue'
 import type { ConsoleView } from './useConsole'
@@ -21,15 +20,8 @@ const { t, term } = useFormat()
 const { brief, state, closesAt, room } = props.view
 const closing = ref(false)
 const pairing = ref(false)
-const busy = ref(false)
-const refusal = ref<Refusal>()
 
-async function extend() {
-  if (busy.value) return
-  busy.value = true
-  refusal.value = await room.run('Extend', EXTEND_MINUTES).then(() => undefined, refusalOf)
-  busy.value = false
-}
+const { busy, refusal, submit: extend } = useCommand(() => room.run('Extend', EXTEND_MINUTES))
 </script>
 
 <template>

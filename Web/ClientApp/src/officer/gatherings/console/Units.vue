@@ -1,11 +1,10 @@
 <script setup lang="ts">
-import { onUnmounted, reactive, shallowRef, watch } from 'vue'
+import { onUnmounted, reactive, watch } from 'vue'
 import { post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
 import type { Counts, UnitTurnout } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import { serverNow, useNow } from '@/shared/live/clock'
 import { useGet } from '@/shared/reading/useGet'
 
@@ -32,19 +31,13 @@ const dots = (it: UnitTurnout) => Math.min(it.expected, MOST_DOTS)
 const taken = (it: UnitTurnout) => Math.ceil((it.inside / it.expected) * dots(it))
 const remindedAt = reactive(new Map<string, number>())
 const rests = (it: UnitTurnout) => now.value - (remindedAt.get(it.node) ?? 0) < REST_MS
-const refusal = shallowRef<Refusal>()
 
-async function remind({ node }: UnitTurnout) {
-  remindedAt.set(node, serverNow())
-  try {
-    await post('/api/gatherings/{id}/units/remind', { node }, { id: props.id })
-    refusal.value = undefined
-    emit('reminded')
-  } catch (error) {
-    remindedAt.delete(node)
-    refusal.value = refusalOf(error)
-  }
-}
+const { refusal, submit: remind } = useCommand(async (unit: UnitTurnout) => {
+  if (rests(unit)) return
+  await post('/api/gatherings/{id}/units/remind', { node: unit.node }, { id: props.id })
+  remindedAt.set(unit.node, serverNow())
+  emit('reminded')
+})
 </script>
 
 <template>

@@ -1,11 +1,13 @@
-import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue'
+import { computed, onMounted, onUnmounted, shallowRef, watch } from 'vue'
 import { readGathering, readTimeline } from '@/shared/api/gatherings'
 import { get } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
-import type { ChairingView, Proceedings } from '@/shared/api/schema'
-import type { Brief, Counts, Refusal, Timeline } from '@/shared/api/wire'
+import { isLasting } from '@/shared/api/refusal'
+import type { Proceedings } from '@/shared/api/schema'
+import type { Counts } from '@/shared/api/wire'
 import { useEvent } from '@/shared/live/useEvent'
 import { useRoom } from '@/member/gatherings/room/useRoom'
+import { useWatchedByShell } from '@/shared/reading/readings'
+import { useReader } from '@/shared/reading/useReader'
 import { useRoster } from './useRoster'
 
 const CHARTS_MS = 20_000
@@ -13,56 +15,45 @@ const DELTA_MS = 2_000
 
 /** Everything the console shows of one gathering. All of it is read over HTTP first, so it is there after the end too. */
 export function useConsole(id: string) {
-  const brief = shallowRef<Brief>()
-  const timeline = shallowRef<Timeline>()
-  const chairing = shallowRef<ChairingView>()
+  const asTold = { when: () => false, isLive: true }
+  const gathering = useReader(() => readGathering(id), asTold)
+  const charts = useReader(() => readTimeline(id), asTold)
+  const chair = useReader(() => get('/api/gatherings/{id}/chair', { id }), asTold)
+  const [brief, timeline, chairing] = [gathering.data, charts.data, chair.data]
+  const refusal = computed(() => gathering.failure.value ?? chair.failure.value)
+  const chartsStale = computed(() => !!charts.failure.value)
   const planned = shallowRef<Proceedings>()
   const counts = shallowRef<Counts>()
-  const refusal = ref<Refusal>()
-  const chartsStale = ref(false)
   const room = useRoom(id, true)
   let soon: ReturnType<typeof setTimeout> | undefined
-
-  async function refreshCharts() {
-    try {
-      timeline.value = await readTimeline(id)
-      chartsStale.value = false
-    } catch {
-      chartsStale.value = true
-    }
-  }
   function chartsSoon() {
     soon ??= setTimeout(() => {
       soon = undefined
-      void refreshCharts()
+      void charts.load()
     }, DELTA_MS)
   }
 
   const roster = useRoster(id, room.seat, (next) => (counts.value = next), chartsSoon)
 
-  const readChairing = async () => (chairing.value = await get('/api/gatherings/{id}/chair', { id }))
-
   async function load() {
-    try {
-      brief.value = await readGathering(id)
-      planned.value = brief.value.proceedings
-      if (brief.value.type === 'jointActivity') roster.filter.value = 'all'
-      counts.value ??= brief.value.counts
-      refusal.value = undefined
-      if (brief.value.state !== 'planned') void refreshCharts()
-      await readChairing()
-    } catch (error) {
-      refusal.value = refusalOf(error)
-    }
+    await gathering.load()
+    if (!brief.value) return
+    planned.value = brief.value.proceedings
+    if (brief.value.type === 'jointActivity') roster.filter.value = 'all'
+    counts.value ??= brief.value.counts
+    if (brief.value.state !== 'planned') void charts.load()
+    await chair.load()
   }
   onMounted(load)
+  const outage = computed(() => (refusal.value && !isLasting(refusal.value) ? refusal.value : undefined))
+  useWatchedByShell({ data: brief, outage, load })
 
   useEvent('news', (news) => {
     if (news.gathering.id !== id) return
     brief.value = news.gathering
     counts.value = news.gathering.counts
     void roster.load()
-    readChairing().catch(() => undefined)
+    void chair.load()
     chartsSoon()
   })
   // Frames carry the four figures each second; who may vote comes with the roster.
@@ -84,7 +75,7 @@ export function useConsole(id: string) {
       (!chairing.value.chairs.length || (proceedings.value.chair ?? chairing.value.chair).member === room.me),
   )
   const closesAt = computed(() => room.brief.value?.closesAt ?? brief.value?.closesAt ?? 0)
-  const timer = setInterval(() => state.value === 'open' && void refreshCharts(), CHARTS_MS)
+  const timer = setInterval(() => state.value === 'open' && void charts.load(), CHARTS_MS)
   onUnmounted(() => {
     clearInterval(timer)
     clearTimeout(soon)

@@ -1,27 +1,20 @@
 <script setup lang="ts">
-import { ref } from 'vue'
 import { post } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
 import type { GridCentre, StandIn } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useCommands } from '@/shared/forms/useCommand'
 import { inNameOrder } from '@/shared/pages/people'
 
 /** Who else may call this organisation's meetings. A change is saved at once and holds for later meetings too. */
 const props = defineProps<{ node: string; standIns?: StandIn[]; centre?: GridCentre }>()
 const emit = defineEmits<{ changed: [] }>()
-const refusal = ref<Refusal>()
-
-async function save(work: Promise<unknown>) {
-  refusal.value = await work.then(() => undefined, refusalOf)
-  emit('changed')
-}
+const { act, fault: refusal } = useCommands(async () => emit('changed'))
 
 const name = ({ member, named }: StandIn) =>
-  save(post('/api/nodes/{id}/stand-ins', { member, named: !named }, { id: props.node }))
+  act(() => post('/api/nodes/{id}/stand-ins', { member, named: !named }, { id: props.node }))
 const nameCentre = (unit: string) =>
-  save(post('/api/nodes/{id}/centre', { unit: unit || undefined }, { id: props.node }))
+  act(() => post('/api/nodes/{id}/centre', { unit: unit || undefined }, { id: props.node }))
 </script>
 
 <template>

@@ -1,13 +1,17 @@
-import { onMounted, ref, shallowRef, watch } from 'vue'
+import { ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { readEnded, readTree } from '@/officer/organisation/tree/api'
 import { endedName } from '@/officer/organisation/tree/useEnded'
-import { refusalOf } from '@/shared/api/refusal'
 import { readDeskNodes, type DeskNode } from '@/member/organisation/rights/api'
-import type { Refusal } from '@/shared/api/wire'
+import { useReader } from '@/shared/reading/useReader'
 
 /** So many organisations show those below them from the start. */
 const UNFOLDED = 10
+
+function withChildren(known: DeskNode[], parent: DeskNode, children: DeskNode[]): DeskNode[] {
+  const added = children.filter((child) => !known.some((it) => it.id === child.id))
+  return known.flatMap((it) => (it.id === parent.id ? [it, ...added] : it))
+}
 
 /**
  * The node whose files are open: one of those that the officer keeps, kept in the address so that a reload stays there.
@@ -17,49 +21,48 @@ const UNFOLDED = 10
 export function useDeskNode(firstKind?: DeskNode['kind'], withEnded = false) {
   const route = useRoute()
   const router = useRouter()
-  const nodes = shallowRef<DeskNode[]>()
   const node = ref('')
-  const refusal = ref<Refusal>()
   const endedIds = new Set<string>()
+
+  async function childrenOf({ id, kind }: DeskNode): Promise<DeskNode[]> {
+    const isLast = !firstKind || [firstKind, 'jointBranch', 'group'].includes(kind) || endedIds.has(id)
+    return isLast ? [] : (await readTree(id)).nodes
+  }
 
   /** The hub lists one level below the officer's posts. The next is added when somebody goes there. */
   async function addChildren(id: string) {
     const parent = nodes.value?.find((it) => it.id === id)
-    if (!firstKind || !parent || [firstKind, 'jointBranch', 'group'].includes(parent.kind)) return
-    if (endedIds.has(id)) return
-    const children = (await readTree(id)).nodes
-    const known = nodes.value!
-    const added = children.filter((child) => !known.some((it) => it.id === child.id))
-    nodes.value = known.flatMap((it) => (it.id === id ? [it, ...added] : it))
+    const children = parent && (await childrenOf(parent))
+    if (children?.length) nodes.value = withChildren(nodes.value!, parent!, children)
   }
 
-  async function addEnded() {
-    const ended = await readEnded()
+  async function readNodes(): Promise<DeskNode[]> {
+    const own = await readDeskNodes()
+    const [ended, below] = await Promise.all([
+      withEnded ? readEnded() : [],
+      Promise.all(own.map((it, at) => (at > 0 && at < UNFOLDED ? childrenOf(it) : []))),
+    ])
     for (const it of ended) endedIds.add(it.id)
-    nodes.value = [
-      ...nodes.value!,
+    return [
+      ...own.reduce((known, it, at) => withChildren(known, it, below[at]!), own),
       ...ended.map(({ id, kind, name }) => ({ id, kind, name: endedName(name) })),
     ]
   }
+  const { data: nodes, refusal, load } = useReader(readNodes)
 
-  async function load() {
-    try {
-      nodes.value = await readDeskNodes()
-      await Promise.all(nodes.value.slice(1, UNFOLDED).map((it) => addChildren(it.id)))
-      const first = nodes.value.find((it) => it.kind === firstKind) ?? nodes.value[0]
-      if (withEnded) await addEnded()
-      refusal.value = undefined
-      const asked = String(route.query.node ?? '')
-      node.value = nodes.value.some((it) => it.id === asked) ? asked : (first?.id ?? '')
-    } catch (error) {
-      refusal.value = refusalOf(error)
-    }
-  }
+  watch(
+    nodes,
+    (all = []) => {
+      if (all.some((it) => it.id === node.value)) return
+      const first = all.find((it) => it.kind === firstKind && !endedIds.has(it.id)) ?? all[0]
+      node.value = (all.find((it) => it.id === route.query.node) ?? first)?.id ?? ''
+    },
+    { flush: 'sync' },
+  )
   // Not for the first value: changing the address would cancel a link that was followed meanwhile.
   watch(node, (id, before) => {
     addChildren(id).catch(() => undefined)
     if (before && route.query.node !== id) void router.replace({ query: { ...route.query, node: id } })
   })
-  onMounted(load)
   return { nodes, node, refusal, load }
 }

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, watch } from 'vue'
+import { computed, reactive, ref, shallowRef, watch } from 'vue'
 import { useRouter } from 'vue-router'
-import type { Line } from './api'
-import Loading from '@/shared/components/Loading.vue'
+import { useReader } from '@/shared/reading/useReader'
+import { readTree, type Line, type TreeNode } from './api'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
@@ -10,37 +10,43 @@ import PageTitle from '@/shared/pages/PageTitle.vue'
 import NodePanel from './NodePanel.vue'
 import TreeList from './TreeList.vue'
 import { useEnded } from './useEnded'
-import { useTree } from './useTree'
 
 /** The tree from the officer's own organisations downwards, and the one chosen: side by side, on a phone one after the other. */
 const props = defineProps<{ id?: string }>()
 const { t, term, date } = useFormat()
 const router = useRouter()
 const line = ref<Line>('territory')
-const tree = useTree(line)
+const open = reactive(new Set<string>())
+const changes = ref(0)
 const { ended, load: loadEnded } = useEnded()
 const typed = ref('')
 const lines: readonly Line[] = ['territory', 'sector']
-const top = computed(() => tree.below.get(tree.TOP))
+const tops = shallowRef<TreeNode[]>([])
 const wide = useWide(1100)
 /** Where there is room for both, the first is open until another is chosen. */
-const shown = computed(() => props.id ?? (wide.value ? top.value?.nodes[0]?.id : undefined))
+const shown = computed(() => props.id ?? (wide.value ? tops.value[0]?.id : undefined))
 
-onMounted(tree.refresh)
-let wait = 0
-watch(typed, (text) => {
-  window.clearTimeout(wait)
-  wait = window.setTimeout(() => void tree.search(text), 250)
-})
+const {
+  data: found,
+  failure,
+  load: search,
+} = useReader(
+  async () => {
+    if (!typed.value.trim() || !tops.value.length) return undefined
+    const pages = await Promise.all(tops.value.map((it) => readTree(it.id, line.value, typed.value)))
+    return pages.flatMap((it) => it.nodes)
+  },
+  { key: () => [line.value, tops.value.map((it) => it.id)], typed },
+)
 
 /** Opens the way to the one chosen, so that it is seen where it stands. */
-async function reveal(above: string[]) {
-  for (const id of above) await tree.expand(id)
-}
+const reveal = (above: string[]) => above.forEach((id) => open.add(id))
+const toggle = (id: string) => open.delete(id) || open.add(id)
+watch(tops, (all) => all.length === 1 && open.add(all[0]!.id))
 
 async function changed(id?: string) {
-  await Promise.all([tree.refresh(), loadEnded()])
-  if (typed.value) await tree.search(typed.value)
+  changes.value++
+  await Promise.all([search(), loadEnded()])
   if (id && id !== props.id) await router.push(`/org/tree/${id}`)
 }
 </script>
@@ -67,19 +73,14 @@ async function changed(id?: string) {
             data-testid="tree-search"
           />
         </label>
-        <template v-if="tree.found.value">
+        <template v-if="found || failure">
           <h2>{{ t('tree.found') }}</h2>
-          <StateBlock
-            v-if="tree.found.value.refusal"
-            :refusal="tree.found.value.refusal"
-            retry
-            @retry="tree.search(typed)"
-          />
-          <p v-else-if="!tree.found.value.busy && !tree.found.value.nodes.length" class="quiet" role="status">
+          <StateBlock v-if="failure" :refusal="failure" retry @retry="search" />
+          <p v-else-if="!found?.length" class="quiet" role="status">
             {{ t('tree.noneFound') }}
           </p>
-          <ul class="list" data-testid="tree-found">
-            <li v-for="node in tree.found.value.nodes" :key="node.id">
+          <ul v-if="!failure" class="list" data-testid="tree-found">
+            <li v-for="node in found" :key="node.id">
               <RouterLink :to="`/org/tree/${node.id}`" class="hit" data-testid="tree-hit">
                 <strong>{{ node.name }}</strong>
                 <span class="small quiet">{{ term('kind', node.kind) }} · {{ node.parentName }}</span>
@@ -87,14 +88,15 @@ async function changed(id?: string) {
             </li>
           </ul>
         </template>
-        <StateBlock
-          v-else-if="top?.refusal && !top.nodes.length"
-          :refusal="top.refusal"
-          retry
-          @retry="tree.refresh"
+        <TreeList
+          v-show="!found && !failure"
+          :line="line"
+          :changes="changes"
+          :open="open"
+          :chosen="shown"
+          @read="tops = $event"
+          @toggle="toggle"
         />
-        <Loading v-else-if="!top || (top.busy && !top.nodes.length)" :rows="6" />
-        <TreeList v-else :tree="tree" :parent="tree.TOP" :chosen="shown" />
       </section>
       <details v-if="ended.length" class="card fold" data-testid="tree-ended">
         <summary>{{ t('tree.ended.title') }}</summary>

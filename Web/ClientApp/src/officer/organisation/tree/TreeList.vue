@@ -1,29 +1,53 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { watch } from 'vue'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import type { Tree } from './useTree'
+import { usePaged } from '@/shared/reading/usePaged'
+import { readTree, type Line, type TreeNode } from './api'
 
 /** One level of the tree; a level below is read when it is opened. */
-const props = defineProps<{ tree: Tree; parent: string; chosen?: string }>()
+const props = defineProps<{
+  line: Line
+  /** Grows whenever the tree has been changed. */
+  changes: number
+  open: Set<string>
+  parent?: string
+  chosen?: string
+}>()
+const emit = defineEmits<{ read: [nodes: TreeNode[]]; toggle: [id: string] }>()
 const { t, term } = useFormat()
-const here = computed(() => props.tree.below.get(props.parent))
+const {
+  items: nodes,
+  next,
+  busy,
+  failure,
+  load,
+  more,
+} = usePaged(
+  async (_, from) => {
+    const page = await readTree(props.parent, props.line, undefined, from && JSON.parse(from))
+    return { items: page.nodes, next: page.next && JSON.stringify(page.next) }
+  },
+  { key: () => [props.parent, props.line] },
+)
+watch(() => props.changes, load)
+watch(nodes, (read) => read && emit('read', read))
 </script>
 
 <template>
   <ul :class="{ top: !parent }">
-    <li v-for="node in here?.nodes" :key="node.id">
+    <li v-for="node in nodes" :key="node.id">
       <div class="line" :class="{ chosen: node.id === chosen }">
         <button
           v-if="node.below"
           type="button"
           class="twist"
-          :aria-expanded="tree.open.has(node.id)"
-          :aria-label="t(tree.open.has(node.id) ? 'tree.collapse' : 'tree.expand', { name: node.name })"
-          @click="tree.toggle(node.id)"
+          :aria-expanded="open.has(node.id)"
+          :aria-label="t(open.has(node.id) ? 'tree.collapse' : 'tree.expand', { name: node.name })"
+          @click="emit('toggle', node.id)"
         >
-          <Icon name="chevron" :class="{ down: tree.open.has(node.id) }" />
+          <Icon name="chevron" :class="{ down: open.has(node.id) }" />
         </button>
         <span v-else class="twist" />
         <RouterLink
@@ -36,20 +60,25 @@ const here = computed(() => props.tree.below.get(props.parent))
           <span class="small quiet">{{ term('kind', node.kind) }}</span>
         </RouterLink>
       </div>
-      <TreeList v-if="node.below && tree.open.has(node.id)" :tree="tree" :parent="node.id" :chosen="chosen" />
+      <TreeList
+        v-if="node.below && open.has(node.id)"
+        v-bind="props"
+        :parent="node.id"
+        @toggle="emit('toggle', $event)"
+      />
     </li>
-    <li v-if="here?.busy" class="quiet small note">
+    <li v-if="busy && (!nodes || next)" class="quiet small note">
       <span role="status">{{ t('common.loading') }}</span>
     </li>
-    <li v-else-if="here?.refusal" class="note">
-      <RefusalNote :refusal="here.refusal" />
-      <button type="button" class="button slim" @click="tree.load(parent)">{{ t('act.retry') }}</button>
+    <li v-else-if="failure" class="note">
+      <RefusalNote :refusal="failure" />
+      <button type="button" class="button slim" @click="load">{{ t('act.retry') }}</button>
     </li>
-    <li v-else-if="here && parent && !here.nodes.length" class="quiet small note">
+    <li v-else-if="parent && nodes?.length === 0" class="quiet small note">
       {{ t('tree.noneBelow') }}
     </li>
-    <li v-if="here?.next && !here.busy" class="note">
-      <button type="button" class="button slim" @click="tree.load(parent, true)">{{ t('tree.more') }}</button>
+    <li v-if="next && !busy" class="note">
+      <button type="button" class="button slim" @click="more">{{ t('tree.more') }}</button>
     </li>
   </ul>
 </template>

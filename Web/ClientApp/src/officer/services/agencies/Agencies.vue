@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { get, post } from '@/shared/api/http'
-import type { AgencyKind, AgenciesView } from '@/shared/api/schema'
+import type { AgencyKind } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import ListPage from '@/shared/pages/ListPage.vue'
@@ -11,11 +11,11 @@ import AgencyCard from './AgencyCard.vue'
 /** The directory of the reader's committees. */
 const { t } = useFormat()
 const KINDS: AgencyKind[] = ['agency', 'desk', 'unit']
-const directory = ref<AgenciesView>()
 const list = usePaged(async () => {
-  directory.value = await get('/api/agencies')
-  return { items: directory.value.agencies.filter((it) => it.mayKeep) }
+  const all = await get('/api/agencies')
+  return { ...all, items: all.agencies.filter((it) => it.mayKeep) }
 })
+const directory = list.first
 const form = ref<{ node: string; kind: AgencyKind; name: string }>()
 const added = ref<string>()
 

@@ -5,6 +5,7 @@ import { readPoints } from '@/shared/api/points'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useCommand } from '@/shared/forms/useCommand'
+import { useReader } from '@/shared/reading/useReader'
 import { tabStorage } from '@/shared/storage'
 import { useLive } from '@/shared/stores/live'
 import { useNowStore } from '@/shared/stores/now'
@@ -20,18 +21,11 @@ const route = useRoute()
 const { connection } = useLive()
 const [session, points, now] = [useSession(), usePoints(), useNowStore()]
 
-const ledger = shallowRef<Awaited<ReturnType<typeof readPoints>>>()
+const { data: ledger, load } = useReader(() => readPoints(), { isLive: true })
 /** The ledger's last entry when this visit began: earlier visitors have used the same account. */
 const before = shallowRef<number>()
-async function read() {
-  ledger.value = await readPoints()
-  before.value ??= ledger.value.entries[0]?.seq ?? 0
-}
-watch(
-  () => points.today,
-  () => read().catch(() => undefined),
-  { immediate: true },
-)
+watch(ledger, (it) => (before.value ??= it?.entries[0]?.seq ?? 0))
+watch(() => points.today, load)
 const earned = computed(
   () =>
     ledger.value?.entries

@@ -10,7 +10,7 @@ const LOST = [UNREACHABLE.rule, UNEXPECTED.rule, 'hub.uncertain']
 const pause = (ms: number) => new Promise<undefined>((resolve) => setTimeout(resolve, ms))
 const never = () => new Promise<never>(() => undefined)
 
-function unlessLost(error: unknown): undefined {
+export function unlessLost(error: unknown): undefined {
   if (!LOST.includes(refusalOf(error).rule)) throw error
 }
 

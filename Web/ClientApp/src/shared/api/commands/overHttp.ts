@@ -1,7 +1,9 @@
+import { RefusedError, UNCONFIRMED } from '../refusal'
 import type { Reply } from './command'
+import { unlessLost } from './confirm'
 import { deliver } from './deliver'
 import { makes } from './ownIds.json'
-import { idOfPress } from './press'
+import { idOfPress, presses } from './press'
 
 /** From `scripts/commandIds.mjs`. */
 declare const __ID_PATHS__: Record<string, string>
@@ -23,6 +25,20 @@ function put(content: Content, [field, ...below]: string[], id: string): Content
     : content
 }
 
+const MAYBE_SAVED = {
+  ...UNCONFIRMED,
+  zh: '连不上服务器，还不能确认是否已保存。再提交之前，请先看看是否已经生效。',
+  en: 'The server cannot be reached, so this may or may not be saved. Check whether it took effect before you send it again.',
+}
+
+/** The hub would not recognise a repeat, so a form only says that the outcome is open. */
+async function sendWithoutId(route: string, send: () => Promise<Reply>): Promise<unknown> {
+  const mayStore = presses[0]?.shown && navigator.onLine && !SENT_PLAINLY.test(route)
+  const reply = await (mayStore ? send().catch(unlessLost) : send())
+  if (!reply) throw new RefusedError(MAYBE_SAVED, 0)
+  return reply.answer
+}
+
 /** Gives a POST the ids that its route takes, and delivers it as a command where the hub can recognise its repeat. */
 export async function sendJson(route: string, path: string, body: object, send: Send): Promise<unknown> {
   // A copy, because the form's own values change as the person types on.
@@ -32,7 +48,7 @@ export async function sendJson(route: string, path: string, body: object, send: 
   const named = NAMED_BY_PAGE.includes(route) && (content.id ?? content.receipt)
   const under = (id: string) => put(content, idPath.split('.'), id)
 
-  if (!idPath && !letter && !named) return (await send(content)).answer
+  if (!idPath && !letter && !named) return sendWithoutId(route, () => send(content))
   if (SENT_PLAINLY.test(route)) return (await send(under(idOfPress(path, content).id))).answer
   // A receipt is a secret, so it stays out of the place, which the tab stores.
   if (named)
