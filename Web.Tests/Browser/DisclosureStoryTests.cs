@@ -39,6 +39,7 @@ public sealed class DisclosureStoryTests(DemoHub hub)
         await visitor.At("unit-option").First.ClickAsync();
         await visitor.At("box-name").FillAsync("贾正经");
         await visitor.At("box-text").FillAsync("加班费被扣下，说是支部活动经费。");
+        await visitor.DeclineReloadAsync();
         await visitor
             .At("box-pictures")
             .SetInputFilesAsync(Path.Combine(Repository.Root(), "Demo", "Seed", "Study", "probation.jpg"));

@@ -100,6 +100,35 @@ public sealed class OperateScreenTests(DemoHub hub) : IClassFixture<DemoHub>
     }
 
     [Fact]
+    public async Task An_operators_form_outlasts_a_reload_an_expired_session_and_a_lost_answer()
+    {
+        await using var desk = await DemoHub.VisitAsync(hub.Origin, "operator-form", phone: false, english: false);
+        var name = Operators.NewName();
+        var key = await SignInFirstAsync(desk, name);
+        await desk.TapAsync("admin-nav-retention");
+        await desk.At("retention").Locator("button").First.ClickAsync();
+        var (days, reason) = (desk.Page.Locator("dialog input").First, desk.Page.Locator("dialog input").Last);
+        await days.FillAsync((await days.GetAttributeAsync("max"))!);
+        await reason.FillAsync("审计要求");
+        await desk.DeclineReloadAsync();
+
+        await desk.Context.ClearCookiesAsync();
+        await desk.TapAsync("retention-save");
+        await desk.At("admin-user").FillAsync(name);
+        await desk.At("admin-password").FillAsync(Operators.Password);
+        // A code counts once.
+        await desk.At("admin-code").FillAsync(Authenticator.Code(key, TestDate.Now.AddSeconds(30)));
+        await desk.TapAsync("admin-submit");
+        await Expect(reason).ToHaveValueAsync("审计要求");
+
+        await desk.SendUnansweredAsync("retention-save");
+        await desk.TapAsync("retention-save");
+        await Expect(desk.Page.Locator("dialog")).ToHaveCountAsync(0);
+        await desk.Page.ReloadAsync();
+        await Expect(desk.At("retention")).ToContainTextAsync("审计要求");
+    }
+
+    [Fact]
     public async Task A_secretary_makes_a_bot_whose_message_stands_marked_in_the_chat_and_revokes_it()
     {
         await using var phone = await hub.VisitAsync("programs", phone: true);
@@ -138,7 +167,8 @@ public sealed class OperateScreenTests(DemoHub hub) : IClassFixture<DemoHub>
             ).Status;
     }
 
-    private async Task SignInFirstAsync(Visitor desk, string name)
+    /// <returns>The key of the second factor.</returns>
+    private async Task<string> SignInFirstAsync(Visitor desk, string name)
     {
         await using var output = new StringWriter();
         Assert.Equal(
@@ -160,5 +190,6 @@ public sealed class OperateScreenTests(DemoHub hub) : IClassFixture<DemoHub>
         await desk.At("admin-code").FillAsync(Authenticator.Code(key, TestDate.Now));
         await desk.At("admin-submit").ClickAsync();
         await Expect(desk.At("admin-name")).ToHaveTextAsync(name);
+        return key;
     }
 }

@@ -1,6 +1,4 @@
-using Bench.Pictures;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Playwright;
 using Storage;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
@@ -52,6 +50,26 @@ public sealed class TypedTextTests(SmallHub hub) : IClassFixture<SmallHub>, IAsy
             "dues_policy.body",
             HasDraft: false
         ),
+        ["elections"] = new(
+            Tenant.Officer,
+            "/elections",
+            "posts-start",
+            "post-years",
+            "post-call",
+            "post_election.years",
+            HasDraft: false,
+            First: "2",
+            Second: "3"
+        ),
+        ["notifications"] = new(
+            Tenant.OfficerAbove,
+            "/operate",
+            "policy-change",
+            "policy-reason",
+            "policy-decide",
+            "message_policy.reason",
+            HasDraft: false
+        ),
     };
 
     private Visitor _phone = null!;
@@ -68,22 +86,22 @@ public sealed class TypedTextTests(SmallHub hub) : IClassFixture<SmallHub>, IAsy
     public async Task A_form_loses_no_text_and_stores_one_version(string area)
     {
         var form = Forms[area];
-        await BeginAsync(form, "weak-first");
+        await BeginAsync(form, form.First);
         await ReloadAsync(form);
-        await Expect(_phone.At(form.Field)).ToHaveValueAsync("weak-first");
+        await Expect(_phone.At(form.Field)).ToHaveValueAsync(form.First);
 
         await ExpireAsync(form);
         await SignInAgainAsync(form.Writer);
-        await Expect(_phone.At(form.Field)).ToHaveValueAsync("weak-first");
+        await Expect(_phone.At(form.Field)).ToHaveValueAsync(form.First);
         Assert.Empty(await StoredAsync(form));
 
         await _phone.SendUnansweredAsync(form.Send);
-        await _phone.At(form.Field).FillAsync("weak-second");
+        await _phone.At(form.Field).FillAsync(form.Second);
         await _phone.TapAsync(form.Send);
-        await Expect(_phone.At("earlier-stored")).ToContainTextAsync("：weak-first");
+        await Expect(_phone.At("earlier-stored")).ToContainTextAsync($"：{form.First}");
         await _phone.TapAsync("earlier-back");
-        await Expect(_phone.At(form.Field)).ToHaveValueAsync("weak-second");
-        Assert.Contains("weak-first", Assert.Single(await StoredAsync(form)), StringComparison.Ordinal);
+        await Expect(_phone.At(form.Field)).ToHaveValueAsync(form.Second);
+        Assert.Contains(form.First, Assert.Single(await StoredAsync(form)), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -183,11 +201,7 @@ public sealed class TypedTextTests(SmallHub hub) : IClassFixture<SmallHub>, IAsy
             return;
         }
 
-        var asked = new TaskCompletionSource<IDialog>(TaskCreationOptions.RunContinuationsAsynchronously);
-        _phone.Page.Dialog += (_, dialog) => asked.TrySetResult(dialog);
-        var reloading = _phone.Page.EvaluateAsync("() => location.reload()");
-        await (await asked.Task.WaitAsync(TimeSpan.FromMilliseconds(Chromium.Patience))).DismissAsync();
-        await reloading;
+        await _phone.DeclineReloadAsync();
     }
 
     /// <summary>Sends without a session, unless a read has already found it gone.</summary>
@@ -209,13 +223,16 @@ public sealed class TypedTextTests(SmallHub hub) : IClassFixture<SmallHub>, IAsy
     private Task<string> KeptOnDeviceAsync() =>
         _phone.Page.EvaluateAsync<string>("() => JSON.stringify([localStorage, sessionStorage])");
 
-    private Task<IReadOnlyList<string>> StoredAsync(Form form)
+    private async Task<IEnumerable<string>> StoredAsync(Form form)
     {
         var names = form.Column.Split('.');
         var (table, column) = (Sql.Names(names[0]), Sql.Names(names[1]));
-        return hub
+        var values = await hub
             .Services.GetRequiredService<HubDatabase>()
-            .Query<string>($"select {column} from {table} where {column} like '%weak-%'");
+            .Query<string>($"select cast({column} as text) from {table} where {column} is not null");
+        return values.Where(it =>
+            it.Contains(form.First, StringComparison.Ordinal) || it.Contains(form.Second, StringComparison.Ordinal)
+        );
     }
 
     private sealed record Form(
@@ -225,6 +242,8 @@ public sealed class TypedTextTests(SmallHub hub) : IClassFixture<SmallHub>, IAsy
         string Field,
         string Send,
         string Column,
-        bool HasDraft = true
+        bool HasDraft = true,
+        string First = "weak-first",
+        string Second = "weak-second"
     );
 }

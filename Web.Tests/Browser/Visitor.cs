@@ -166,6 +166,16 @@ internal sealed partial class Visitor : IAsyncDisposable
         await Page.EvaluateAsync("() => { window.fetch = realFetch }");
     }
 
+    /// <summary>Reloads, waits for the browser to ask about unsent text, and stays.</summary>
+    public async Task DeclineReloadAsync()
+    {
+        var asked = new TaskCompletionSource<IDialog>(TaskCreationOptions.RunContinuationsAsynchronously);
+        Page.Dialog += (_, dialog) => asked.TrySetResult(dialog);
+        var reloading = Page.EvaluateAsync("() => location.reload()");
+        await (await asked.Task.WaitAsync(TimeSpan.FromMilliseconds(Chromium.Patience))).DismissAsync();
+        await reloading;
+    }
+
     /// <summary>Sends a message and waits until it stands in the room's log.</summary>
     public async Task SayAsync(string text)
     {
