@@ -136,8 +136,8 @@ public static class RosterChangeRefusals
 
     public static readonly Refusal Branch = new(
         "roll.branch",
-        "请选择另一个支部或它的党小组。",
-        "Choose another branch, or one of its groups.",
+        "请选择此人现在所在支部以外的支部。",
+        "Choose a branch other than the one that this person is in.",
         400
     );
 

@@ -39,7 +39,11 @@ public sealed record MemberFileView(
     Way[] Ways,
     int Year,
     MarkedMeeting[] Meetings
-);
+)
+{
+    /// <summary>Of somebody in a group: the id of the group's branch.</summary>
+    public string? Branch { get; init; }
+}
 
 public sealed class MemberFiles(
     IOrganisationStore organisation,
@@ -85,7 +89,10 @@ public sealed class MemberFiles(
             [.. accounts.Where(static it => !it.Silent).Select(static it => it.Channel)],
             year.First.Year,
             [.. (await attendance.Marks(home, [id], year, cancellation))[id].Reverse()]
-        );
+        )
+        {
+            Branch = home.Kind == NodeKind.Group ? home.Parent : null,
+        };
     }
 
     private async Task<bool> Keeps(Actor by, Profile member, CancellationToken cancellation) =>

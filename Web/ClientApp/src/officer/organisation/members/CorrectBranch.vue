@@ -9,7 +9,7 @@ import { nameOf } from '@/shared/pages/people'
 import TextField from '@/shared/pages/TextField.vue'
 
 /** Moves somebody who was entered in the wrong branch. */
-const props = defineProps<{ person: MemberLine }>()
+const props = defineProps<{ person: MemberLine; ownBranch: string }>()
 const emit = defineEmits<{ done: [outcome: RosterOutcome] }>()
 const branch = shallowRef<TransferTarget>()
 const reason = ref('')
@@ -45,7 +45,7 @@ async function correct() {
   >
     <p>{{ nameOf(person) }} · {{ person.nodeName }}</p>
     <p class="small quiet">{{ $t('members.branch.effect') }}</p>
-    <TargetPicker v-if="!branch" for-others :except="person.node" @chosen="choose" />
+    <TargetPicker v-if="!branch" for-others :except="ownBranch" @chosen="choose" />
     <template v-else>
       <p class="spread">
         <b>{{ [branch.name, branch.above].filter(Boolean).join(' · ') }}</b>

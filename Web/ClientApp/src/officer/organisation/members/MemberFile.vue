@@ -117,7 +117,11 @@ async function edited(result?: RosterOutcome) {
       <h3>{{ t('members.changes.all') }}</h3>
       <ChangeList v-if="history?.changes.length" :changes="history.changes" own @changed="edited()" />
       <RosterActions :people="[file.person]" @done="emit('removed', $event)">
-        <CorrectBranch :person="file.person" @done="emit('removed', $event)" />
+        <CorrectBranch
+          :person="file.person"
+          :own-branch="file.branch ?? file.person.node"
+          @done="emit('removed', $event)"
+        />
       </RosterActions>
     </template>
   </section>
