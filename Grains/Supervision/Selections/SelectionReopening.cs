@@ -32,6 +32,7 @@ public sealed class SelectionReopening(
             var record = new DecisionRecord(AmendmentKind.SelectionReopened, id, it.Title)
             {
                 Was = it.Answer,
+                Word = it.Result?.ToString() ?? "NobodyChosen",
                 Audience = candidates,
                 Urgency = Urgency.Soon,
             };

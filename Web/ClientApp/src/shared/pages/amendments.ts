@@ -55,6 +55,9 @@ export const EARLIER: Partial<Record<string, Text>> = {
   Missed: { zh: '未达到', en: 'Missed' },
   Acknowledged: { zh: '已确认', en: 'Acknowledged' },
   Objected: { zh: '有异议', en: 'Objected' },
+  Appointment: { zh: '任命为书记', en: 'Appointment as secretary' },
+  Candidacy: { zh: '列为书记候选人', en: 'Candidacy for secretary' },
+  NobodyChosen: { zh: '无人入选', en: 'Nobody was chosen' },
 }
 
 export const LABELS = {
