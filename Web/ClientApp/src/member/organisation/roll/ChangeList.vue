@@ -4,6 +4,7 @@ import { post } from '@/shared/api/http'
 import type { RosterChangeView } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import ActButton from '@/shared/pages/ActButton.vue'
+import HistoryEntry from '@/shared/pages/HistoryEntry.vue'
 import TextField from '@/shared/pages/TextField.vue'
 import { useChangeWords } from './useChangeWords'
 
@@ -27,61 +28,53 @@ const whole = (it: RosterChangeView) =>
 
 <template>
   <ul class="card list">
-    <li v-for="it in changes" :key="it.id" class="stack" data-testid="change" :data-state="it.state">
-      <div class="spread">
-        <p>{{ own ? what(it) : whole(it) }}</p>
-        <span v-if="it.state !== 'done'" class="tag" :class="{ ochre: it.state === 'waiting' }">{{
-          t(`roll.states.${it.state}`)
-        }}</span>
-      </div>
-      <p class="small quiet">{{ made(it) }}</p>
-      <p v-if="fate(it)" class="small">{{ fate(it) }}</p>
-      <p v-if="it.hasNamesake" class="small">{{ t('roll.namesake') }}</p>
-      <div v-if="it.mayDecide || it.mayUndo" class="row">
-        <template v-if="it.mayDecide">
+    <li v-for="it in changes" :key="it.id" data-testid="change" :data-state="it.state">
+      <HistoryEntry
+        :what="own ? what(it) : whole(it)"
+        :made="made(it)"
+        :state="it.state === 'done' ? undefined : t(`roll.states.${it.state}`)"
+        :waits="it.state === 'waiting'"
+        :notes="[fate(it), it.hasNamesake && t('roll.namesake')]"
+      >
+        <div v-if="it.mayDecide || it.mayUndo" class="row">
+          <template v-if="it.mayDecide">
+            <ActButton
+              :label="t('roll.confirm')"
+              testid="change-confirm"
+              :run="decide(it.id, true)"
+              @open="reason = ''"
+              @done="emit('changed')"
+            >
+              <p>{{ whole(it) }}</p>
+              <p v-if="it.kind === 'phone' || it.kind === 'merge'" class="quiet">
+                {{ t(`roll.check.${it.kind}`) }}
+              </p>
+            </ActButton>
+            <ActButton
+              :label="t('roll.decline')"
+              testid="change-decline"
+              :run="decide(it.id, false)"
+              @open="reason = ''"
+              @done="emit('changed')"
+            >
+              <p>{{ whole(it) }}</p>
+              <TextField v-model="reason" :label="t('roll.reason')" :most="200" testid="change-reason" />
+            </ActButton>
+          </template>
           <ActButton
-            :label="t('roll.confirm')"
-            testid="change-confirm"
-            :run="decide(it.id, true)"
+            v-else
+            :label="t('roll.undo')"
+            testid="change-undo"
+            :run="undo(it.id)"
             @open="reason = ''"
             @done="emit('changed')"
           >
             <p>{{ whole(it) }}</p>
-            <p v-if="it.kind === 'phone' || it.kind === 'merge'" class="quiet">
-              {{ t(`roll.check.${it.kind}`) }}
-            </p>
+            <p v-if="it.state === 'done'" class="quiet">{{ t('roll.undoEffect') }}</p>
+            <TextField v-model="reason" :label="t('roll.reasonOptional')" :most="200" optional />
           </ActButton>
-          <ActButton
-            :label="t('roll.decline')"
-            testid="change-decline"
-            :run="decide(it.id, false)"
-            @open="reason = ''"
-            @done="emit('changed')"
-          >
-            <p>{{ whole(it) }}</p>
-            <TextField v-model="reason" :label="t('roll.reason')" :most="200" testid="change-reason" />
-          </ActButton>
-        </template>
-        <ActButton
-          v-else
-          :label="t('roll.undo')"
-          testid="change-undo"
-          :run="undo(it.id)"
-          @open="reason = ''"
-          @done="emit('changed')"
-        >
-          <p>{{ whole(it) }}</p>
-          <p v-if="it.state === 'done'" class="quiet">{{ t('roll.undoEffect') }}</p>
-          <TextField v-model="reason" :label="t('roll.reasonOptional')" :most="200" optional />
-        </ActButton>
-      </div>
+        </div>
+      </HistoryEntry>
     </li>
   </ul>
 </template>
-
-<style scoped>
-li {
-  gap: 4px;
-  overflow-wrap: anywhere;
-}
-</style>

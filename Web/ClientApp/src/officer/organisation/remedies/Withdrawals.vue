@@ -6,6 +6,7 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { i18n } from '@/shared/i18n'
+import HistoryEntry from '@/shared/pages/HistoryEntry.vue'
 import { useReader } from '@/shared/reading/useReader'
 
 /** What was decided about a member and the reader may withdraw: all of it, or `only` one kind. */
@@ -42,10 +43,7 @@ async function withdraw(reason: string) {
     <h3>{{ t('remedies.title') }}</h3>
     <ul class="list">
       <li v-for="it in data" :key="it.key" class="spread">
-        <div>
-          {{ titleOf(it) }}
-          <p class="small quiet">{{ date(it.at) }}</p>
-        </div>
+        <HistoryEntry :what="titleOf(it)" :made="date(it.at)" />
         <button type="button" class="button slim" :data-testid="`withdraw-${it.kind}`" @click="asked = it">
           {{ t('remedies.withdraw') }}<span class="sr-only">{{ titleOf(it) }}</span>
         </button>
