@@ -137,7 +137,7 @@ public sealed class BaseSheet(
         if (
             Check(Pricing.IsValid(read, policy, today), "base", null, DuesRefusals.Base.Zh, DuesRefusals.Base.En)
             && Check(
-                read.Member != officer.Member || !BaseService.IsNew(officersBases, read),
+                !Approval.Bars(officer, read.Member) || !BaseService.IsNew(officersBases, read),
                 "own-base",
                 Base,
                 DuesRefusals.OwnBase.Zh,

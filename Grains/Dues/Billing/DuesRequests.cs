@@ -303,8 +303,7 @@ public sealed class DuesRequests(
     }
 
     internal static bool MayDecide(FundRights rights, DuesRequest it) =>
-        rights.By.Member != it.Member
-        && rights.By.Member != it.Barred
+        !Approval.Bars(rights.By, it.Member, it.Barred)
         && it.Kind switch
         {
             DuesRequestKind.Base => rights.Serves(it.Desk),

@@ -117,12 +117,12 @@ public sealed record FundEntry(
         {
             FundState.Pending when Kind == FundKind.Ask => rights.Serves(Target) || rights.Leads(Target),
             // The other side confirms. A secretary is asked about an amount they may not see only if nobody else is on that side.
-            FundState.InTransit => rights.By.Member != MadeBy
+            FundState.InTransit => !Approval.Bars(rights.By, MadeBy)
                 && (
                     (rights.Serves(Target) && !rights.Serves(Node))
                     || (rights.Leads(Target) && !(Guarded && rights.HasOtherFinance(Target, Node)))
                 ),
-            FundState.Pending => rights.By.Member != MadeBy
+            FundState.Pending => !Approval.Bars(rights.By, MadeBy)
                 && Needs switch
                 {
                     FundSigner.Finance => rights.Serves(Node),

@@ -154,8 +154,8 @@ public sealed record Election(
         return [.. named, .. plain.Select(static it => new HeldPost(it.Member, Role.CommitteeMember))];
     }
 
-    internal bool Names(string member) =>
+    internal IEnumerable<string> Named =>
         Races
             .SelectMany(static race => race.Candidates.Concat(race.Elected).Concat(race.Tied))
-            .Any(it => it.Member == member);
+            .Select(static it => it.Member);
 }

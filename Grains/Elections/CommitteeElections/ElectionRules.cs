@@ -102,7 +102,7 @@ public static class ElectionRules
         unit switch
         {
             { IsAbove: false } => RightRefusals.SuperiorOnly,
-            { Node.Parent: not null } when election.Names(unit.By.Member) => ElectionRefusals.Own,
+            { Node.Parent: not null } when Approval.Bars(unit.By, election.Named) => ElectionRefusals.Own,
             _ => null,
         };
 

@@ -161,7 +161,7 @@ public sealed class ElectionService(
                 out var edit
             )
             ?? await People(edit.Scrutineers, MaxScrutineers, person =>
-                (unit with { By = person }).IsMember && !election.Names(person.Member)
+                (unit with { By = person }).IsMember && !Approval.Bars(person, election.Named)
             ) switch
             {
                 null or { Length: < Voting.FewestScrutineers } => ElectionRefusals.Scrutineers,

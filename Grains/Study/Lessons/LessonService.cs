@@ -98,7 +98,7 @@ public sealed class LessonService(
             async now =>
                 await lessons.Find(by, id) is not { WithdrawnAt: null } lesson ? Rulebook.NotFound
                 : (await lessons.Reviews(by, lesson)).All(it => it.Node != asked.Node) ? LessonRefusals.Reviewer
-                : lesson.IsBy(by.Member) ? LessonRefusals.Own
+                : Approval.Bars(by, lesson.Member, lesson.TextMember) ? LessonRefusals.Own
                 : (await Decide(lesson, asked.Node!, asked.Release, now)).Tell(by.Member, LessonRules.Notice, id)
         );
         await points.Settle();

@@ -128,11 +128,11 @@ public sealed class ContractService(
                 it.Contact,
                 it.AnsweredBy,
                 it.Member == by.Member,
-                it.State == ContractState.Open && it.Member != by.Member
+                it.State == ContractState.Open && !Approval.Bars(by, it.Member)
             )
             {
                 Amendments = [.. amended[it.Id]],
-                MayReopen = it.State != ContractState.Open && it.Member != by.Member,
+                MayReopen = it.State != ContractState.Open && !Approval.Bars(by, it.Member),
             }),
         ];
     }

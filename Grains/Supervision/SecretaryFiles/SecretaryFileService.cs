@@ -90,7 +90,7 @@ public sealed class SecretaryFileService(
                 ? Rulebook.NotFound
             : Approval.Bars(by, it.Member) ? RightRefusals.SuperiorOnly
             : it.Answer is not null ? AssessmentRefusals.Second
-            : await Entered(by, it) ? SecretaryFileRefusals.ObjectionEntered
+            : Approval.Bars(by, await EnteredBy(it)) ? SecretaryFileRefusals.ObjectionEntered
             : Oversight.Text(asked.Text) is not { } text ? AssessmentRefusals.Text
             : Oversight
                 .Tell([it.Node], it.Member)
@@ -135,11 +135,11 @@ public sealed class SecretaryFileService(
             }
         }
 
-        foreach (var it in objections.Where(it => it.Member != officer.Member))
+        foreach (var it in objections)
         {
             if (
                 visible.FirstOrDefault(term => term.Member == it.Member && term.Node == it.Node) is { } term
-                && !await Entered(officer, it)
+                && !Approval.Bars(officer, [it.Member, .. await EnteredBy(it)])
             )
             {
                 matters.Add(Line(term, it.Year, "objection", it.At, it.DueAt));
@@ -199,16 +199,16 @@ public sealed class SecretaryFileService(
     /// Of the figures in a file, somebody above enters only the findings of an audit, and the terms to which they
     /// appoint.
     /// </summary>
-    private async Task<bool> Entered(Actor by, FileObjection it) =>
+    private async Task<IReadOnlyList<string>> EnteredBy(FileObjection it) =>
         it.Figure switch
         {
-            FileFigure.Audits => await database.First<long>(
-                $"select count(*) from branch_audit where node = {it.Node} and auditor = {by.Member}"
-            ) > 0,
-            FileFigure.Terms => await database.First<long>(
-                $"select count(*) from office where member = {it.Member} and node = {it.Node} and appointed_by = {by.Member}"
-            ) > 0,
-            _ => false,
+            FileFigure.Audits => await database.Query<string>(
+                $"select distinct auditor from branch_audit where node = {it.Node}"
+            ),
+            FileFigure.Terms => await database.Query<string>(
+                $"select appointed_by from office where member = {it.Member} and node = {it.Node} and appointed_by is not null"
+            ),
+            _ => [],
         };
 
     private async Task<(Refusal? Refusal, FileTerm[] Held)> Own(Actor by, string member, int year)

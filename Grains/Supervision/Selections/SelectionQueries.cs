@@ -93,7 +93,10 @@ public sealed class SelectionQueries(
                 [
                     .. one.ScoresFor(it, by.Member)
                         .Select(score =>
-                            ScoreOf(runs ? score : score with { Dispute = null }, runs && score.GivenBy != by.Member)
+                            ScoreOf(
+                                runs ? score : score with { Dispute = null },
+                                runs && !Approval.Bars(by, score.GivenBy)
+                            )
                         ),
                 ],
                 one.Awaits(it, by.Member),
