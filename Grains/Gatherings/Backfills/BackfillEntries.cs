@@ -71,7 +71,7 @@ public sealed class BackfillEntries(
 
             var reason = PlanRules.Line(asked.Reason, RoomLimits.ReasonCodePoints);
             if (
-                (batch.AskDecide(by) ?? (asked.Agree || reason is not null ? null : BackfillRefusals.Reason)) is
+                (batch.Approval.Check(by) ?? (asked.Agree || reason is not null ? null : BackfillRefusals.Reason)) is
                 { } refusal
             )
             {

@@ -63,13 +63,13 @@ internal sealed record BatchRow(
     string? Reason
 )
 {
-    public Refusal? AskDecide(Actor by) =>
-        Rights.AskSuperior(by, Path)
-        ?? (
-            Approval.Bars(by, EnteredBy) ? BackfillRefusals.Own
-            : State != BackfillState.Waiting ? BackfillRefusals.Decided
-            : null
-        );
+    public Approval Approval =>
+        new(BackfillRefusals.Own)
+        {
+            Authors = [EnteredBy],
+            Officer = by => Rights.AskSuperior(by, Path),
+            Settled = State == BackfillState.Waiting ? null : BackfillRefusals.Decided,
+        };
 }
 
 /// <summary>Reads batches of 补录 for those who entered them, the branch's officers and the level above.</summary>
@@ -78,7 +78,7 @@ public sealed class BackfillQueries(
     GatheringQueries gatherings,
     LateEntries entries,
     Amendments amendments
-) : IFeature, IDesk
+) : IFeature, IApprovals
 {
     /// <summary>The latest first; null if the reader enters no meetings there.</summary>
     public async Task<IReadOnlyList<BackfillLine>?> Of(Actor by, string node)
@@ -122,10 +122,10 @@ public sealed class BackfillQueries(
             new BackfillNote(batch.EnteredName, batch.At),
             batch.Reason,
             [.. rows.Select(it => it.Shown(held.GetValueOrDefault(it.Gathering)))],
-            batch.AskDecide(by) is null,
+            batch.Approval.Admits(by),
             held.Values.Any(it => it.Terms.State == GatheringState.Closed && PlanRules.MaySign(it.Charter, by)),
             batch.State == BackfillState.Waiting
-                ? batch.AskDecide(by) is not null
+                ? !batch.Approval.Admits(by)
                 : held.Values.Any(it => VoidRules.AskVoid(by, it, hasResult: false) is null)
         )
         {
@@ -133,7 +133,11 @@ public sealed class BackfillQueries(
         };
     }
 
-    public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<OpenRequest>> IApprovals.Requests(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var nodes = DeskScope.NodesOf(officer);
         if (nodes.Length == 0)
@@ -145,9 +149,10 @@ public sealed class BackfillQueries(
             $"{Select} where b.state = 'Waiting' and b.node in ({DeskScope.Near(nodes)}) order by b.at limit {Paging.Most}",
             cancellation
         );
-        return waiting
-            .Where(it => it.AskDecide(officer) is null)
-            .Select(static it => new Matter(MatterKind.Backfill, it.Id, it.NodeName, it.At, null));
+        return waiting.Select(static it => new OpenRequest(
+            it.Approval,
+            new Matter(MatterKind.Backfill, it.Id, it.NodeName, it.At, null)
+        ));
     }
 
     internal async Task<BatchRow?> Find(Actor by, string id) =>

@@ -36,12 +36,12 @@ internal static class VoidRules
             return null;
         }
 
-        if (!Approval.ActsAsAbove(by, charter.NodePath))
+        var approval = new Approval(VoidRefusals.SecondOfficer)
         {
-            return VoidRefusals.HasResult;
-        }
-
-        var chaired = Approval.Bars(by, meeting.Terms.Proceedings.Chair?.Member ?? charter.Summoner);
-        return chaired || Rights.AskPersonnel(by, charter.NodePath) is not null ? VoidRefusals.SecondOfficer : null;
+            Authors = [meeting.Terms.Proceedings.Chair?.Member ?? charter.Summoner],
+            Above = new LevelAbove(charter.NodePath, VoidRefusals.HasResult),
+            Officer = it => Rights.AskPersonnel(it, charter.NodePath) is null ? null : VoidRefusals.SecondOfficer,
+        };
+        return approval.Check(by);
     }
 }

@@ -59,7 +59,7 @@ public sealed class Exclusions(
     HubDatabase database,
     IOrganisationStore organisation,
     IRunningElections elections
-) : IFeature, IVoteTopic, IDesk
+) : IFeature, IVoteTopic, IApprovals
 {
     public const string Topic = "exclusion";
     private const int MostListed = 500;
@@ -169,18 +169,33 @@ public sealed class Exclusions(
             ? [new VoteOffer(Topic, "", motion.Title, Secret: false)]
             : [];
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) => (
-            await database.Query<WaitingRow>(
-                $"""
-                select n.id, n.name, n.kind, n.path, min(e.asked_at) as since from exclusion e
-                    join node n on n.id = e.node
-                where e.state = 'Asked' and e.asked_by <> {officer.Member} and e.member <> {officer.Member}
-                    and n.id in ({DeskScope.Near(DeskScope.NodesOf(officer))})
-                group by n.id, n.name, n.kind, n.path order by since limit {MostListed}
-                """,
+    async Task<IEnumerable<OpenRequest>> IApprovals.Requests(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
+    {
+        var waiting = await database.Query<Exclusion>(
+            $"""
+            {Select} where e.state = 'Asked' and e.node in ({DeskScope.Near(DeskScope.NodesOf(officer))})
+            order by e.asked_at limit {MostListed}
+            """,
+            cancellation
+        );
+        string[] nodes = [.. waiting.Select(static it => it.Node).Distinct()];
+        var places = nodes is []
+            ? []
+            : await database.Query<NodeRow>(
+                $"select id, parent, kind, name, path from node where id in {nodes}",
                 cancellation
-            )
-        ).Where(row => DataRights.AskStanding(officer, row.Kind, row.Path) is null).Select(static row => new Matter(MatterKind.Exclusion, row.Id, row.Name, row.Since, null));
+            );
+        return from it in waiting
+            join place in places on it.Node equals place.Id
+            select new OpenRequest(
+                ApprovalOf(it, place),
+                new Matter(MatterKind.Exclusion, place.Id, place.Name, it.AskedAt, null)
+            );
+    }
 
     // What a meeting decides before it elects, such as the method, does not fix the election's base.
     private async Task<bool> IsTooLate(Meeting meeting)
@@ -208,18 +223,22 @@ public sealed class Exclusions(
                 ? null
                 : VoteRefusals.ExclusionDecided,
             not (ExclusionState.Consented or ExclusionState.Declined) => Rulebook.Invalid,
-            _ when PhonePermissions.AskAbove(by, place) is { } refusal => refusal,
-            _ when by.Member == found.AskedBy || by.Member == found.Member => VoteRefusals.ExclusionOwn,
-            _ when found.State != ExclusionState.Asked => VoteRefusals.ExclusionDecided,
+            _ when ApprovalOf(found, place).Check(by) is { } refusal => refusal,
             ExclusionState.Declined when VoteText.Line(asked.Reason) is null => VoteRefusals.Reason,
             _ => null,
+        };
+
+    private static Approval ApprovalOf(Exclusion it, NodeRow place) =>
+        new(VoteRefusals.ExclusionOwn)
+        {
+            Authors = [it.AskedBy],
+            Concerned = [it.Member],
+            Officer = by => PhonePermissions.AskAbove(by, place),
+            Settled = it.State == ExclusionState.Asked ? null : VoteRefusals.ExclusionDecided,
         };
 
     private static Changes Notify(NodeRow place) =>
         new Changes()
             .TellPage(place.Id, NoticeKinds.Offices, place.Id)
             .TellPage(place.Parent ?? place.Id, NoticeKinds.Offices, place.Id);
-
-    [method: ExplicitConstructor]
-    private sealed record WaitingRow(string Id, string Name, NodeKind Kind, string Path, DateTimeOffset Since);
 }

@@ -75,7 +75,7 @@ public sealed record FormerMember(
 /// <summary>Reads the changes of the roster, and shows those that wait under 待办.</summary>
 public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entries, BranchCorrections branches)
     : IFeature,
-        IDesk
+        IApprovals
 {
     /// <summary>A page of a subtree's changes, the latest first. What an import changed stands with the import.</summary>
     public Task<RosterChangeView[]> Below(Actor by, string path, string? member, int offset) =>
@@ -92,23 +92,8 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
         Read(by, $"{Concerns(by.Member)} order by changed_at desc, id limit {Paging.Most}");
 
     /// <summary>What waits for the officer's confirmation, the oldest first.</summary>
-    public async Task<RosterChangeView[]> Waiting(Actor by)
-    {
-        string[] nodes =
-        [
-            .. by.Offices.Where(static it => Rights.CommitteeRoles.Contains(it.Role)).Select(static it => it.Node),
-        ];
-        if (nodes is [])
-        {
-            return [];
-        }
-
-        var waiting = await Read(
-            by,
-            $"state = 'Waiting' and (node in ({DeskScope.Near(nodes)}) or ({MovesBelow(nodes)})) order by at, id limit {Paging.Most}"
-        );
-        return Array.FindAll(waiting, it => it.MayDecide && it.Member != by.Member);
-    }
+    public async Task<RosterChangeView[]> Waiting(Actor by) =>
+        [.. (await OpenAt(by)).Select(static it => it.View).Where(static it => it.MayDecide)];
 
     /// <summary>A page of those who have left the subtree, the latest first. Wrong records are not among them.</summary>
     public Task<IReadOnlyList<FormerMember>> Former(string path, int offset, CancellationToken cancellation) =>
@@ -128,11 +113,18 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
             cancellation
         );
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-        (await Waiting(officer)).Select(static it => new Matter(MatterKind.Roster, it.Id, null, it.At, null)
-        {
-            Name = new MatterName(it.Name, it.Member),
-        });
+    async Task<IEnumerable<OpenRequest>> IApprovals.Requests(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
+        (await OpenAt(officer)).Select(static it => new OpenRequest(
+            it.Approval,
+            new Matter(MatterKind.Roster, it.View.Id, null, it.View.At, null)
+            {
+                Name = new MatterName(it.View.Name, it.View.Member),
+            }
+        ));
 
     internal static Sql Concerns(string member) => $"(member = {member} or other = {member})";
 
@@ -148,7 +140,29 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
 
     private static Sql Subtree(string path) => $"select id from node where path >= {path} and path < {Paths.End(path)}";
 
-    private async Task<RosterChangeView[]> Read(Actor by, Sql which)
+    /// <summary>An officer consents to a change of their own record on their own page, as any member does.</summary>
+    private async Task<(RosterChangeView View, Approval Approval)[]> OpenAt(Actor by)
+    {
+        string[] nodes =
+        [
+            .. by.Offices.Where(static it => Rights.CommitteeRoles.Contains(it.Role)).Select(static it => it.Node),
+        ];
+        if (nodes is [])
+        {
+            return [];
+        }
+
+        Sql near = $"node in ({DeskScope.Near(nodes)}) or ({MovesBelow(nodes)})";
+        return await WithApprovals(
+            by,
+            $"state = 'Waiting' and member <> {by.Member} and ({near}) order by at, id limit {Paging.Most}"
+        );
+    }
+
+    private async Task<RosterChangeView[]> Read(Actor by, Sql which) =>
+        Array.ConvertAll(await WithApprovals(by, which), static it => it.View);
+
+    private async Task<(RosterChangeView View, Approval Approval)[]> WithApprovals(Actor by, Sql which)
     {
         var changes = await database.Query<RosterChange>($"select * from roster_change where {which}");
         if (changes.Count == 0)
@@ -200,19 +214,20 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
                 ? $"{nodes[place.Parent!].Name} · {place.Name}"
                 : place.Name;
 
-        RosterChangeView ViewOf(RosterChange it)
+        (RosterChangeView, Approval) ViewOf(RosterChange it)
         {
             var entry = people[it.Member];
             var home = nodes[entry.HasLeft ? it.Node : entry.Person.Node];
             var over = IsWaiting(it) ? officers[entry.Path] : [];
             var target = it.IsBranchCorrection ? nodes[it.Wanted] : null;
+            var approval = RosterChangeRules.ApprovalOf(it, entry, over, target);
             var confirmers = it
                 .People.Select(id => people[id])
                 .Where(static person => person.IsInUse)
                 .Select(static person => person.Person)
                 .UnionBy(over, static person => person.Member)
-                .Where(person => RosterChangeRules.MayConfirm(person, it, entry, over, target));
-            return new RosterChangeView(
+                .Where(approval.Admits);
+            var view = new RosterChangeView(
                 it.Id,
                 it.Kind,
                 it.State,
@@ -232,13 +247,14 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
                 it.ChangedAt,
                 it.Answer,
                 [.. confirmers.Select(static person => person.Name)],
-                RosterChangeRules.MayConfirm(by, it, entry, over, target),
+                approval.Admits(by),
                 RosterDecisions.AskUndo(by, it, entry, home) is null
             )
             {
                 IsBranch = it.IsBranchCorrection ? true : null,
                 HasNamesake = namesakes.Contains(it.Id) ? true : null,
             };
+            return (view, approval);
         }
 
         string? NameOf(string? member) => people.GetValueOrDefault(member ?? "")?.Person.Name;

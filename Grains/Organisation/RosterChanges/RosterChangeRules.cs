@@ -22,31 +22,37 @@ internal static class RosterChangeRules
 
     /// <param name="officers">The committee members of the person's branch and above.</param>
     /// <param name="target">Where a corrected branch puts the person.</param>
-    public static bool MayConfirm(Actor by, RosterChange change, RosterEntry entry, Actor[] officers, NodeRow? target)
+    public static Approval ApprovalOf(RosterChange change, RosterEntry entry, Actor[] officers, NodeRow? target)
     {
-        if (change.State != RosterChangeState.Waiting)
+        var refusal = RosterChangeRefusals.Confirmer;
+        var approval = new Approval(refusal)
         {
-            return false;
-        }
-
-        if (target is not null)
+            Authors = [change.MadeBy],
+            Concerned = [.. change.People],
+            Officer = by => (target is null ? IsSecond(by) : DecidesBranch(by, entry, target)) ? null : refusal,
+            Settled = change.State == RosterChangeState.Waiting ? null : RosterChangeRefusals.Settled,
+        };
+        return change.Needs switch
         {
-            return !Approval.Bars(by, change.MadeBy) && DecidesBranch(by, entry, target);
-        }
+            _ when target is not null => approval,
+            Confirmation.Second => approval with { Consenters = [.. change.People.Where(it => it != change.MadeBy)] },
+            Confirmation.Both => approval with
+            {
+                Officer = _ => refusal,
+                Consenters = [.. change.People.Where(it => it != change.Agreed)],
+            },
+            _ => approval with { Above = new LevelAbove(entry.BranchPath, refusal, officers) },
+        };
 
-        if (change.People.Contains(by.Member))
-        {
-            return change.Needs == Confirmation.Both
-                ? !Approval.Bars(by, change.Agreed)
-                : change.Needs == Confirmation.Second && !Approval.Bars(by, change.MadeBy);
-        }
-
-        var others = officers.Where(it => !Approval.Bars(it, change.People)).ToList();
-        return change.Needs != Confirmation.Both
-            && !Approval.Bars(by, change.MadeBy)
-            && others.Exists(it => it.Member == by.Member)
-            && (Outranks(by, entry) || others.Exists(it => it.Member == change.MadeBy && Outranks(it, entry)))
-            && (change.Needs == Confirmation.Second || Approval.ActsAsAbove(by, entry.BranchPath, others));
+        // One of the two officers has to outrank the person.
+        bool IsSecond(Actor by) =>
+            officers.Any(it => it.Member == by.Member)
+            && (
+                Outranks(by, entry)
+                || officers.Any(it =>
+                    it.Member == change.MadeBy && !Approval.Bars(it, change.People) && Outranks(it, entry)
+                )
+            );
     }
 
     /// <summary>A corrected branch changes who votes in two branches, so it is for an officer above both.</summary>

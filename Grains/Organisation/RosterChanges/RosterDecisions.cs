@@ -26,20 +26,17 @@ public sealed class RosterDecisions(
             var people = await entries.Of(change.People);
             var entry = people[change.Member];
             var reason = GiveReason.Clean(asked.Reason, required: asked.Confirm == false && !isConcerned);
-            var refusal =
-                !isConcerned && !Rights.IsOfficerOf(by, home.Path) ? Rulebook.NotFound
-                : change.State != RosterChangeState.Waiting ? RosterChangeRefusals.Settled
-                : !RosterChangeRules.MayConfirm(
-                    by,
-                    change,
-                    entry,
-                    await entries.OfficersOver(entry.Path),
-                    await branches.TargetOf(change)
-                )
-                    ? RosterChangeRefusals.Confirmer
-                : asked.Confirm is null ? Rulebook.Invalid
-                : reason is null ? RosterChangeRefusals.Reason
-                : null;
+            if (!isConcerned && !Rights.IsOfficerOf(by, home.Path))
+            {
+                return Rulebook.NotFound;
+            }
+
+            var officers = await entries.OfficersOver(entry.Path);
+            var approval = RosterChangeRules.ApprovalOf(change, entry, officers, await branches.TargetOf(change));
+            var refusal = approval.Settled
+                ?? approval.Check(by)
+                ?? (asked.Confirm is null ? Rulebook.Invalid : null)
+                ?? (reason is null ? RosterChangeRefusals.Reason : null);
             if (refusal is not null)
             {
                 return refusal;

@@ -110,7 +110,7 @@ public sealed class CardService(
     OfficeService offices,
     HubCalendar calendar,
     IPaidMonths dues
-) : IFeature, IDueSource, IDesk
+) : IFeature, IDueSource, IApprovals
 {
     private const int MonthsMost = 6;
     internal const string Notice = "card";
@@ -192,8 +192,8 @@ public sealed class CardService(
         });
 
     public Task<Refusal?> Give(Actor by, string id, GiveCard asked) =>
-        Decide(by, id, asked.RequestId, nameof(GiveCard), async (card, now) => !KeepsHome(by, card)
-                ? TransferRefusals.Hands
+        Decide(by, id, asked.RequestId, nameof(GiveCard), async (card, now) => ApprovalOf(card).Check(by) is { } barred
+                ? barred
             : card.State == CardState.Running ? new Changes()
             : card.State != CardState.Requested || card.Until <= now ? CardRefusals.State
             // Given by the branch that holds the relation now; a transfer in between makes another one the home.
@@ -214,7 +214,7 @@ public sealed class CardService(
         Decide(by, id, asked.RequestId, nameof(EndCard), async (card, now) =>
         {
             var (own, why) = (by.Member == card.Member, PlainText.Clean(asked.Why));
-            return !own && !KeepsHome(by, card) ? TransferRefusals.Hands
+            return !own && !ApprovalOf(card).Admits(by) ? TransferRefusals.Hands
                 : card.State is CardState.Ended or CardState.Refused ? new Changes()
                 : PlainText.CodePoints(why) > TransferLimits.NoteCodePoints || (!own && why.Length == 0)
                     ? TransferRefusals.Reason
@@ -274,10 +274,17 @@ public sealed class CardService(
             ).Select(card => card with { As = nodes.Contains(card.Home) ? CardSide.Home : CardSide.Host }),
         ];
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<OpenRequest>> IApprovals.Requests(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         (await OfNodes(TransferRights.NodesOf(officer), cancellation))
-            .Where(card => card is { State: CardState.Requested, As: CardSide.Home } && card.Member != officer.Member)
-            .Select(static card => new Matter(MatterKind.Card, card.Id, card.MemberName, card.AskedAt, null));
+            .Where(static card => card.State == CardState.Requested)
+            .Select(static card => new OpenRequest(
+                ApprovalOf(card),
+                new Matter(MatterKind.Card, card.Id, card.MemberName, card.AskedAt, null)
+            ));
 
     /// <summary>Month by month from the card's beginning to its end or to now, the latest first.</summary>
     public async Task<IReadOnlyList<CardMonth>> Months(
@@ -403,8 +410,12 @@ public sealed class CardService(
             Why = why.Length > 0 ? why : null,
         };
 
-    private static bool KeepsHome(Actor by, Card card) =>
-        by.Member != card.Member && TransferRights.Holds(by, card.Home);
+    private static Approval ApprovalOf(Card card) =>
+        new(TransferRefusals.Hands)
+        {
+            Concerned = [card.Member],
+            Officer = by => TransferRights.Holds(by, card.Home) ? null : TransferRefusals.Hands,
+        };
 
     private string MonthOf(DateTimeOffset at) => MonthOf(calendar.DateOf(at));
 

@@ -152,7 +152,12 @@ internal sealed record BookingRow(
     public bool IsOurs(Actor by) => Member == by.Member || Hosts.ActsFor(by, Unit);
 
     /// <summary>Nobody approves their own request.</summary>
-    public bool IsDecidedBy(Actor by) => Member != by.Member && Hosts.Organises(by, Path);
+    public Approval Approval =>
+        new(Rulebook.NotFound)
+        {
+            Authors = [Member],
+            Officer = by => Hosts.Organises(by, Path) ? null : Rulebook.NotFound,
+        };
 
     public Changes Becomes(BookingState state, string? by, string reason) =>
         new Changes()

@@ -107,7 +107,7 @@ public sealed class VenueBookings(
                 $"b.id = {id}"
             )
                 is not [var row]
-            || !row.IsDecidedBy(by)
+            || !row.Approval.Admits(by)
                 ? Rulebook.NotFound
             : row.State != BookingState.Held || row.HeldUntil <= now ? VenueRefusals.Decided.After(row.DeciderName)
             : ActivityRules.Text(asked.Reason, needed: !asked.Approve) is not { } reason ? ActivityRefusals.Reason
@@ -126,7 +126,7 @@ public sealed class VenueBookings(
     public Task<Refusal?> Cancel(Actor by, string id, CancelBooking asked) =>
         commands.Run(by.Member, asked.RequestId, $"cancel {id} {asked.From}", async now =>
         {
-            if (await venues.Bookings($"b.id = {id}") is not [var row] || !(row.IsOurs(by) || row.IsDecidedBy(by)))
+            if (await venues.Bookings($"b.id = {id}") is not [var row] || !(row.IsOurs(by) || row.Approval.Admits(by)))
             {
                 return Rulebook.NotFound;
             }

@@ -79,7 +79,7 @@ public sealed record OwnCentreView(ActivityCentre? Centre);
 
 /// <summary>Venues are open to everybody under the same root.</summary>
 [PartOf(OptionalPart.Activities)]
-public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature, IDesk
+public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature, IApprovals
 {
     /// <summary>In a province, the list has those that are nearest in the tree.</summary>
     private const int ListedMost = 1_000;
@@ -176,17 +176,22 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
     public async Task<BookingsView> Own(Actor by) =>
         new(await Views(by, $"({Ours(by)} or (b.held_until is not null and v.node in {Hosts.UnitsOf(by)}))"));
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<OpenRequest>> IApprovals.Requests(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         Hosts.UnitsOf(officer) is not { Length: > 0 } units
             ? []
-            : (
-                await Bookings(
-                    $"b.held_until is not null and b.held_until > {now} and v.node in {units} and b.member <> {officer.Member}"
+            : (await Bookings($"b.held_until is not null and b.held_until > {now} and v.node in {units}")).Select(
+                static it => new OpenRequest(
+                    it.Approval,
+                    new Matter(MatterKind.Venue, it.Id, it.VenueName, it.At, it.HeldUntil)
+                    {
+                        To = $"/activities/venues/{it.Venue}",
+                    }
                 )
-            ).Select(static it => new Matter(MatterKind.Venue, it.Id, it.VenueName, it.At, it.HeldUntil)
-            {
-                To = $"/activities/venues/{it.Venue}",
-            });
+            );
 
     /// <summary>The units that the person acts for, and their own. A group books as its branch.</summary>
     internal Task<IReadOnlyList<HostUnit>> UnitsFor(Actor by) =>
@@ -285,7 +290,7 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
                 it.HeldUntil,
                 it.Reason,
                 it.IsOurs(by),
-                it.State == BookingState.Held && it.IsDecidedBy(by)
+                it.State == BookingState.Held && it.Approval.Admits(by)
             )),
         ];
     }

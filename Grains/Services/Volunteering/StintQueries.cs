@@ -33,7 +33,7 @@ public sealed record HostedStints([property: JsonIgnore] string[] Hosts, IReadOn
 [PartOf(OptionalPart.Activities)]
 public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalendar calendar, TimeProvider clock)
     : IFeature,
-        IDesk
+        IApprovals
 {
     internal const int YearMost = 366;
     private const int ListedFromMonth = 10;
@@ -136,22 +136,28 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
         return [.. branches];
     }
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<OpenRequest>> IApprovals.Requests(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         (
-            await database.Query<(string Id, DateTimeOffset At, string Member, string Name)>(
+            await database.Query<(string Id, DateTimeOffset At, string Member, string Name, string Host)>(
                 $"""
-                select s.id, s.at, s.member, m.name from stint s join member m on m.id = s.member
+                select s.id, s.at, s.member, m.name, s.host from stint s join member m on m.id = s.member
                 where s.host in {Hosts.UnitsOf(officer)} and s.state = {StintState.Reported}
-                    and s.member <> {officer.Member}
                 order by s.at limit {Paging.Most}
                 """,
                 cancellation
             )
-        ).Select(static it => new Matter(MatterKind.Stint, it.Id, null, it.At, null)
-        {
-            To = "/org/volunteering",
-            Name = new MatterName(it.Name, it.Member),
-        });
+        ).Select(static it => new OpenRequest(
+            Stints.ApprovalOf(it.Member, it.Host),
+            new Matter(MatterKind.Stint, it.Id, null, it.At, null)
+            {
+                To = "/org/volunteering",
+                Name = new MatterName(it.Name, it.Member),
+            }
+        ));
 
     internal async Task<Stint?> One(string id) => await Read($"s.id = {id}") is [var stint] ? stint : null;
 

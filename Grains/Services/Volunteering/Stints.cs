@@ -138,9 +138,8 @@ public sealed class Stints(
     public Task<Refusal?> Decide(Actor by, string id, DecideStint asked) =>
         commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.Confirm}", async now => await stints.One(id)
                 is not { } stint
-            || !Hosts.ActsFor(by, stint.Host)
                 ? Rulebook.NotFound
-            : Approval.Bars(by, stint.Member) ? StintRefusals.Own
+            : ApprovalOf(stint.Member, stint.Host).Check(by) is { } refusal ? refusal
             : stint.State != StintState.Reported && (asked.Confirm || stint.State != StintState.Confirmed)
                 ? StintRefusals.Decided
             : ActivityRules.Text(asked.Reason, needed: !asked.Confirm) is not { } reason ? ActivityRefusals.Reason
@@ -187,6 +186,13 @@ public sealed class Stints(
             where not exists (select 1 from stint where member = {member} and {Same(host, facts)})
             """
         );
+
+    internal static Approval ApprovalOf(string member, string host) =>
+        new(StintRefusals.Own)
+        {
+            Concerned = [member],
+            Officer = by => Hosts.ActsFor(by, host) ? null : Rulebook.NotFound,
+        };
 
     // Certificates keep the name of the unit that issued them; what still waits goes to whoever can confirm it.
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>

@@ -109,7 +109,7 @@ public sealed class StudyService(
     Shelves shelves,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDesk, INodeEnds, IDeskDeadlines
+) : IFeature, IApprovals, INodeEnds, IDeskDeadlines
 {
     internal const string Notice = "study";
     private const int StudiosMost = 50;
@@ -231,9 +231,9 @@ public sealed class StudyService(
     public Task<Refusal?> Release(Actor by, string id, StepItem asked) =>
         Step(by, id, asked.RequestId, asked.Revision, async (item, now) =>
         {
-            var (refusal, isLast) = await AskRelease(by, item);
+            var (approval, isLast) = await ReviewOf(item);
             var needed = await Reviewers(item.Node, item.Kind);
-            return refusal is not null ? refusal
+            return approval.Check(by) is { } refusal ? refusal
                 : isLast ? await Publish(item, by, now, urgent: null)
                 // If another approval arrives first and makes this one the last, it is decided again and releases the item.
                 : Change(item, StudyActions.Approve)
@@ -248,7 +248,7 @@ public sealed class StudyService(
         });
 
     /// <summary>Whether the next step towards the readers is this officer's.</summary>
-    public async Task<bool> MayRelease(Actor by, WorkingItem item) => (await AskRelease(by, item)).Refusal is null;
+    public async Task<bool> MayRelease(Actor by, WorkingItem item) => (await ReviewOf(item)).Approval.Admits(by);
 
     /// <summary>
     /// Sends it back to who wrote it, with the reason. An article that a member sent in is answered by it.
@@ -317,7 +317,7 @@ public sealed class StudyService(
                 StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
                 : item.UrgentAt is null ? StudyRefusals.Stage
                 : item.SignedAt is not null ? new Changes()
-                : Approval.Bars(by, item.UrgentBy) ? StudyRefusals.Own
+                : SigningOf(item).Check(by) is { } barred ? barred
                 : Change(item, StudyActions.Sign)
                     .Must($"update study_item set signed_at = {now} where id = {id} and signed_at is null")
             ));
@@ -459,7 +459,11 @@ public sealed class StudyService(
             .May($"update study_item set node = {into} where node = {node}")
             .May($"update study_studio set node = {into} where node = {node}");
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<OpenRequest>> IApprovals.Requests(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         string[] own =
         [
@@ -475,32 +479,41 @@ public sealed class StudyService(
 
         string[] roles = [.. StudyRules.Publishers.Select(static role => role.ToString())];
         // It goes one level up if no officer is left to approve it, or if an emergency was not signed in time.
-        Sql which = $"""
-            ((i.stage = 'Review' and i.withdrawn_at is null and not exists (select 1 from study_writer w
-                where w.item = i.id and w.member = {officer.Member})
+        Sql inReview = $"""
+            i.stage = 'Review' and i.withdrawn_at is null and (i.node in {own} or (n.parent in {own} and not exists (
+                select 1 from office o where o.node = i.node and o.role in {roles} and o.ended_at is null
+                    and o.member <> coalesce(i.member, '')
                     and not exists (select 1 from study_review r where r.item = i.id and r.revision = i.revision
-                        and r.member = {officer.Member})
-                    and (i.node in {own} or (n.parent in {own} and not exists (
-                        select 1 from office o where o.node = i.node and o.role in {roles} and o.ended_at is null
-                            and not exists (select 1 from study_review r where r.item = i.id and r.revision = i.revision
-                                and r.member = o.member)
-                            and not exists (select 1 from study_writer w where w.item = i.id
-                                and w.member = o.member)))))
-                or (i.urgent_at is not null and i.signed_at is null and i.urgent_by <> {officer.Member}
-                    and (i.node in {own} or (n.parent in {own} and i.urgent_at <= {now - StudyRules.SignWithin}))))
-                and coalesce(i.member, '') <> {officer.Member}
+                        and r.member = o.member)
+                    and not exists (select 1 from study_writer w where w.item = i.id and w.member = o.member))))
             order by i.edited_at limit {Paging.Most}
             """;
-        return (await Items(which, cancellation)).Select(static item => new Matter(
-            MatterKind.Study,
-            item.Id,
-            item.Title.Length > 0 ? item.Title : Prose.Lead(item.Body),
-            item.UrgentAt ?? item.EditedAt,
-            item.UrgentAt + StudyRules.SignWithin ?? item.DueAt
-        )
+        Sql unsigned = $"""
+            i.urgent_at is not null and i.signed_at is null
+                and (i.node in {own} or (n.parent in {own} and i.urgent_at <= {now - StudyRules.SignWithin}))
+            order by i.edited_at limit {Paging.Most}
+            """;
+        var requests = (await Items(unsigned, cancellation))
+            .Select(static it => new OpenRequest(SigningOf(it), LineOf(it)))
+            .ToList();
+        foreach (var item in await Items(inReview, cancellation))
         {
-            Name = item.MemberName is { Length: > 0 } author ? new MatterName(author, item.Member) : null,
-        });
+            requests.Add(new OpenRequest((await ReviewOf(item)).Approval, LineOf(item)));
+        }
+
+        return requests;
+
+        static Matter LineOf(WorkingItem item) =>
+            new(
+                MatterKind.Study,
+                item.Id,
+                item.Title.Length > 0 ? item.Title : Prose.Lead(item.Body),
+                item.UrgentAt ?? item.EditedAt,
+                item.UrgentAt + StudyRules.SignWithin ?? item.DueAt
+            )
+            {
+                Name = item.MemberName is { Length: > 0 } author ? new MatterName(author, item.Member) : null,
+            };
     }
 
     /// <summary>An item that was released as it stands, as a demo tenant has it.</summary>
@@ -596,29 +609,37 @@ public sealed class StudyService(
             ?? StudyRules.UsualReviewers(kind)
         );
 
-    private async Task<(Refusal? Refusal, bool IsLast)> AskRelease(Actor by, WorkingItem item)
+    private static Approval SigningOf(WorkingItem item) =>
+        new(StudyRefusals.Own)
+        {
+            Authors = [item.UrgentBy, item.Member],
+            Officer = by => StudyRules.AskOversee(by, item.Path),
+        };
+
+    private async Task<(Approval Approval, bool IsLast)> ReviewOf(WorkingItem item)
     {
         var needed = await Reviewers(item.Node, item.Kind);
-        var (wrote, approved, did) = await database.First<(long Wrote, long Approved, long Did)>(
-            $"""
-            select (select count(*) from study_writer where item = {item.Id} and member = {by.Member}) as wrote,
-                (select count(*) from study_review where item = {item.Id} and revision = {item.Revision}) as approved,
-                (select count(*) from study_review where item = {item.Id} and revision = {item.Revision}
-                    and member = {by.Member}) as did
-            """
-        );
-        return (
-            StudyRules.AskOversee(by, item.Path)
+        var people = (
+            await database.Query<(string Part, string Member)>(
+                $"""
+                select 'wrote' as part, member from study_writer where item = {item.Id}
+                union all select 'approved', member from study_review where item = {item.Id} and revision = {item.Revision}
+                """
+            )
+        ).ToLookup(static it => it.Part, static it => it.Member);
+        string[] approvers = [.. people["approved"]];
+        var isOpen =
+            !item.IsClosed && (item.Stage == StudyStage.Review || (needed == 0 && item.Stage == StudyStage.Writing));
+        var approval = new Approval(StudyRefusals.Own)
+        {
+            Authors = needed == 0 ? [] : [item.Member, .. people["wrote"]],
+            Officer = by =>
+                StudyRules.AskOversee(by, item.Path)
                 ?? (
-                    item.IsClosed
-                    || (item.Stage != StudyStage.Review && !(needed == 0 && item.Stage == StudyStage.Writing))
-                        ? StudyRefusals.Stage
-                    : needed > 0 && (wrote > 0 || Approval.Bars(by, item.Member)) ? StudyRefusals.Own
-                    : did > 0 && approved < needed ? StudyRefusals.Stage
-                    : null
+                    !isOpen || (approvers.Length < needed && approvers.Contains(by.Member)) ? StudyRefusals.Stage : null
                 ),
-            approved + 1 >= needed
-        );
+        };
+        return (approval, approvers.Length + 1 >= needed);
     }
 
     private async Task<Refusal?> AskReady(WorkingItem item) =>
