@@ -44,6 +44,7 @@ public sealed class WayBackTests(SmallHub hub) : IClassFixture<SmallHub>, IAsync
         await TakeBackAsync($"/activities/all/{activity.Id}", "activityRestored");
         await TakeBackAsync($"/activities/all/{activity.Id}", "awardWithdrawn");
         await TakeBackAsync($"/org/selections/{ContactScene.Id}", "selectionReopened");
+        await Expect(_phone.At("amendment").Last).ToContainTextAsync("无人入选");
 
         using var member = await hub.SignInAsync(Tenant.Member);
         var notices = (await member.GetAsync("/api/me/notices")).Text;
@@ -79,9 +80,18 @@ public sealed class WayBackTests(SmallHub hub) : IClassFixture<SmallHub>, IAsync
     {
         var (member, namesake) = (await hub.AddMemberAsync(), await hub.AddMemberAsync(Tenant.Elsewhere));
         await Database.Execute($"update member set name = {member.Name} where id = {namesake.Id}");
+        await Database.Execute(
+            $"""
+            insert into node (id, parent, kind, name, path, created_at)
+            select 'b-group', id, 'Group', '一组', path || 'b-group/', created_at from node where id = {Tenant.Branch}
+            """
+        );
+        await Database.Execute($"update member set node = 'b-group' where id = {member.Id}");
         await _phone.Page.GotoAsync($"/org/members?node={Tenant.Branch}&member={member.Id}");
         await _phone.TapAsync("roster-branch");
-        await _phone.At("target-search").FillAsync("第二");
+        await _phone.At("target-search").FillAsync("支部");
+        await Expect(_phone.At("target")).ToContainTextAsync(["第二支部"]);
+        await Expect(_phone.At("target").Filter(new() { HasText = Tenant.BranchName })).ToHaveCountAsync(0);
         await _phone.At("target").Filter(new() { HasText = "第二支部" }).ClickAsync();
         await _phone.At("branch-reason").FillAsync("录错了支部");
         await _phone.TapAsync("roster-branch-send", "branch-namesake");

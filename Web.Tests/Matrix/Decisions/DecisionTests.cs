@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+using Grains.Core;
 using Grains.Organisation;
 
 namespace Web.Tests.Matrix;
@@ -7,15 +9,24 @@ public sealed class DecisionTests(ScriptedHubs hubs) : IClassFixture<ScriptedHub
 {
     private const string Audited = "select cast(count(*) as text) from audit where actor like 'm-%'";
 
-    private static readonly Dictionary<string, string[]> Scenes = File.ReadAllText(
-            Path.Combine(Repository.Root(), "Web.Tests/Matrix/Decisions/scenes.txt")
-        )
-        .Split("\n\n")
-        .Where(static it => it[0] != '#')
-        .Select(static it => it.Split(['\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
-        .ToDictionary(static it => it[0], static it => it[1..]);
+    private static readonly Dictionary<string, string[]> Scenes = ReadScenes("scenes.txt");
+    private static readonly Dictionary<string, string[]> Approvals = ReadScenes("approvals.txt");
+
+    private static readonly string[] People =
+    [
+        "member",
+        "activist",
+        "off-roster",
+        "officer",
+        "officer-above",
+        "officer-elsewhere",
+        "operations",
+        "publicist",
+    ];
 
     public static TheoryData<string> Names() => new(Scenes.Keys);
+
+    public static TheoryData<string> ApprovalNames() => new(Approvals.Keys);
 
     [Fact]
     public void Every_kind_has_a_scene()
@@ -63,6 +74,64 @@ public sealed class DecisionTests(ScriptedHubs hubs) : IClassFixture<ScriptedHub
 
         Assert.Empty(await ReadAsync(scene, "select id from amendment where confirmed_by = actor"));
     }
+
+    [Fact]
+    public void Every_feature_with_approvals_has_a_scene() =>
+        Assert.Empty(
+            Features
+                .Implementing<IApprovals>(typeof(IApprovals).Assembly)
+                .Select(static it => it.Name)
+                .Except(Approvals.Keys.Select(static it => it.Split(' ')[0]))
+        );
+
+    [Theory]
+    [Trait("Category", "Slow")]
+    [MemberData(nameof(ApprovalNames))]
+    public async Task A_request_is_shown_to_those_who_may_confirm_it_until_one_does(string name)
+    {
+        var (operation, kind) = (Operation.Of(Approvals[name][0]), name.Split(' ', ',')[1]);
+        var waits = Approvals[name][^1]["waits for ".Length..].Split(", or without a line ");
+        var (shown, confirmers) = (waits[0].Split(' '), string.Join(' ', waits).Split(' '));
+        foreach (var confirmer in confirmers)
+        {
+            var scene = await (await hubs.ForAsync(operation)).SetAsync(operation, []);
+            await PlayAsync(scene, Approvals[name][1..^1]);
+            Assert.Equal(shown, await ShownAsync(scene, kind));
+            foreach (var other in People.Except(confirmers))
+            {
+                Assert.Equal((other, Reach.Door), (other, (await scene.SendAsync(other)).Reach));
+            }
+
+            await PlayAsync(scene, [confirmer]);
+
+            Assert.Empty(await ShownAsync(scene, kind));
+        }
+    }
+
+    /// <summary>Who has a line of this kind in 待办.</summary>
+    private static async Task<List<string>> ShownAsync(Steps scene, string kind)
+    {
+        var shown = new List<string>();
+        foreach (var person in People)
+        {
+            var desk = await scene.Prepare("GET /api/desk").SendAsync(await scene.CallerAsync(person));
+            if (JsonNode.Parse(desk.Bytes)!["matters"]!.AsArray().Any(it => $"{it!["kind"]}" == kind))
+            {
+                shown.Add(person);
+            }
+        }
+
+        return shown;
+    }
+
+    private static Dictionary<string, string[]> ReadScenes(string file) =>
+        File.ReadAllText(Path.Combine(Repository.Root(), "Web.Tests/Matrix/Decisions", file))
+            .Split("\n\n")
+            .Where(static it => it[0] != '#')
+            .Select(static it =>
+                it.Split(['\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            )
+            .ToDictionary(static it => it[0], static it => it[1..]);
 
     /// <summary>Answers the figures that were noted, by their query.</summary>
     private static async Task<Dictionary<string, string>> PlayAsync(Steps scene, IEnumerable<string> lines)
