@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { sayIfSecretLost } from '@/member/organisation/programs/lostSecret'
 import { del, post } from '@/shared/api/http'
 import type { Webhook } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -15,7 +16,10 @@ const adding = ref(false)
 const url = ref('')
 const secret = ref('')
 async function add() {
-  secret.value = (await post('/api/admin/webhooks', { url: url.value.trim() })).secret
+  secret.value = (await post('/api/admin/webhooks', { url: url.value.trim() }).catch(sayIfSecretLost)).secret
+  close()
+}
+function close() {
   adding.value = false
   emit('change')
 }
@@ -80,7 +84,7 @@ function run(it: () => Promise<unknown>) {
       :confirm="t('tokens.addNow')"
       testid="webhook-send"
       :run="add"
-      @close="adding = false"
+      @close="close"
     >
       <div class="field">
         <label for="webhook-url">{{ t('tokens.url') }}</label>

@@ -78,7 +78,7 @@ const stop = () => del('/api/me/calendar').then(load)
         v-if="adding"
         :chats="adding === 'bot' ? data.chats : undefined"
         @made="show({ kind: adding, ...$event })"
-        @close="adding = undefined"
+        @close="show(undefined)"
       />
     </template>
     <StateBlock v-else-if="refusal" class="card" :refusal="refusal" retry @retry="load" />

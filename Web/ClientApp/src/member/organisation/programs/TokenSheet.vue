@@ -4,6 +4,7 @@ import { post } from '@/shared/api/http'
 import type { BotChat, TokenScope } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { sayIfSecretLost } from './lostSecret'
 
 /** Makes a token or, with the chats to choose from, a bot. */
 const props = defineProps<{ chats?: BotChat[] }>()
@@ -18,7 +19,7 @@ const scopes = ref<TokenScope[]>([props.chats ? 'post' : 'read'])
 const days = ref(90)
 async function make() {
   const asked = { name: name.value, scopes: scopes.value, days: days.value, node: node.value }
-  emit('made', { ...(await post('/api/me/tokens', asked)), node: node.value })
+  emit('made', { ...(await post('/api/me/tokens', asked).catch(sayIfSecretLost)), node: node.value })
 }
 </script>
 
