@@ -40,6 +40,9 @@ public sealed record CommandFact(
     /// <summary>For a thing that must leave no trace of who made it.</summary>
     internal static Sql ForgetMade(Sql actor, string id) =>
         $"delete from command where actor = ({actor}) and id = {Making(id)}";
+
+    /// <summary>A gathering stands as the maker of its slides and films, so that these rows name no person.</summary>
+    internal static Sql ForgetMadeIn(string gathering) => $"delete from command where actor = {gathering}";
 }
 
 /// <summary>

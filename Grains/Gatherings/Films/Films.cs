@@ -68,14 +68,18 @@ public sealed class Films(HubDatabase database, TimeProvider clock) : IFeature, 
             """
         );
         Sql count = $"select count(*) from film where gathering = {gathering}";
-        var begun = await database.Execute(
-            $"""
+        Sql insert = $"""
             insert into film (id, gathering, owner, name, video, length, progress, played, at)
             select {id}, {gathering}, {owner}, {name}, 0, 0, 0, 0, {now} where ({count}) < {FilmLimits.MaxFilms}
             on conflict do nothing
-            """
+            """;
+        var isBegun = await database.WriteAsync(
+            async (_, transaction) =>
+                await transaction.Execute(insert) == 1
+                && await transaction.Execute(CommandFact.Made(gathering, now, id)) == 1,
+            CancellationToken.None
         );
-        return begun == 1 ? null
+        return isBegun ? null
             : await database.First<long>(count) >= FilmLimits.MaxFilms ? FilmRefusals.TooMany
             : Rulebook.Conflict;
     }

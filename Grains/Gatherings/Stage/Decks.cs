@@ -72,14 +72,18 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
             $"delete from deck where gathering = {gathering} and owner = {owner} and fault is not null"
         );
         Sql count = $"select count(*) from deck where gathering = {gathering}";
-        var begun = await database.Execute(
-            $"""
+        Sql insert = $"""
             insert into deck (id, gathering, owner, name, pages, drawn, shown, at)
             select {id}, {gathering}, {owner}, {name}, 0, 0, 0, {clock.Now()} where ({count}) < {StageLimits.MaxDecks}
             on conflict do nothing
-            """
+            """;
+        var isBegun = await database.WriteAsync(
+            async (_, transaction) =>
+                await transaction.Execute(insert) == 1
+                && await transaction.Execute(CommandFact.Made(gathering, clock.Now(), id)) == 1,
+            CancellationToken.None
         );
-        return begun == 1 ? null
+        return isBegun ? null
             : await database.First<long>(count) >= StageLimits.MaxDecks ? StageRefusals.TooManyDecks
             : Rulebook.Conflict;
     }
@@ -118,7 +122,7 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
     {
         Sql slides = $"delete from slide where deck in (select id from deck where gathering = {gathering})";
         Sql decks = $"delete from deck where gathering = {gathering}";
-        return [slides, decks];
+        return [slides, decks, CommandFact.ForgetMadeIn(gathering)];
     }
 
     private Task<int> Empty(string deck, Sql then) =>

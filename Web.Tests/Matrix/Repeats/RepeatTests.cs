@@ -70,6 +70,26 @@ public sealed class RepeatTests(ScriptedHubs hubs) : IClassFixture<ScriptedHubs>
         }
     }
 
+    [Theory]
+    [Trait("Category", "Slow")]
+    [InlineData("POST /api/gatherings/{id}/decks")]
+    [InlineData("POST /api/gatherings/{id}/films")]
+    public async Task Another_file_of_the_same_name_does_not_pass_for_saved(string row)
+    {
+        var sent = await SendOnceAsync(row);
+        using var picture = Sending.Picture();
+        sent.On.File = [.. sent.On.File ?? await picture.ReadAsByteArrayAsync(), 0];
+
+        var changed = await sent.AgainAsync(sent.Values);
+        var strict = await sent.AgainAsync(sent.Values, isStrict: true);
+        await sent.On.Database.Execute($"delete from command");
+        var older = await sent.AgainAsync(sent.Values, isStrict: true);
+
+        Assert.Equal((200, "changed"), (changed.Status, changed.Repeat));
+        Assert.Equal((409, "request.changed"), (strict.Status, strict.Rule));
+        Assert.Equal((200, "unknown"), (older.Status, older.Repeat));
+    }
+
     private async Task<Sent> SendOnceAsync(string row)
     {
         var (scene, caller) = await hubs.LetThroughAsync(row);

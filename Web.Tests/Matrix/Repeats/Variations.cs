@@ -6,7 +6,7 @@ namespace Web.Tests.Matrix;
 /// <summary>Corrects a command as a person might: one value at a time, under the same id.</summary>
 internal static class Variations
 {
-    private static readonly string[] Ids = ["requestId", "?requestId", "clientId", "id"];
+    private static readonly string[] Ids = ["requestId", "?requestId", "clientId", "id", "?deck", "?film"];
 
     /// <summary>These make a preview, accept the posting rules, or name the card that led to a form.</summary>
     private static readonly string[] NoContent = ["?check", "?write", "rules", "grid"];

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using System.Security.Cryptography;
 using Grains.Gatherings;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -14,6 +15,7 @@ namespace Web.Gatherings;
 /// </summary>
 public sealed class FilmMaker(
     Films films,
+    CommandStore commands,
     FilmDoor door,
     StageDoor stage,
     FilmConverter converter,
@@ -48,8 +50,15 @@ public sealed class FilmMaker(
         CancellationToken cancellation
     )
     {
-        var isKnown = await films.Find(caller.Id, id) is { } known && known.Failure(clock.Now()) is null;
-        if (!isKnown && await Take(caller, id, name, file, cancellation) is { } refusal)
+        if (await films.Find(caller.Id, id) is { } known && known.Failure(clock.Now()) is null)
+        {
+            SentContent.Include(await SHA256.HashDataAsync(file, cancellation));
+            if (await commands.Recall(caller.Id, CommandFact.Making(id)) is null)
+            {
+                SentContent.Note(Repeat.Unknown);
+            }
+        }
+        else if (await Take(caller, id, name, file, cancellation) is { } refusal)
         {
             return (refusal, null);
         }
@@ -105,9 +114,13 @@ public sealed class FilmMaker(
     private async Task<Refusal?> Spooled(Stream file, DirectoryInfo folder, CancellationToken cancellation)
     {
         await using var copy = new FileStream(Path.Combine(folder.FullName, FilmConverter.Input), PrivateFiles.New());
-        return !await Spool.CopyAsync(file, copy, FilmLimits.MaxFileBytes, cancellation) ? FilmRefusals.Size
-            : copy.Length == 0 ? FilmRefusals.Empty
-            : converter.Ask(copy);
+        if (!await Spool.CopyAsync(file, copy, FilmLimits.MaxFileBytes, cancellation))
+        {
+            return FilmRefusals.Size;
+        }
+
+        await SentContent.IncludeAsync(copy, cancellation);
+        return copy.Length == 0 ? FilmRefusals.Empty : converter.Ask(copy);
     }
 
     private async Task Make(string id, NewMedia stored, DirectoryInfo folder)

@@ -9,6 +9,7 @@ namespace Web.Gatherings;
 /// <summary>Makes decks of files, papers, study items and 小结. Asked again with the same id, it answers the same deck.</summary>
 public sealed class DeckMaker(
     Decks decks,
+    CommandStore commands,
     StageDoor door,
     SlideConverter converter,
     MeetingPapers papers,
@@ -110,6 +111,10 @@ public sealed class DeckMaker(
             {
                 return (refusal, null);
             }
+        }
+        else if (await commands.Recall(caller.Id, CommandFact.Making(id)) is null)
+        {
+            SentContent.Note(Repeat.Unknown);
         }
 
         return await door.Find(caller, id) is { } deck ? (null, door.ViewOf(caller, deck)) : (Rulebook.Conflict, null);

@@ -63,9 +63,13 @@ public sealed class DeckRoutes : IRoutes
         }
 
         await using var file = spool.Create();
-        return await Spool.CopyAsync(context.Request.Body, file, StageLimits.MaxFileBytes, context.RequestAborted)
-            ? Answers.Either(await maker.FromFile(caller, deck!, name, file))
-            : StageRefusals.Size;
+        if (!await Spool.CopyAsync(context.Request.Body, file, StageLimits.MaxFileBytes, context.RequestAborted))
+        {
+            return StageRefusals.Size;
+        }
+
+        await SentContent.IncludeAsync(file, context.RequestAborted);
+        return Answers.Either(await maker.FromFile(caller, deck!, name, file));
     }
 
     private static async Task<Answer<DeckView>> Copy(DeckSource source, StageCaller? caller, DeckMaker maker) =>

@@ -1,12 +1,11 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
 import type { DeckView } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
 import type { StageApi } from './api'
 import DeckPreview from './DeckPreview.vue'
 import DeckSources from './DeckSources.vue'
@@ -20,7 +19,6 @@ const { decks, refusal, isAdding, uploaded, load, upload, copy } = useDecks(prop
 const picker = ref<HTMLInputElement>()
 const removing = shallowRef<DeckView>()
 const previewing = shallowRef<DeckView>()
-const showRefusal = ref<Refusal>()
 
 function chosen() {
   const file = picker.value!.files?.[0]
@@ -28,10 +26,10 @@ function chosen() {
   picker.value!.value = ''
 }
 
-async function show(deck?: DeckView) {
-  showRefusal.value = await props.api.show(deck?.id, deck?.leftOn).then(() => undefined, refusalOf)
-  if (!showRefusal.value) emit('close')
-}
+const { submit: show, refusal: showRefusal } = useCommand(async (deck?: DeckView) => {
+  await props.api.show(deck?.id, deck?.leftOn)
+  emit('close')
+})
 </script>
 
 <template>

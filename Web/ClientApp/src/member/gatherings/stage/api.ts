@@ -1,11 +1,7 @@
 import { del, get, link, post } from '@/shared/api/http'
-import { sendWithProgress } from '@/shared/api/media'
-import type { DeckSource, DeckView } from '@/shared/api/schema'
-import { randomId } from '@/shared/live/ids'
+import type { DeckSource } from '@/shared/api/schema'
 import type { Look } from './look'
-
-/** Chosen by the device, so that it can ask how far the conversion is. */
-export const deckId = (): string => `k-${randomId()}`
+import { stageFile, type Progress } from './stageFile'
 
 /** The stage of one gathering. Guests have the same routes under another prefix. */
 export function stageApi(id: string, isGuest = false) {
@@ -19,12 +15,8 @@ export function stageApi(id: string, isGuest = false) {
     /** Without a deck, it clears the stage. */
     show: (deck?: string, page = 1, look: Look = {}) =>
       post(`${base}/stage`, { deck, page, ...look }, { id }),
-    upload: (deck: string, file: File, progress: (share: number) => void) =>
-      sendWithProgress<DeckView>(
-        link(`${base}/decks`, { id, deck, name: file.name }),
-        file.slice(0, file.size, 'application/octet-stream'),
-        progress,
-      ),
+    upload: (file: File, progress: Progress) =>
+      stageFile('deck', link(`${base}/decks`, { id }), file, progress),
     copy: (source: DeckSource) => post('/api/gatherings/{id}/decks/from', source, { id }),
     remove: (deck: string) => del(`${base}/decks/{deck}`, { id, deck }),
     followConference: () => post(`${base}/conference/follow`, {}, { id }),

@@ -1,10 +1,9 @@
 import { computed, onUnmounted, ref, watch } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
 import type { DeckSource, DeckView } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
+import { useCommands } from '@/shared/forms/useCommand'
 import { useI18n } from '@/shared/i18n'
 import { useReader } from '@/shared/reading/useReader'
-import { deckId, type StageApi } from './api'
+import type { StageApi } from './api'
 
 const MAX_FILE_BYTES = 100 * 1024 * 1024
 const PROGRESS_MS = 1_000
@@ -16,11 +15,12 @@ export function useDecks(api: StageApi) {
   const { t } = useI18n()
   const { data, refusal: readRefusal, load } = useReader(api.read)
   const decks = computed(() => data.value?.decks)
-  const adding = ref<string>()
-  /** The share of the file that has gone up. */
-  const sent = ref(0)
-  const refusal = ref<Refusal>()
-  const isListed = () => !!decks.value?.some((it) => it.id === adding.value)
+  const { act, fault, busy: adding } = useCommands(load)
+  /** The latest upload. */
+  const sent = ref<{ share: number; id: string }>()
+  const isListed = () => !!decks.value?.some((it) => it.id === sent.value?.id)
+
+  watch([fault, decks], () => isListed() && (fault.value = undefined))
 
   let timer: ReturnType<typeof setTimeout> | undefined
   watch([decks, readRefusal, adding], () => {
@@ -29,29 +29,25 @@ export function useDecks(api: StageApi) {
   })
   onUnmounted(() => clearTimeout(timer))
 
-  async function add(make: (id: string) => Promise<unknown>) {
-    if (adding.value) return
-    refusal.value = undefined
-    sent.value = 0
-    const failure = await make((adding.value = deckId())).then(() => undefined, refusalOf)
-    clearTimeout(timer)
-    await load()
-    if (!isListed()) refusal.value = failure
-    adding.value = undefined
+  function copy(source: DeckSource) {
+    sent.value = undefined
+    return act(() => api.copy(source))
   }
 
   function upload(file: File) {
-    if (file.size <= MAX_FILE_BYTES) return add((id) => api.upload(id, file, (share) => (sent.value = share)))
-    refusal.value = { rule: 'slides.size', zh: t('stage.tooLarge'), en: t('stage.tooLarge') }
+    sent.value = undefined
+    if (file.size <= MAX_FILE_BYTES)
+      return act(() => api.upload(file, (share, id) => (sent.value = { share, id })))
+    fault.value = { rule: 'slides.size', zh: t('stage.tooLarge'), en: t('stage.tooLarge') }
   }
 
   return {
     decks,
-    refusal: computed(() => refusal.value ?? readRefusal.value),
-    isAdding: computed(() => !!adding.value),
-    uploaded: computed(() => (adding.value && !isListed() ? sent.value : 0)),
+    refusal: computed(() => fault.value ?? readRefusal.value),
+    isAdding: adding,
+    uploaded: computed(() => (adding.value && !isListed() ? sent.value?.share : 0)),
     load,
     upload,
-    copy: (source: Omit<DeckSource, 'id'>) => add((id) => api.copy({ ...source, id })),
+    copy,
   }
 }

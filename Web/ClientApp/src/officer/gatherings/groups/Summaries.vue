@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, reactive } from 'vue'
-import { deckId, stageApi } from '@/member/gatherings/stage/api'
+import { stageApi } from '@/member/gatherings/stage/api'
 import type { GroupLine } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useCommands } from '@/shared/forms/useCommand'
@@ -15,9 +15,10 @@ const keyOf = (group: GroupLine) => group.id + group.summary
 const { act, fault } = useCommands(() => Promise.resolve())
 
 async function show(group: GroupLine) {
-  const id = decks.get(keyOf(group)) ?? deckId()
+  const known = decks.get(keyOf(group))
+  const kept = known ? (await api.read()).decks.find((it) => it.id === known) : undefined
+  const { id } = kept ?? (await api.copy({ group: group.id }))
   decks.set(keyOf(group), id)
-  await api.copy({ id, group: group.id })
   await api.show(id)
 }
 </script>

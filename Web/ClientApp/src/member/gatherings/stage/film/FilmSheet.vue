@@ -2,13 +2,12 @@
 import { ref, shallowRef, watch } from 'vue'
 import { positionText } from '@/member/gatherings/replay/timeline'
 import { get } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
 import type { FilmView } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useCommand, useCommands } from '@/shared/forms/useCommand'
 import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import { filmApi } from './api'
@@ -30,9 +29,9 @@ const { data: lessons } = useReader(async () => {
 })
 const picker = ref<HTMLInputElement>()
 const removing = shallowRef<FilmView>()
-const refusal = ref<Refusal>()
+const { act, fault: refusal, busy } = useCommands(load)
 /** The share of the file that has gone up, while one is being added. */
-const sent = ref<number>()
+const sent = ref(0)
 
 watch([data, readRefusal], (_, __, onCleanup) => {
   const isConverting = data.value?.films.some((it) => !it.ready && !it.fault)
@@ -40,12 +39,7 @@ watch([data, readRefusal], (_, __, onCleanup) => {
   onCleanup(() => clearTimeout(timer))
 })
 
-async function add(make: () => Promise<unknown>): Promise<void> {
-  ;[sent.value, refusal.value] = [0, undefined]
-  refusal.value = await make().then(() => undefined, refusalOf)
-  await load()
-  sent.value = undefined
-}
+const add = (make: () => Promise<unknown>) => act(make).then(() => (sent.value = 0))
 
 function chosen(): void {
   const file = picker.value!.files?.[0]
@@ -61,10 +55,10 @@ function copy(select: HTMLSelectElement): void {
   void add(() => api.copy(lesson))
 }
 
-async function play(film: FilmView): Promise<void> {
-  refusal.value = await api.cue({ film: film.id, playing: true }).then(() => undefined, refusalOf)
-  if (!refusal.value) emit('close')
-}
+const { submit: play, refusal: playRefusal } = useCommand(async (film: FilmView) => {
+  await api.cue({ film: film.id, playing: true })
+  emit('close')
+})
 </script>
 
 <template>
@@ -103,11 +97,12 @@ async function play(film: FilmView): Promise<void> {
     </ul>
     <p v-if="sent" class="small" role="status">{{ t('room.uploading', { n: Math.round(sent * 100) }) }}</p>
     <RefusalNote :refusal="refusal ?? readRefusal" />
+    <RefusalNote :refusal="playRefusal" />
     <button
       type="button"
       class="button"
       :class="{ primary: !data?.films.length }"
-      :disabled="sent !== undefined"
+      :disabled="busy"
       @click="picker?.click()"
     >
       {{ t('stage.add') }}
@@ -124,7 +119,7 @@ async function play(film: FilmView): Promise<void> {
     <select
       v-if="lessons?.size"
       class="input"
-      :disabled="sent !== undefined"
+      :disabled="busy"
       :aria-label="t('stage.film.fromLesson')"
       data-testid="film-from-lesson"
       @change="copy($event.target as HTMLSelectElement)"
