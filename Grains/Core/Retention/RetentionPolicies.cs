@@ -8,7 +8,7 @@ public sealed record DayRange(int Least, int Most);
 
 /// <summary>Changes how long a kind is kept.</summary>
 /// <param name="Reason">The decision or rule that it follows.</param>
-public sealed record SetRetention(DataKind Kind, int Days, string? Reason);
+public sealed record SetRetention(DataKind Kind, int Days, string? Reason, FieldValues? Was = null) : IEdit;
 
 [method: ExplicitConstructor]
 public sealed record RetentionPolicy(DataKind Kind, int Days, string Reason, DateTimeOffset At);
@@ -19,6 +19,7 @@ public sealed record RetentionPolicy(DataKind Kind, int Days, string Reason, Dat
 public sealed class RetentionPolicies(HubDatabase database, CommandRunner commands, TimeProvider clock) : IFeature
 {
     private const int ReasonCodePoints = 200;
+    private const int DaysOfYear = 365;
 
     // Attendance can be disputed and counted again for a year, so it is never reduced earlier.
     private static readonly Dictionary<DataKind, (Kept Usual, DayRange Range)> Kinds = new()
@@ -43,27 +44,42 @@ public sealed class RetentionPolicies(HubDatabase database, CommandRunner comman
             ? new(days, KeptUnit.Days)
             : UsualOf(kind);
 
-    public Task<Refusal?> Set(Operator by, SetRetention asked)
+    public async Task<Refusal?> Set(Operator by, SetRetention asked)
     {
-        var reason = PlainText.Clean(asked.Reason);
-        return commands.Run(
-            RangeOf(asked.Kind) is not { } range
-            || asked.Days < range.Least
-            || asked.Days > range.Most
-            || PlainText.CodePoints(reason) is 0 or > ReasonCodePoints
-                ? RetentionRefusals.Policy
-                : new Changes()
-                    .Audit(RetentionActions.Policy, "retention", $"{asked.Kind} {asked.Days}")
-                    .Must(
-                        $"""
-                        insert into retention_policy (kind, days, reason, at)
-                            values ({asked.Kind}, {asked.Days}, {reason}, {clock.Now()})
-                        on conflict (kind) do update set days = excluded.days, reason = excluded.reason,
-                            at = excluded.at
-                        """
-                    ),
-            by.Id
-        );
+        var refusal = await commands.Run(await Decide(asked), by.Id);
+        // The runner decides again only what has a request id.
+        return refusal == Rulebook.Overtaken ? await commands.Run(await Decide(asked), by.Id) : refusal;
+    }
+
+    private async Task<Changes> Decide(SetRetention asked)
+    {
+        if (RangeOf(asked.Kind) is not { } range)
+        {
+            return RetentionRefusals.Policy;
+        }
+
+        var (stored, usual) = ((await Changed()).FirstOrDefault(it => it.Kind == asked.Kind), UsualOf(asked.Kind));
+        var days = stored?.Days ?? (usual.Unit == KeptUnit.Years ? usual.Count * DaysOfYear : usual.Count);
+        if (Edits.Merge(asked, asked with { Days = days, Reason = stored?.Reason }, out var edit) is { } clash)
+        {
+            return clash;
+        }
+
+        var reason = PlainText.Clean(edit.Reason);
+        return
+            edit.Days < range.Least || edit.Days > range.Most || PlainText.CodePoints(reason) is 0 or > ReasonCodePoints
+            ? RetentionRefusals.Policy
+            : new Changes()
+                .Audit(RetentionActions.Policy, "retention", $"{asked.Kind} {edit.Days}")
+                .Must(
+                    $"""
+                    insert into retention_policy (kind, days, reason, at)
+                        values ({asked.Kind}, {edit.Days}, {reason}, {clock.Now()})
+                    on conflict (kind) do update set days = excluded.days, reason = excluded.reason,
+                        at = excluded.at
+                    where retention_policy.days = {days} and retention_policy.reason = {stored?.Reason ?? ""}
+                    """
+                );
     }
 }
 

@@ -5,7 +5,13 @@ namespace Grains.Dues;
 /// <summary>The policy carries the next version number.</summary>
 public sealed record SetDuesPolicy(string? RequestId, DuesPolicy? Policy);
 
-public sealed record SetExchangeRate(string? RequestId, string? Currency, DateOnly? Month, long? Millionths);
+public sealed record SetExchangeRate(
+    string? RequestId,
+    string? Currency,
+    DateOnly? Month,
+    long? Millionths,
+    FieldValues? Was = null
+) : IEdit;
 
 public sealed record DuesPoliciesView(
     IReadOnlyList<DuesPolicy> Policies,
@@ -58,9 +64,18 @@ public sealed class DuesPolicies(CommandRunner commands, BooksDirectory director
 
     public async Task<Refusal?> SetRate(Actor by, SetExchangeRate asked) =>
         await AskMaySet(by)
-        ?? await commands.Run(by.Member, asked.RequestId, $"rate {asked.Month:O} {asked.Millionths}", now =>
-            Task.FromResult(
-                asked
+        ?? await commands.Run(by.Member, asked.RequestId, $"rate {asked.Month:O} {asked.Millionths}", async now =>
+        {
+            var stored = (await directory.Map()).Rates.FirstOrDefault(it =>
+                it.Currency == asked.Currency && it.Month == asked.Month?.FirstOfMonth()
+            );
+            if (Edits.Merge(asked, asked with { Millionths = stored?.Millionths }, out var edit) is { } clash)
+            {
+                return clash;
+            }
+
+            return
+                edit
                     is not {
                         Month: { Year: >= 2000 } month,
                         Millionths: > 0 and <= 1_000_000_000,
@@ -68,19 +83,19 @@ public sealed class DuesPolicies(CommandRunner commands, BooksDirectory director
                     }
                 || !Pricing.IsCurrency(asked.Currency)
                 || month > calendar.DateOf(now).EndOfMonth(1)
-                    ? DuesRefusals.Rate
-                    : new Changes()
-                        .Must(
-                            $"""
-                            insert into dues_rate (currency, month, millionths, at)
-                                values ({asked.Currency}, {month.FirstOfMonth()}, {asked.Millionths}, {now})
-                            on conflict (currency, month) do update set millionths = excluded.millionths
-                            """
-                        )
-                        .Must(Billing.Again(month.FirstOfMonth()))
-                        .Audit(DuesActions.Policy, "", asked.Currency!)
-            )
-        );
+                ? DuesRefusals.Rate
+                : new Changes()
+                    .Must(
+                        $"""
+                        insert into dues_rate (currency, month, millionths, at)
+                            values ({asked.Currency}, {month.FirstOfMonth()}, {edit.Millionths}, {now})
+                        on conflict (currency, month) do update set millionths = excluded.millionths
+                        where dues_rate.millionths = {stored?.Millionths ?? 0}
+                        """
+                    )
+                    .Must(Billing.Again(month.FirstOfMonth()))
+                    .Audit(DuesActions.Policy, "", asked.Currency!);
+        });
 
     private async Task<Refusal?> AskMaySet(Actor by) =>
         await directory.RightsOf(by) is { Locked: true } rights ? rights.Denied : Rights.AskPolicy(by);

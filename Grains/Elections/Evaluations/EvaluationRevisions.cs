@@ -4,7 +4,13 @@ using Grains.Organisation;
 namespace Grains.Elections;
 
 /// <summary>A new version of a grade that has been released.</summary>
-public sealed record ReviseGrade(string? RequestId, string? Member, Grade? Grade, string? Reason);
+public sealed record ReviseGrade(
+    string? RequestId,
+    string? Member,
+    Grade? Grade,
+    string? Reason,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <summary>A new version of the count of the paper forms. The figures are as in <see cref="CloseForms"/>.</summary>
 public sealed record RecountForms(string? RequestId, int? Forms, [Optional] int[][]? Counts, string? Reason);
@@ -26,10 +32,15 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
                 return refusal;
             }
 
+            if (Edits.Merge(asked, asked with { Grade = line.Grade, Reason = line.Reason }, out var edit) is { } clash)
+            {
+                return clash;
+            }
+
             if (
-                asked.Grade is not { } grade
+                edit.Grade is not { } grade
                 || !Enum.IsDefined(grade)
-                || GiveReason.Clean(asked.Reason) is not { } reason
+                || GiveReason.Clean(edit.Reason) is not { } reason
             )
             {
                 return EvaluationRefusals.Grade;

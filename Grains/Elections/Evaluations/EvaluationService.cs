@@ -22,7 +22,8 @@ public sealed record RateMembers(string? RequestId, Dictionary<string, Grade>? G
 public sealed record CloseForms(string? RequestId, [Optional] int? Forms, [Optional] int[][]? Counts);
 
 /// <summary>Sets a grade, or answers its dispute with the same grade or another.</summary>
-public sealed record SetGrade(string? RequestId, string? Member, Grade? Grade, string? Reason);
+public sealed record SetGrade(string? RequestId, string? Member, Grade? Grade, string? Reason, FieldValues? Was = null)
+    : IEdit;
 
 /// <summary>The steps of the yearly evaluation. The audit never holds a grade.</summary>
 [PartOf(OptionalPart.Elections)]
@@ -114,10 +115,18 @@ public sealed class EvaluationService(
                 return Rulebook.NotFound;
             }
 
+            var refusal = file.AskGrader(line);
+            // Whoever may not grade learns nothing of the stored grade.
+            var stored = refusal is null ? asked with { Grade = line.Grade, Reason = line.Reason } : asked;
+            if (Edits.Merge(asked, stored, out var edit) is { } clash)
+            {
+                return clash;
+            }
+
             if (
-                asked.Grade is not { } grade
+                edit.Grade is not { } grade
                 || !Enum.IsDefined(grade)
-                || GiveReason.Clean(asked.Reason) is not { } reason
+                || GiveReason.Clean(edit.Reason) is not { } reason
             )
             {
                 return EvaluationRefusals.Grade;
@@ -139,7 +148,7 @@ public sealed class EvaluationService(
                     );
             }
 
-            return file.AskGrader(line) ?? EvaluationRules.AskGrade(file.Lines, line.Member, grade) ?? changes;
+            return refusal ?? EvaluationRules.AskGrade(file.Lines, line.Member, grade) ?? changes;
         });
 
     public Task<Refusal?> Release(Actor by, string id, Proceed asked) =>

@@ -9,8 +9,9 @@ public sealed record CorrectTerm(
     Role? Role,
     DateOnly? BeganOn,
     int Years,
-    string? Reason = null
-);
+    string? Reason = null,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <summary>Corrects the dates of a term. It changes nothing about what the holder could do or read before.</summary>
 public sealed class TermCorrections(
@@ -23,7 +24,7 @@ public sealed class TermCorrections(
     public Task<Refusal?> Correct(Actor by, string id, CorrectTerm asked) =>
         commands.Run(by.Member, asked.RequestId, $"{id}/{asked.Role}/{asked.Member}/term", async now =>
         {
-            if (asked is not { Role: { } role, BeganOn: { } began, Member: { } member })
+            if (asked is not { Role: { } role, BeganOn: not null, Member: { } member })
             {
                 return Rulebook.Invalid;
             }
@@ -39,12 +40,27 @@ public sealed class TermCorrections(
                     !OfficeRules.Has(node.Kind, role) ? OfficeRefusals.Role
                     : post is null ? OfficeRefusals.Ended
                     : post.Elected ? OfficeRefusals.TermElected
-                    : asked.Years is < OfficeService.YearsLeast or > OfficeService.YearsMost ? OfficeRefusals.Term
-                    : OfficeRules.AskStart(began, asked.Years, calendar.DateOf(now))
+                    : null
                 );
             if (refusal is not null)
             {
                 return refusal;
+            }
+
+            var start = StartOf(post!);
+            var years = post!.Until is { } end ? calendar.DateOf(end.Moment()).Year - start.Year : 0;
+            if (Edits.Merge(asked, asked with { BeganOn = start, Years = years }, out var edit) is { } clash)
+            {
+                return clash;
+            }
+
+            var began = edit.BeganOn!.Value;
+            var unfit = edit.Years is < OfficeService.YearsLeast or > OfficeService.YearsMost
+                ? OfficeRefusals.Term
+                : OfficeRules.AskStart(began, edit.Years, calendar.DateOf(now));
+            if (unfit is not null)
+            {
+                return unfit;
             }
 
             if (GiveReason.Clean(asked.Reason, required: false) is not { } reason)
@@ -52,21 +68,22 @@ public sealed class TermCorrections(
                 return RemedyRefusals.Reason;
             }
 
-            var record = new DecisionRecord(AmendmentKind.Term, Subject(id), post!.Name)
+            var record = new DecisionRecord(AmendmentKind.Term, Subject(id), post.Name)
             {
                 Was = DatesOf(post),
                 Word = $"{role}",
                 Members = [member],
                 Page = id,
             };
-            var until = calendar.At(began.AddYears(asked.Years), TimeOnly.MinValue);
+            var until = calendar.At(began.AddYears(edit.Years), TimeOnly.MinValue);
             return OfficeService
                 .Change(OfficeActions.Term, id, member, role)
                 .Must(
                     $"""
                     update office set began_on = {began}, until = {until}
                     where member = {member} and node = {id} and role = {role} and since = {post.Since}
-                        and ended_at is null
+                        and ended_at is null and coalesce(began_on, {start}) = {start}
+                        and coalesce(until, 0) = {post.Until ?? 0}
                     """
                 )
                 .Then(record.Store(by, reason, now));
@@ -75,9 +92,11 @@ public sealed class TermCorrections(
     /// <summary>What the corrected terms of a node are listed under.</summary>
     public static string Subject(string node) => $"{node}/terms";
 
+    private DateOnly StartOf(OfficeLine post) => post.BeganOn ?? calendar.DateOf(post.Since.Moment());
+
     private string DatesOf(OfficeLine post)
     {
-        var began = post.BeganOn ?? calendar.DateOf(post.Since.Moment());
+        var began = StartOf(post);
         return post.Until is { } until
             ? $"{began.Text()} – {calendar.DateOf(until.Moment()).Text()}"
             : $"{began.Text()} –";

@@ -3,7 +3,7 @@ using Storage;
 namespace Grains.Organisation;
 
 /// <summary>Puts right the kind that a node was founded or imported with.</summary>
-public sealed record CorrectNodeKind(string? RequestId, NodeKind? Kind);
+public sealed record CorrectNodeKind(string? RequestId, NodeKind? Kind, FieldValues? Was = null) : IEdit;
 
 /// <summary>A node takes another kind only if it could have been founded as that, with all that it has now.</summary>
 public sealed class NodeKinds(HubDatabase database, TreeService tree, TreeQueries nodes, EnterpriseRegistry enterprises)
@@ -22,7 +22,12 @@ public sealed class NodeKinds(HubDatabase database, TreeService tree, TreeQuerie
                 return refusal;
             }
 
-            if (asked.Kind is not { } kind || !TreeRules.InTree(kind))
+            if (Edits.Merge(asked, asked with { Kind = node.Kind }, out var edit) is { } clash)
+            {
+                return clash;
+            }
+
+            if (edit.Kind is not { } kind || !TreeRules.InTree(kind))
             {
                 return Rulebook.Invalid;
             }

@@ -28,7 +28,7 @@ public sealed record MergeNode(string? RequestId, string? Into, NodePaper? Paper
 public sealed record DissolveNode(string? RequestId, [Optional] string? To, NodePaper? Paper = null);
 
 /// <summary>Puts a node on a sector's line, or without a <paramref name="Sector"/> back on its territorial line alone.</summary>
-public sealed record SetSector(string? RequestId, [Optional] string? Sector);
+public sealed record SetSector(string? RequestId, [Optional] string? Sector, FieldValues? Was = null) : IEdit;
 
 /// <summary>What a change of the tree or of the registry of enterprises did, or why it was refused. A retry is answered the same.</summary>
 /// <param name="Id">The node or enterprise that was made or changed.</param>

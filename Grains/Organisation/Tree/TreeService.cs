@@ -164,9 +164,14 @@ public sealed class TreeService(
     public Task<OrganisationAnswer> Sector(Actor by, string id, SetSector asked) =>
         Run(by, asked.RequestId, TreeActions.Sector, $"sector {id} {asked.Sector}", async change =>
         {
-            var sector = asked.Sector ?? "";
-            return await tree.Seen(by, id) is not { } node ? Rulebook.NotFound
-                : TreeRules.AskNode(by, node.Path) is { } refusal ? refusal
+            if (await tree.Seen(by, id) is not { } node)
+            {
+                return Rulebook.NotFound;
+            }
+
+            var clash = Edits.Merge(asked, asked with { Sector = node.SectorParent }, out var edit);
+            var sector = edit.Sector ?? "";
+            return (TreeRules.AskNode(by, node.Path) ?? clash) is { } refusal ? refusal
                 : sector == (node.SectorParent ?? "") ? TreeRefusals.Same
                 : sector.Length > 0 && TreeRules.AskSector(by, node.Kind, await tree.One(sector)) is { } unfit ? unfit
                 : (sector.Length > 0 ? sector : node.Parent) is { } above && await IsAboveBySector(id, above)

@@ -40,7 +40,7 @@ public sealed record TakeItem(string? RequestId, string? Item);
 /// <summary>What the node offers to its members to read on that day.</summary>
 public sealed record PickItem(string? RequestId, string? Item, DateOnly? Day);
 
-public sealed record SetReviewers(string? RequestId, int Reviewers);
+public sealed record SetReviewers(string? RequestId, int Reviewers, FieldValues? Was = null) : IEdit;
 
 /// <summary>A named studio that can be an item's author and has a page of its own.</summary>
 public sealed record FoundStudio(string? RequestId, string? Id, string? Name, string? About);
@@ -370,24 +370,28 @@ public sealed class StudyService(
             ));
 
     public Task<Refusal?> Policy(Actor by, NodeRow node, SetReviewers asked) =>
-        Do(by, asked.RequestId, $"policy {node.Id} {asked.Reviewers}", _ => Task.FromResult(
-                !by.Offices.Any(o =>
+        Do(by, asked.RequestId, $"policy {node.Id} {asked.Reviewers}", async _ =>
+        {
+            var stored = await Reviewers(node.Id, node.Kind, default);
+            return !by.Offices.Any(o =>
                     o.Role is Role.Secretary or Role.Deputy && node.Path.StartsWith(o.Path, StringComparison.Ordinal)
                 )
                     ? StudyRefusals.Publisher
-                : asked.Reviewers is < 0 or > StudyRules.ReviewersMost
-                || (asked.Reviewers == 0 && !StudyRules.MayGoWithout(node.Kind))
+                : Edits.Merge(asked, asked with { Reviewers = stored }, out var edit) is { } clash ? clash
+                : edit.Reviewers is < 0 or > StudyRules.ReviewersMost
+                || (edit.Reviewers == 0 && !StudyRules.MayGoWithout(node.Kind))
                     ? StudyRefusals.Policy
                 : new Changes()
-                    .Audit(StudyActions.Policy, node.Id, $"{asked.Reviewers}")
+                    .Audit(StudyActions.Policy, node.Id, $"{edit.Reviewers}")
                     .TellPage(node.Id, Notice, node.Id)
                     .Must(
                         $"""
-                        insert into study_policy (node, reviewers) values ({node.Id}, {asked.Reviewers})
+                        insert into study_policy (node, reviewers) values ({node.Id}, {edit.Reviewers})
                             on conflict (node) do update set reviewers = excluded.reviewers
+                            where study_policy.reviewers = {stored}
                         """
-                    )
-            ));
+                    );
+        });
 
     public Task<Refusal?> Found(Actor by, string node, FoundStudio asked) =>
         Do(by, asked.RequestId, $"studio {asked.Id} {node}", async now =>

@@ -41,7 +41,13 @@ public sealed record SendReport(string? RequestId, [Optional] string?[]? Answers
 
 /// <summary>Corrects one answer of a report that was sent. The earlier one stays visible.</summary>
 /// <param name="Question">Its place in the form, counted from 0.</param>
-public sealed record CorrectAnswer(string? RequestId, int Question, string? Answer, string? Reason);
+public sealed record CorrectAnswer(
+    string? RequestId,
+    int Question,
+    string? Answer,
+    string? Reason,
+    FieldValues? Was = null
+) : IEdit;
 
 [method: ExplicitConstructor]
 public sealed record ReportForm(

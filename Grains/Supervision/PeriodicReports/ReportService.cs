@@ -128,10 +128,19 @@ public sealed class ReportService(
                 refusal is not null
                 || (await book.Questions(form)).ElementAtOrDefault(asked.Question) is not { } question
                 || !(await book.Answers(form, branch)).TryGetValue((branch, question.Gist), out var was)
-                || QuestionRules.Answer(question.Kind, asked.Answer) is not { } answer
             )
             {
                 return refusal ?? ReportRefusals.Answer;
+            }
+
+            if (Edits.Merge(asked, asked with { Answer = was }, out var edit) is { } clash)
+            {
+                return clash;
+            }
+
+            if (QuestionRules.Answer(question.Kind, edit.Answer) is not { } answer)
+            {
+                return ReportRefusals.Answer;
             }
 
             var isWord = question.Kind == QuestionKind.YesNo;

@@ -8,8 +8,9 @@ public sealed record CorrectTestScore(
     string? RequestId,
     string? Application,
     [property: JsonRequired] int Score,
-    string? Reason
-);
+    string? Reason,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <summary>Takes back the committee's yes or no.</summary>
 public sealed record UndecideCandidate(string? RequestId, string? Application, string? Reason);
@@ -24,12 +25,13 @@ public sealed class SelectionAmendments(CommandRunner commands, SelectionStore s
                 ? AmendmentRefusals.Nothing
             : given.Dispute is not null ? SelectionRefusals.MarkDisputed
             : application.CommitteeYes is not null ? SelectionRefusals.DecidedSince
-            : asked.Score is < 0 or > 100 ? SelectionRefusals.Score
-            : asked.Score == given.Score ? AmendmentRefusals.Same
+            : Edits.Merge(asked, asked with { Score = given.Score }, out var edit) is { } clash ? clash
+            : edit.Score is < 0 or > 100 ? SelectionRefusals.Score
+            : edit.Score == given.Score ? AmendmentRefusals.Same
             : new Changes()
                 .Must(
                     $"""
-                    update selection_score set score = {asked.Score}, given_by = {by.Member}, at = {now}
+                    update selection_score set score = {edit.Score}, given_by = {by.Member}, at = {now}
                     where application = {application.Id} and part = {ScorePart.Test}
                     """
                 )

@@ -131,7 +131,7 @@ public sealed class EditTests(ScriptedHubs hubs) : IClassFixture<ScriptedHubs>
         Assert.True(Scripts.Contains(row), "Give the route's values in edits.txt.");
         var (scene, caller) = await hubs.LetThroughAsync(row);
         await scene.PlayAsync(Scripts[row].SkipLast(1));
-        var form = new Form(scene, caller, JsonNode.Parse(Scripts[row].Last())!.AsObject());
+        var form = new Form(scene, caller, JsonNode.Parse(scene.Expand(Scripts[row].Last()))!.AsObject());
         var first = form.Changing(form.Fields[0], 0);
         first.Remove("was");
         AssertDone(await form.SendAsync(first));
