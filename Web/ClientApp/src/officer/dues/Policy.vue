@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { get, post } from '@/shared/api/http'
-import type { DuesPolicy } from '@/shared/api/schema'
+import type { DuesPolicy, ExchangeRate } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import FactList from '@/member/dues/FactList.vue'
 import Loaded from '@/member/dues/Loaded.vue'
@@ -45,15 +45,21 @@ const edit = useEdit(
   },
 )
 const policy = ref<DuesPolicy>()
-const rate = ref<{ currency: string; month: string; millionths?: number }>()
+const rate = ref<{ currency: string; month: string; millionths?: number; seen: ExchangeRate[] }>()
+const currency = computed(() => rate.value?.currency.toUpperCase())
+const rateEdit = useEdit({ millionths: ['funds.policy.parity', rateText] })
+watch([currency, () => rate.value?.month], ([code, first]) =>
+  rateEdit.begin({
+    millionths: rate.value?.seen.find((it) => it.currency === code && it.month === first)?.millionths,
+  }),
+)
 
 async function save() {
   if (rate.value)
-    await post('/api/dues/rates', {
-      month: rate.value.month,
-      currency: rate.value.currency.toUpperCase(),
-      millionths: rate.value.millionths!,
-    })
+    await rateEdit.save(
+      { month: rate.value.month, currency: currency.value!, millionths: rate.value.millionths! },
+      (values, was) => post('/api/dues/rates', { ...values, was }),
+    )
   else await edit.save(policy.value!, (values) => post('/api/dues/policies', { policy: values }))
   policy.value = rate.value = undefined
   await all.load()
@@ -80,7 +86,11 @@ async function save() {
         >
           {{ t('funds.policy.new') }}
         </button>
-        <button type="button" class="button" @click="rate = { currency: 'USD', month: monthFromNow() }">
+        <button
+          type="button"
+          class="button"
+          @click="rate = { currency: 'USD', month: monthFromNow(), seen: data.rates }"
+        >
           {{ t('funds.policy.newRate') }}
         </button>
       </div>

@@ -14,6 +14,7 @@ import { useSession } from '@/shared/stores/session'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { COLUMNS, publishes } from '@/member/study/columns'
 import ActButton from '@/shared/pages/ActButton.vue'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import StudioButtons from './StudioButtons.vue'
 
 /** A node's week: what stands in which column on which day, and how far it has got. */
@@ -85,13 +86,17 @@ const settings = ref(false)
 const reviewers = ref(1)
 const studio = ref('')
 const about = ref('')
+const edit = useEdit({ reviewers: 'study.desk.reviewers' })
 function set() {
-  reviewers.value = view.value?.reviewers ?? 1
+  reviewers.value = edit.begin({ reviewers: view.value?.reviewers ?? 1 }).reviewers
   settings.value = true
 }
 async function keep() {
-  if (reviewers.value !== view.value?.reviewers)
-    await post('/api/nodes/{id}/study/reviewers', { reviewers: reviewers.value }, { id: node.value })
+  await edit.save({ reviewers: reviewers.value }, async (values, was) => {
+    // Not everybody who may found a studio may set this.
+    if (values.reviewers !== was?.reviewers)
+      await post('/api/nodes/{id}/study/reviewers', { ...values, was }, { id: node.value })
+  })
   if (studio.value.trim())
     await post(
       '/api/nodes/{id}/study/studios',

@@ -7,6 +7,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import { useGet } from '@/shared/reading/useGet'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import HeldData from './HeldData.vue'
 
 /** For each kind of data: how long it is kept, since when there is some, and what the next run deletes. */
@@ -15,11 +16,19 @@ const { t, count, date, dayClock } = useFormat()
 const { data, refusal, load } = useGet('/api/admin/retention')
 const form = ref<{ line: KeptLine; days: number; reason: string }>()
 const period = ({ kept }: KeptLine) => t(`retention.${kept.unit}`, { n: kept.count })
-const edit = (line: KeptLine) =>
-  (form.value = { line, days: line.kept.count * DAYS[line.kept.unit], reason: '' })
+const edit = useEdit({
+  days: [() => t(`retention.kinds.${form.value!.line.kind}`), (n: number) => t('retention.days', { n })],
+  reason: 'retention.reason',
+})
+function open(line: KeptLine) {
+  const { days } = edit.begin({ days: line.kept.count * DAYS[line.kept.unit], reason: line.changed?.reason })
+  form.value = { line, days, reason: '' }
+}
 async function save() {
   const { line, days, reason } = form.value!
-  await post('/api/admin/retention', { kind: line.kind, days, reason })
+  await edit.save({ kind: line.kind, days, reason }, (values, was) =>
+    post('/api/admin/retention', { ...values, was }),
+  )
   await load()
   form.value = undefined
 }
@@ -43,7 +52,7 @@ async function save() {
             <b>{{ t(`retention.kinds.${it.kind}`) }}</b>
             <span class="period">
               {{ period(it) }}
-              <button v-if="it.range" type="button" class="link" @click="edit(it)">
+              <button v-if="it.range" type="button" class="link" @click="open(it)">
                 {{ t('retention.change') }}<span class="sr-only">{{ t(`retention.kinds.${it.kind}`) }}</span>
               </button>
             </span>

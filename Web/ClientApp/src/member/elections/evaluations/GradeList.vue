@@ -7,6 +7,7 @@ import type { EvaluationView, Grade, GradeLine } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { inNameOrder } from '@/shared/pages/people'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import EarlierGrades from './EarlierGrades.vue'
 import PaperCount from './PaperCount.vue'
 import { GRADES, MIN_FORMS, gradeOptions, wordOf } from './grades'
@@ -20,19 +21,18 @@ const tally = (counts?: number[]) => counts?.map((count, n) => `${wordOf(GRADES[
 const countsOf = (line: GradeLine) => tally(line.counts)
 const recounting = ref(false)
 const recounted = () => reload().then(() => (recounting.value = false))
-const edit = (line: GradeLine) =>
-  (form.value = {
-    line,
-    grade: line.grade,
-    reason: line.dispute || line.mayRevise ? '' : (line.reason ?? ''),
-  })
+const edit = useEdit({ grade: ['evaluations.gradeLabel', wordOf], reason: 'evaluations.reason' })
+
+function open(line: GradeLine) {
+  const { grade, reason } = edit.begin(line)
+  form.value = { line, grade, reason: line.dispute || line.mayRevise ? '' : (reason ?? '') }
+}
 
 async function save() {
   const { line, grade, reason } = form.value!
-  await post(
-    line.mayRevise ? '/api/evaluations/{id}/revise' : '/api/evaluations/{id}/grade',
-    { member: line.member, grade: grade!, reason },
-    { id: view.evaluation.id },
+  const route = line.mayRevise ? '/api/evaluations/{id}/revise' : '/api/evaluations/{id}/grade'
+  await edit.save({ member: line.member, grade: grade!, reason }, (values, was) =>
+    post(route, { ...values, was }, { id: view.evaluation.id }),
   )
   await reload()
   form.value = undefined
@@ -76,7 +76,7 @@ async function save() {
       <li v-for="it in inNameOrder(view.lines)" :key="it.member" data-testid="grade-line">
         <p class="spread">
           <span><b>{{ it.name }}</b> <span v-if="it.grade" class="tag">{{ wordOf(it.grade) }}</span></span>
-          <button v-if="it.mayGrade" type="button" class="button slim" @click="edit(it)">
+          <button v-if="it.mayGrade" type="button" class="button slim" @click="open(it)">
             {{ t(it.dispute ? 'evaluations.answer' : 'evaluations.set') }}
           </button>
           <button
@@ -84,7 +84,7 @@ async function save() {
             type="button"
             class="button slim"
             data-testid="grade-revise"
-            @click="edit(it)"
+            @click="open(it)"
           >
             {{ t('evaluations.revise') }}
           </button>

@@ -6,22 +6,33 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import TextField from '@/shared/pages/TextField.vue'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import TermFields from './TermFields.vue'
 
 /** Gives a running post its real start and length. */
 const props = defineProps<{ line: OfficeLine }>()
 const emit = defineEmits<{ close: []; done: [] }>()
 const USUAL_YEARS = 3
-const { t, term } = useFormat()
+const { t, term, date } = useFormat()
 const { member, role, node, since, until } = props.line
 const beganOn = ref(props.line.beganOn ?? toField(since).slice(0, 10))
 const reason = ref('')
 const yearOf = (day: string) => Number(day.slice(0, 4))
-const years = ref((until && yearOf(toField(until)) - yearOf(beganOn.value)) || USUAL_YEARS)
+const edit = useEdit({
+  beganOn: ['offices.realStart', date],
+  years: ['offices.term', (n: number) => t('offices.years', { n })],
+})
+const stored = edit.begin({
+  beganOn: beganOn.value,
+  years: until ? yearOf(toField(until)) - yearOf(beganOn.value) : 0,
+})
+const years = ref(stored.years || USUAL_YEARS)
 
 async function submit() {
   const asked = { member, role, beganOn: beganOn.value, years: years.value, reason: reason.value }
-  await post('/api/nodes/{id}/offices/term', asked, { id: node })
+  await edit.save(asked, (values, was) =>
+    post('/api/nodes/{id}/offices/term', { ...values, was }, { id: node }),
+  )
   emit('done')
   emit('close')
 }

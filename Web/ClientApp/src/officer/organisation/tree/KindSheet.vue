@@ -3,16 +3,21 @@ import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 import type { NodeKind } from './api'
 
 /** Corrects the kind of a node to one of `kinds`. */
-const props = defineProps<{ id: string; kinds: NodeKind[] }>()
+const props = defineProps<{ id: string; current: NodeKind; kinds: NodeKind[] }>()
 const emit = defineEmits<{ close: []; done: [] }>()
 const { t, term } = useFormat()
 const kind = ref(props.kinds[0]!)
+const edit = useEdit({ kind: ['tree.form.kind', (it: NodeKind) => term('kind', it)] })
+edit.begin({ kind: props.current })
 
 async function save() {
-  await post('/api/org/nodes/{id}/kind', { kind: kind.value }, { id: props.id })
+  await edit.save({ kind: kind.value }, (values, was) =>
+    post('/api/org/nodes/{id}/kind', { ...values, was }, { id: props.id }),
+  )
   emit('done')
 }
 </script>

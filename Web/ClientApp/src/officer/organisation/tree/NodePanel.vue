@@ -121,6 +121,7 @@ const restore = (asked: { reason: string }) =>
       <KindSheet
         v-if="verb === 'kind'"
         :id="id"
+        :current="place.node.kind"
         :kinds="otherKinds"
         @close="verb = undefined"
         @done="done(id)"

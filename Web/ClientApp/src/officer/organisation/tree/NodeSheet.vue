@@ -5,6 +5,7 @@ import {
   changeNode,
   foundNode,
   kindsBelow,
+  readPlace,
   readReach,
   type NodeKind,
   type NodeVerb,
@@ -18,6 +19,7 @@ import NodePicker from './NodePicker.vue'
 import PaperFields from './PaperFields.vue'
 import TooLong from '@/shared/components/TooLong.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
+import { refusalOf } from '@/shared/api/refusal'
 
 /** The form of one change, with what it carries along told before it is done. */
 const props = defineProps<{ verb: NodeVerb | 'found'; place: TreePlace }>()
@@ -33,6 +35,10 @@ const region = ref('')
 const target = shallowRef<TreeNode>()
 const clear = ref(false)
 const paper = ref<NodePaper>({})
+let sectorLine = props.place.sectorLine
+const sectorName = (id: string) => [target.value, ...sectorLine].find((it) => it?.id === id)?.name
+const sectorEdit = useEdit({ sector: ['tree.form.sectorTo', sectorName] })
+sectorEdit.begin({ sector: node.value.sectorParent })
 
 const LEADS: readonly NodeKind[] = ['committee', 'alliance', 'cluster', 'grid']
 const counts = ['move', 'merge', 'dissolve'].includes(props.verb)
@@ -70,6 +76,12 @@ const label = computed(
 
 const { data: reach, refusal: fault } = useReader(() => readReach(node.value.id), { when: () => counts })
 
+/** A clash tells only the id of the sector that somebody else has chosen. */
+async function readSectorName(error: unknown): Promise<never> {
+  if (refusalOf(error).rule === 'edit.clash') sectorLine = (await readPlace(node.value.id)).sectorLine
+  throw error
+}
+
 function send() {
   const id = node.value.id
   const to = target.value?.id ?? ''
@@ -90,7 +102,9 @@ function send() {
     case 'merge':
       return changeNode(id, 'merge', { into: to, paper: paper.value })
     case 'sector':
-      return changeNode(id, 'sector', { sector: clear.value ? '' : to })
+      return sectorEdit.save({ sector: clear.value ? '' : to }, (values, was) =>
+        changeNode(id, 'sector', { ...values, was }).catch(readSectorName),
+      )
     default:
       return changeNode(id, 'dissolve', { to: empty.value ? '' : to, paper: paper.value })
   }

@@ -9,6 +9,7 @@ import type { CandidateLine, ScorePart, SelectionDesk } from '@/shared/api/schem
 import { useFormat } from '@/shared/format/useFormat'
 import AmendButton from '@/shared/pages/AmendButton.vue'
 import AmendmentList from '@/shared/pages/AmendmentList.vue'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 
 /** A candidate, and the step that the reader can take for them. */
 const props = defineProps<{ line: CandidateLine; desk: SelectionDesk }>()
@@ -45,6 +46,11 @@ const give = () =>
 const decide = (yes: boolean) => () => post('/api/selections/{id}/decide', { application, yes }, { id })
 const answer = (part: ScorePart) => () =>
   post('/api/selections/{id}/dispute', { application, part, text: text.value, score: score.value }, { id })
+const edit = useEdit({ score: 'contacts.selections.rightScore' })
+const correct = (asked: { reason: string }) =>
+  edit.save({ ...asked, application, score: score.value! }, (values, was) =>
+    post('/api/selections/{id}/correct-mark', { ...values, was }, { id }),
+  )
 </script>
 
 <template>
@@ -131,11 +137,8 @@ const answer = (part: ScorePart) => () =>
     <div v-else-if="marked" class="row">
       <AmendButton
         kind="testScore"
-        :run="
-          (asked) =>
-            post('/api/selections/{id}/correct-mark', { ...asked, application, score: score! }, { id })
-        "
-        @open="score = marked.score"
+        :run="correct"
+        @open="score = edit.begin(marked).score"
         @done="emit('done')"
       >
         <NumberField v-model="score" :label="t('contacts.selections.rightScore')" :min="0" :max="100" />

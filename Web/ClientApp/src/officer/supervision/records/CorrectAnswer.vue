@@ -1,22 +1,30 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { ReportView } from '@/shared/api/schema'
 import AmendButton from '@/shared/pages/AmendButton.vue'
 import TextField from '@/shared/pages/TextField.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { useEdit } from '@/shared/forms/edits/useEdit'
 
 /** Corrects one of the answers of a report that was sent. */
 const props = defineProps<{ report: ReportView }>()
 const emit = defineEmits<{ done: [] }>()
 const question = ref(0)
 const answer = ref('')
+const { t } = useFormat()
+const chosen = computed(() => props.report.questions[question.value])
+const say = (it: string) => (chosen.value?.kind === 'yesNo' ? t(`records.forms.${it}`) : it)
+const edit = useEdit({ answer: ['records.forms.rightAnswer', say] })
 
-const fill = () => (answer.value = props.report.questions[question.value]?.answer ?? '')
+const fill = () => (answer.value = edit.begin({ answer: chosen.value?.answer ?? '' }).answer)
 const correct = (asked: { reason: string }) =>
-  post(
-    '/api/forms/{id}/reports/{branch}/correct',
-    { ...asked, question: question.value, answer: answer.value },
-    { id: props.report.form.id, branch: props.report.node },
+  edit.save({ ...asked, question: question.value, answer: answer.value }, (values, was) =>
+    post(
+      '/api/forms/{id}/reports/{branch}/correct',
+      { ...values, was },
+      { id: props.report.form.id, branch: props.report.node },
+    ),
   )
 </script>
 
@@ -26,7 +34,7 @@ const correct = (asked: { reason: string }) =>
       <option v-for="(it, at) in report.questions" :key="at" :value="at">{{ it.text }}</option>
     </select>
     <div
-      v-if="report.questions[question]?.kind === 'yesNo'"
+      v-if="chosen?.kind === 'yesNo'"
       class="choices"
       role="radiogroup"
       :aria-label="$t('records.forms.rightAnswer')"
