@@ -1,6 +1,5 @@
-import { RefusedError, UNEXPECTED, UNREACHABLE, refusalOf } from '@/shared/api/refusal'
+import { RefusedError, UNCONFIRMED, refusalOf } from '@/shared/api/refusal'
 
-const LOST = [UNREACHABLE.rule, UNEXPECTED.rule, 'hub.uncertain']
 const SECRET_LOST = {
   rule: 'client.secret-lost',
   zh: '没有收到答复，可能已经建好，但密钥不能再显示。再提交会另建一个，请在列表里去掉先前的那个。',
@@ -9,5 +8,5 @@ const SECRET_LOST = {
 
 /** For the failure of a command whose answer alone holds a secret, so that a repeat makes a second one. */
 export function sayIfSecretLost(error: unknown): never {
-  throw LOST.includes(refusalOf(error).rule) ? new RefusedError(SECRET_LOST, 0) : error
+  throw refusalOf(error).rule === UNCONFIRMED.rule ? new RefusedError(SECRET_LOST, 0) : error
 }
