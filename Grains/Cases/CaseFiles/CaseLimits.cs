@@ -13,14 +13,7 @@ public enum CaseLimit
 }
 
 /// <summary>A new version of a limit, for the cases that are filed from <paramref name="Starts"/> on.</summary>
-public sealed record SetCaseLimit(
-    string? RequestId,
-    CaseLimit? Name,
-    int Days,
-    DateOnly? Starts,
-    string? Source,
-    FieldValues? Was = null
-) : IEdit;
+public sealed record SetCaseLimit(string? RequestId, CaseLimit? Name, int Days, DateOnly? Starts, string? Source);
 
 [method: ExplicitConstructor]
 public sealed record CaseLimitVersion(
@@ -69,47 +62,32 @@ public sealed class CaseLimits(CommandRunner commands, HubDatabase database, Hub
     }
 
     public Task<Refusal?> Set(Actor by, SetCaseLimit asked) =>
-        commands.Run(by.Member, asked.RequestId, $"case limit {asked.Name}", async now =>
+        commands.Run(by.Member, asked.RequestId, $"case limit {asked.Name}", now =>
         {
-            if (Rights.AskPolicy(by) is { } refusal)
-            {
-                return refusal;
-            }
-
-            if (Array.Find(await All(now), it => it.Name == asked.Name) is not { } limit)
-            {
-                return CaseRefusals.LimitValues;
-            }
-
-            var newest = limit.Versions.FirstOrDefault();
-            var stored = asked with { Days = newest?.Days ?? limit.Today.Count, Starts = newest?.Starts };
-            if (Edits.Merge(asked, stored, out var edit) is { } clash)
-            {
-                return clash;
-            }
-
-            var (today, source) = (calendar.DateOf(now), CaseFile.Clean(edit.Source, most: SourceMost));
+            var (today, source) = (calendar.DateOf(now), CaseFile.Clean(asked.Source, most: SourceMost));
             var isComplete =
-                edit.Days is >= 1 and <= DaysMost
-                && edit.Starts > today
-                && edit.Starts <= today.AddYears(2)
+                asked is { Name: { } name, Days: >= 1 and <= DaysMost }
+                && Enum.IsDefined(name)
+                && asked.Starts > today
+                && asked.Starts <= today.AddYears(2)
                 && source is not null;
-            var version = (newest?.Version ?? 0) + 1;
-            return !isComplete
-                ? CaseRefusals.LimitValues
-                : new Changes()
-                    .Audit(
-                        CaseActions.Limit,
-                        by.Offices.First(static it => Rights.IsRoot(it.Path)).Node,
-                        $"{edit.Name} {edit.Days}"
-                    )
-                    .Must(
-                        $"""
-                        insert into case_limit (name, version, days, starts, source, set_by, set_at)
-                        values ({edit.Name}, {version}, {edit.Days}, {edit.Starts}, {source}, {by.Member}, {now})
-                        on conflict do nothing
-                        """
-                    );
+            return Task.FromResult(
+                Rights.AskPolicy(by)
+                    ?? (isComplete ? null : CaseRefusals.LimitValues)
+                    ?? new Changes()
+                        .Audit(
+                            CaseActions.Limit,
+                            by.Offices.First(static it => Rights.IsRoot(it.Path)).Node,
+                            $"{asked.Name} {asked.Days}"
+                        )
+                        .Must(
+                            $"""
+                            insert into case_limit (name, version, days, starts, source, set_by, set_at)
+                            select {asked.Name}, coalesce(max(version), 0) + 1, {asked.Days}, {asked.Starts}, {source},
+                                {by.Member}, {now} from case_limit where name = {asked.Name}
+                            """
+                        )
+            );
         });
 
     private static Limit Standard(CaseLimit name) =>

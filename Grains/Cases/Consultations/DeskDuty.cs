@@ -17,14 +17,7 @@ public sealed record DeskHoursVersion(
     string SetByName
 );
 
-public sealed record SetDeskHours(
-    string? RequestId,
-    int Opens,
-    int Closes,
-    DateOnly? Starts,
-    string? Source,
-    FieldValues? Was = null
-) : IEdit;
+public sealed record SetDeskHours(string? RequestId, int Opens, int Closes, DateOnly? Starts, string? Source);
 
 /// <param name="Officers">A week each in this order, beginning with this week. None: the secretary always.</param>
 public sealed record SetDeskRota(string? RequestId, string?[]? Officers, FieldValues? Was = null) : IEdit;
@@ -113,44 +106,32 @@ public sealed class DeskDuty(
     }
 
     public Task<Refusal?> SetHours(Actor by, SetDeskHours asked) =>
-        commands.Run(by.Member, asked.RequestId, "desk hours", async now =>
+        commands.Run(by.Member, asked.RequestId, "desk hours", now =>
         {
-            if (Rights.AskPolicy(by) is { } refusal)
-            {
-                return refusal;
-            }
-
-            var newest = await Versions(default) is [var first, ..] ? first : null;
-            var (opens, closes) = newest is null ? Standard : new DeskHours(newest.Opens, newest.Closes);
-            var stored = asked with { Opens = opens, Closes = closes, Starts = newest?.Starts };
-            if (Edits.Merge(asked, stored, out var edit) is { } clash)
-            {
-                return clash;
-            }
-
-            var (today, source) = (days.Calendar.DateOf(now), CaseFile.Clean(edit.Source, most: SourceMost));
+            var (today, source) = (days.Calendar.DateOf(now), CaseFile.Clean(asked.Source, most: SourceMost));
             var isComplete =
-                edit is { Opens: >= 0, Closes: <= 24 }
-                && edit.Opens < edit.Closes
-                && edit.Starts > today
-                && edit.Starts <= today.AddYears(2)
+                asked is { Opens: >= 0, Closes: <= 24 }
+                && asked.Opens < asked.Closes
+                && asked.Starts > today
+                && asked.Starts <= today.AddYears(2)
                 && source is not null;
-            var version = (newest?.Version ?? 0) + 1;
-            return !isComplete
-                ? ConsultationRefusals.DeskHours
-                : new Changes()
-                    .Audit(
-                        DeskDutyActions.Hours,
-                        by.Offices.First(static it => Rights.IsRoot(it.Path)).Node,
-                        $"{edit.Opens}-{edit.Closes}"
-                    )
-                    .Must(
-                        $"""
-                        insert into desk_hours (version, opens, closes, starts, source, set_by, set_at)
-                        values ({version}, {edit.Opens}, {edit.Closes}, {edit.Starts}, {source}, {by.Member}, {now})
-                        on conflict do nothing
-                        """
-                    );
+            return Task.FromResult(
+                Rights.AskPolicy(by)
+                    ?? (isComplete ? null : ConsultationRefusals.DeskHours)
+                    ?? new Changes()
+                        .Audit(
+                            DeskDutyActions.Hours,
+                            by.Offices.First(static it => Rights.IsRoot(it.Path)).Node,
+                            $"{asked.Opens}-{asked.Closes}"
+                        )
+                        .Must(
+                            $"""
+                            insert into desk_hours (version, opens, closes, starts, source, set_by, set_at)
+                            select coalesce(max(version), 0) + 1, {asked.Opens}, {asked.Closes}, {asked.Starts},
+                                {source}, {by.Member}, {now} from desk_hours
+                            """
+                        )
+            );
         });
 
     public Task<Refusal?> SetRota(Actor by, string node, SetDeskRota asked) =>

@@ -7,7 +7,6 @@ import { useFormat } from '@/shared/format/useFormat'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
-import { useEdit } from '@/shared/forms/edits/useEdit'
 
 /** The time limits that are policy, each with its versions. */
 const { t, date } = useFormat()
@@ -21,15 +20,9 @@ const list = usePaged(async () => {
 })
 const form = ref<{ name: CaseLimit; days: number; starts: string; source: string }>()
 const limit = (of: CaseLimitView, n: number) => t(`cases.limits.units.${of.today.unit}`, { n })
-const edit = useEdit({ days: 'cases.limits.days', starts: ['cases.limits.starts', date] })
-
-function open({ name, today, versions }: CaseLimitView) {
-  edit.begin(versions[0] ?? { days: today.count })
-  form.value = { name, days: today.count, starts: '', source: '' }
-}
 
 async function save() {
-  await edit.save(form.value!, (values, was) => post('/api/case-limits', { ...values, was }))
+  await post('/api/case-limits', form.value!)
   form.value = undefined
   await list.load()
 }
@@ -50,7 +43,7 @@ async function save() {
               type="button"
               class="button slim"
               :data-testid="`limit-${it.name}`"
-              @click="open(it)"
+              @click="form = { name: it.name, days: it.today.count, starts: '', source: '' }"
             >
               {{ t('cases.limits.change') }}
             </button>

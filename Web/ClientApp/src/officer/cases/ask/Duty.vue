@@ -22,23 +22,13 @@ const edit = useEdit({
 })
 const hours = ref<DeskHours & { starts: string; source: string }>()
 const span = ({ opens, closes }: DeskHours) => t('ask.duty.span', { opens, closes })
-const hoursEdit = useEdit({
-  opens: 'ask.duty.opens',
-  closes: 'ask.duty.closes',
-  starts: ['ask.duty.starts', date],
-})
-
-function openHours() {
-  hoursEdit.begin(data.value!.versions[0] ?? data.value!.hours)
-  hours.value = { ...data.value!.hours, starts: '', source: '' }
-}
 
 async function save() {
   await (rota.value
     ? edit.save({ officers: rota.value.officers }, (values, was) =>
         post('/api/nodes/{id}/desk-rota', { ...values, was }, { id: rota.value!.desk.node }),
       )
-    : hoursEdit.save(hours.value!, (values, was) => post('/api/desk-duty/hours', { ...values, was })))
+    : post('/api/desk-duty/hours', hours.value!))
   rota.value = hours.value = undefined
   await load()
 }
@@ -77,7 +67,12 @@ async function save() {
       <section class="card stack">
         <div class="spread">
           <h2>{{ t('ask.duty.hours') }}</h2>
-          <button v-if="data.maySetHours" type="button" class="button slim" @click="openHours">
+          <button
+            v-if="data.maySetHours"
+            type="button"
+            class="button slim"
+            @click="hours = { ...data.hours, starts: '', source: '' }"
+          >
             {{ t('ask.duty.change') }}
           </button>
         </div>
