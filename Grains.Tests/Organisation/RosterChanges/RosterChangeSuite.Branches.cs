@@ -54,6 +54,9 @@ public abstract partial class RosterChangeSuite
         Assert.Equal(RosterChangeRefusals.Confirmer, await _room.DecideAsync(Above, member));
         Assert.True(Assert.Single(await Dues.Get<RosterChangeQueries>().Waiting(top)).HasNamesake);
         Assert.Null(await _room.DecideAsync(top, member));
+
+        Assert.Null(await _room.UndoAsync(top, member));
+        Assert.Equal(top.Name, Assert.Single(await Dues.Get<RosterChangeQueries>().Own(member)).ConfirmedBy);
     }
 
     [Fact]

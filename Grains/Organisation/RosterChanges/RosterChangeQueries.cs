@@ -41,6 +41,9 @@ public sealed record RosterChangeView(
 
     /// <summary>While it waits: the other branch has somebody of the same name.</summary>
     public bool? HasNamesake { get; init; }
+
+    /// <summary>Of one that was undone: who had confirmed it.</summary>
+    public string? ConfirmedBy { get; init; }
 }
 
 /// <summary>Somebody whose membership here has ended.</summary>
@@ -253,6 +256,7 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
             {
                 IsBranch = it.IsBranchCorrection ? true : null,
                 HasNamesake = namesakes.Contains(it.Id) ? true : null,
+                ConfirmedBy = it.UndoneBy is null ? null : NameOf(it.DecidedBy),
             };
             return (view, approval);
         }

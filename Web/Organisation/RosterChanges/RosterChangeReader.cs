@@ -160,6 +160,7 @@ public sealed class RosterChangeReader(
                 Wanted = "",
                 Confirmers = [],
                 SettledBy = null,
+                ConfirmedBy = null,
             }
             : change with
             {
@@ -167,5 +168,6 @@ public sealed class RosterChangeReader(
                 Into = change.Into is null ? null : "",
                 Confirmers = [],
                 SettledBy = null,
+                ConfirmedBy = null,
             };
 }

@@ -23,7 +23,7 @@ const decide = (id: string, confirm: boolean) => () =>
   post('/api/roster/changes/{id}/decide', { confirm, reason: reason.value }, { id })
 const undo = (id: string) => () => post('/api/roster/changes/{id}/undo', { reason: reason.value }, { id })
 const whole = (it: RosterChangeView) =>
-  t('roll.whole', { name: it.name || t('roll.withheld'), what: what(it) })
+  t('roll.whole', { name: `${it.nodeName} · ${it.name || t('roll.withheld')}`, what: what(it) })
 </script>
 
 <template>

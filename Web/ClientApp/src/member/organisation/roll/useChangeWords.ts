@@ -27,7 +27,7 @@ export function useChangeWords() {
   }
 
   const made = (it: RosterChangeView) =>
-    [dayClock(it.at), it.by, it.isImported && t('roll.imported'), it.reason].filter(Boolean).join(' · ')
+    [it.by, dayClock(it.at), it.isImported && t('roll.imported'), it.reason].filter(Boolean).join(' · ')
 
   /** Who it waits for, or who has had the last word. */
   function fate(it: RosterChangeView): string {
@@ -36,7 +36,8 @@ export function useChangeWords() {
         ? t('roll.waitsFor', { names: it.confirmers.join(t('roll.or')) })
         : t('roll.nobodyConfirms')
     const settled = it.settledBy && t(`roll.settled.${it.state}`, { name: it.settledBy })
-    return [settled, it.answer].filter(Boolean).join(' · ')
+    const confirmed = it.confirmedBy && t('roll.settled.done', { name: it.confirmedBy })
+    return [confirmed, settled, settled && dayClock(it.changedAt), it.answer].filter(Boolean).join(' · ')
   }
 
   return { what, made, fate }
