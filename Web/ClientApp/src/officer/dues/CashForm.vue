@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
 import type { DuesView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -12,7 +12,7 @@ import { useBill } from '@/member/dues/useBill'
 
 const props = defineProps<{ member: string; view: DuesView }>()
 const emit = defineEmits<{ stale: [] }>()
-const { t, monthsOf } = useMoney()
+const { t, monthsOf, amount } = useMoney()
 const { choice, bill, asked } = useBill(() => props.view)
 const taken = ref(false)
 /** One's own cash is booked only when a second officer confirms it. */
@@ -29,10 +29,14 @@ const { busy, refusal, submit, attach } = useForm(async () => {
 })
 // An earlier payment may have changed what is open.
 watch(refusal, (it) => /^(dues\.|request\.changed)/.test(it?.rule ?? '') && emit('stale'))
+/** Booking only what is left of the form would take money that nobody meant. */
+const isSettled = computed(() => !!choice.upTo && !bill.value)
+const known = new Set(props.view.receipts.map((it) => it.id))
+const newReceipts = computed(() => props.view.receipts.filter((it) => !known.has(it.id)))
 </script>
 
 <template>
-  <form :ref="attach" class="stack" @submit.prevent="submit">
+  <form :ref="attach" class="stack" @submit.prevent="isSettled || submit()">
     <div>
       <p class="quiet">
         {{ monthsOf(bill?.lines ?? []) }}
@@ -45,8 +49,12 @@ watch(refusal, (it) => /^(dues\.|request\.changed)/.test(it?.rule ?? '') && emit
     </p>
     <template v-else>
       <BillFields v-if="!isOwn" :model-value="choice" :bills="view.bills" />
-      <RefusalNote :refusal="refusal" />
-      <button class="button primary" :aria-busy="busy" data-testid="cash-take">
+      <p v-for="it in newReceipts" :key="it.id" role="status" data-testid="cash-stored">
+        {{ t('funds.cashStored', { amount: amount(it.fen) }) }}
+      </p>
+      <p v-if="isSettled" class="fault" role="alert">{{ t('funds.cashSettled') }}</p>
+      <RefusalNote v-else :refusal="refusal" />
+      <button class="button primary" :aria-busy="busy" :disabled="isSettled" data-testid="cash-take">
         {{ t(isOwn ? 'funds.ownCash.ask' : 'funds.takeCash') }}
       </button>
     </template>

@@ -52,6 +52,9 @@ export default {
   checkProposal: 'Check the proposed base',
   enterBase: 'Set the base',
   takeCash: 'Cash received',
+  cashStored: '{amount} has just been entered. If that is wrong, void its receipt below and enter it again.',
+  cashSettled:
+    'The chosen months are no longer open, so this was not entered. For a further payment, choose the months again.',
   cashTaken: 'Entered. The member has the receipt.',
   importLine:
     'The template lists the members you serve. Fill in the bases; empty rows are skipped. The kind is monthly pay unless you write 年薪, 个体, 退休, 农民, 学生, 失业 or 低保.',

@@ -41,6 +41,8 @@ export default {
   checkProposal: '核对本人申报的基数',
   enterBase: '核定基数',
   takeCash: '收到现金',
+  cashStored: '刚才已登记一笔 {amount}。金额不对，请先在下面作废那张收据，再重新登记。',
+  cashSettled: '所选月份已经不用再交，这次填写的没有登记。要另收一笔，请重新选择月份。',
   cashTaken: '已登记，收据已发给本人。',
   importLine:
     '模板里已有你负责的党员，填上基数即可，没填的行会跳过。类别不填就是月薪，也可以填年薪、个体、退休、农民、学生、失业或低保。',
