@@ -64,3 +64,14 @@ describe.each(['was', 'version'])('on a route that takes %s', (kind) => {
     expect(stored.name).toBe(name)
   })
 })
+
+it('keeps what two people add to a list that grows', async () => {
+  const edit = useEdit({ items: ['agenda.title', undefined, 'grows'] })
+  const stored = { items: ['学习（改）', '甲加的'] }
+  edit.begin({ items: ['学习'] })
+  const saved = await edit.save({ items: ['学习', '乙加的'] }, async (values, was) => {
+    if (`${was!.items}` !== `${stored.items}`) throw refused('edit.clash', { stored })
+    return values.items
+  })
+  expect(saved).toEqual(['学习（改）', '甲加的', '乙加的'])
+})

@@ -8,7 +8,7 @@ export function useAgendaEdit(id: string) {
   const { t } = useFormat()
   const say = (items: AgendaItem[]) =>
     items.map((it) => [it.title, it.aboutPerson ? t('agenda.personal') : ''])
-  const edit = useEdit({ items: ['agenda.title', say] })
+  const edit = useEdit({ items: ['agenda.title', say, 'grows'] })
   return {
     begin: (items: AgendaItem[]) => edit.begin({ items }).items,
     save: (items: AgendaItem[]) =>

@@ -1,8 +1,13 @@
 import { shallowRef } from 'vue'
 import { i18n } from '@/shared/i18n/translate'
 
-/** The key of a field's name, and how to say a value that is more than texts, numbers or yes and no. */
-export type Field = string | [label: string | (() => string), say?: (value: never) => unknown]
+/**
+ * The key of a field's name, and how to say a value that is more than texts, numbers or yes and no. `grows` marks a list
+ * where what this person only added at the end goes after what is stored, without a question.
+ */
+export type Field =
+  | string
+  | [label: string | (() => string), say?: (value: never) => unknown, grows?: 'grows']
 
 /** A field that two people have changed, in words. */
 export interface Clash {

@@ -1,6 +1,6 @@
 import { RefusedError, isDoubtful, refusalOf } from '@/shared/api/refusal'
 import { choose, clashOf, type Field } from './clashes'
-import { copyOf, pick, same, type Values } from './values'
+import { appended, copyOf, pick, same, type Values } from './values'
 
 export { fieldsUnder } from './clashes'
 
@@ -63,10 +63,16 @@ export function useEdit<K extends string>(
   function rebase(mine: Values, was: Values, theirs: Values): string[] {
     const foreign = names.filter((it) => it in theirs && !same(theirs[it], was[it]) && !isOwn(it, theirs[it]))
     for (const name of foreign.filter((it) => same(mine[it], was[it]))) mine[name] = theirs[name] ?? undefined
+    const grown: Values = {}
+    for (const name of foreign.filter((it) => fields[it as K][2] === 'grows')) {
+      const listOf = (values: Values) => (values[name] ?? []) as unknown[]
+      grown[name] = appended(listOf(mine), listOf(was), listOf(theirs))
+      mine[name] = grown[name] ?? mine[name]
+    }
     const { version, ...values } = theirs
     if ('version' in theirs) mine.version = version
     Object.assign(was, values)
-    return foreign.filter((it) => !same(mine[it], theirs[it]))
+    return foreign.filter((it) => !grown[it] && !same(mine[it], theirs[it]))
   }
 
   /** Never changes `typed`. Answers nothing where the person gave up all their changes for the stored values. */

@@ -17,6 +17,12 @@ function plain(value: unknown): unknown {
 export const same = (one: unknown, other: unknown): boolean =>
   JSON.stringify(plain(one)) === JSON.stringify(plain(other))
 
+/** The stored list with my additions after it. Nothing if I did more than add at the end. */
+export function appended(mine: unknown[], was: unknown[], stored: unknown[]): unknown[] | undefined {
+  if (!same(mine.slice(0, was.length), was)) return undefined
+  return [...stored, ...mine.slice(was.length).filter((it) => !stored.some((other) => same(it, other)))]
+}
+
 /** Only these fields. An absent one is null, so that it is sent. */
 export const pick = (values: Values, names: string[]): Values =>
   Object.fromEntries(names.map((name) => [name, values[name] ?? null]))
