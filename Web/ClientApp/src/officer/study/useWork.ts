@@ -1,16 +1,34 @@
 import { computed, onMounted, onUnmounted, reactive, ref, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { get, post, type Asked } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
+import { isDoubtful, refusalOf } from '@/shared/api/refusal'
 import type { QuizQuestion, StudyColumn, WorkView } from '@/shared/api/schema'
 import { reconnects } from '@/shared/api/unreachable'
 import type { Refusal } from '@/shared/api/wire'
 import { fromField, toField } from '@/shared/format/time'
+import { same } from '@/shared/forms/edits/values'
 import { useOpenForm } from '@/shared/forms/unsent'
 import { useNotice } from '@/shared/live/useNotice'
 
 /** So long after the last key what was typed is stored. */
 const PAUSE_MS = 1_500
+
+const textOf = (item: WorkView['item']) => ({
+  column: item.column,
+  title: item.title,
+  body: item.body,
+  author: item.author,
+  source: item.source,
+  link: item.link,
+  reprint: item.reprint,
+  open: item.open,
+  topics: item.topics,
+  studio: item.studio ?? '',
+  plan: item.planAt ? toField(item.planAt) : '',
+  reason: item.reason,
+  // Typed into in place: what was read stays as it is.
+  questions: structuredClone(item.questions),
+})
 
 /** An item's working text: stored by itself, and never over what somebody else has written meanwhile. */
 export function useWork(id: string) {
@@ -40,29 +58,17 @@ export function useWork(id: string) {
   })
   let revision = 0
   let known = JSON.stringify(text)
+  /** Texts that may be stored although no answer came. */
+  const unanswered = new Set<string>()
   let timer: ReturnType<typeof setTimeout> | undefined
 
   function take(it: WorkView) {
     view.value = it
     const { item } = it
     revision = item.revision
-    Object.assign(text, {
-      column: item.column,
-      title: item.title,
-      body: item.body,
-      author: item.author,
-      source: item.source,
-      link: item.link,
-      reprint: item.reprint,
-      open: item.open,
-      topics: item.topics,
-      studio: item.studio ?? '',
-      plan: item.planAt ? toField(item.planAt) : '',
-      reason: item.reason,
-      // Typed into in place: what was read stays as it is.
-      questions: structuredClone(item.questions),
-    })
+    Object.assign(text, textOf(item))
     known = JSON.stringify(text)
+    unanswered.clear()
     theirs.value = undefined
     saving.value = 'saved'
   }
@@ -92,7 +98,7 @@ export function useWork(id: string) {
   async function store(): Promise<boolean> {
     clearTimeout(timer)
     const now = JSON.stringify(text)
-    if (now === known) return !theirs.value
+    if (now === known && !unanswered.size) return !theirs.value
     saving.value = 'busy'
     const { plan, studio, ...rest } = text
     try {
@@ -109,6 +115,7 @@ export function useWork(id: string) {
       )
       revision = saved.revision
       known = now
+      unanswered.clear()
       refusal.value = undefined
       saving.value = JSON.stringify(text) === known ? 'saved' : 'waits'
       view.value = await get('/api/study/items/{id}/work', { id })
@@ -118,13 +125,28 @@ export function useWork(id: string) {
     } catch (error) {
       saving.value = 'waits'
       const found = refusalOf(error)
-      if (found.rule === 'study.overtaken') theirs.value = await get('/api/study/items/{id}/work', { id })
-      else refusal.value = found
+      if (found.rule === 'study.overtaken') return overtaken()
+      if (isDoubtful(found)) unanswered.add(now)
+      refusal.value = found
       return false
     }
   }
+
+  /** The newer revision may be one's own, whose answer was lost. */
+  async function overtaken(): Promise<boolean> {
+    const stored = await get('/api/study/items/{id}/work', { id })
+    const isOwn = [...unanswered].some((it) => same(JSON.parse(it), textOf(stored.item)))
+    refusal.value = undefined
+    if (isOwn && stored.item.revision !== revision) {
+      revision = stored.item.revision
+      return store()
+    }
+    theirs.value = stored
+    return false
+  }
+
   watch(text, () => {
-    if (JSON.stringify(text) === known) return
+    if (JSON.stringify(text) === known && !unanswered.size) return
     saving.value = 'waits'
     clearTimeout(timer)
     if (!theirs.value) timer = setTimeout(save, PAUSE_MS)
