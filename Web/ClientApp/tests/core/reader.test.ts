@@ -106,3 +106,12 @@ it('keeps the length of a list over a refresh, also one that overtakes the next 
   await flushPromises()
   expect(items.value).toEqual(['新1'])
 })
+
+it('drops the rows of the last word when the search for another fails', async () => {
+  const read = async (word?: string) => (word ? Promise.reject(unreachableError()) : { items: ['张伟'] })
+  const list = await page(() => usePaged(read))
+  expect(list.items.value).toEqual(['张伟'])
+  list.word.value = '李明'
+  await list.load()
+  expect([list.items.value, list.refusal.value?.rule]).toEqual([undefined, 'client.unreachable'])
+})

@@ -54,11 +54,12 @@ export function useReader<T>(read: () => Promise<T>, options: ReaderOptions = {}
     ...UNSHARED,
     key,
     enabled: () => !options.when || !!options.when(),
-    initialData: () => options.kept as { answer: Awaited<T>; at: number } | undefined,
+    initialData: () =>
+      options.kept as { typed: string | undefined; answer: Awaited<T>; at: number } | undefined,
     async query() {
       justAsked = asked.value
       void Promise.resolve().then(() => (justAsked = undefined))
-      return { answer: await read(), at: serverNow() }
+      return { typed: options.typed?.value, answer: await read(), at: serverNow() }
     },
   })
 
@@ -72,11 +73,15 @@ export function useReader<T>(read: () => Promise<T>, options: ReaderOptions = {}
   }
 
   const data = computed({
-    get: () => query.data.value?.answer,
+    // Rows that were found for another word are no answer to a search that has failed.
+    get: () =>
+      query.error.value && query.data.value?.typed !== options.typed?.value
+        ? undefined
+        : query.data.value?.answer,
     set(answer) {
       if (isClosed) return
       cache.cancelQueries({ key: key() })
-      cache.setQueryData(key(), { answer, at: serverNow() })
+      cache.setQueryData(key(), { typed: options.typed?.value, answer, at: serverNow() })
     },
   })
   // A copy, by which the shell knows whether this very failure has been said.

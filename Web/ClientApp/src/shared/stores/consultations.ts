@@ -1,9 +1,10 @@
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch } from 'vue'
 import { readDesk, readOwn } from '@/shared/api/consultations'
-import { refusalOf } from '@/shared/api/refusal'
+import { isOutage, refusalOf } from '@/shared/api/refusal'
 import type { Consultation, OwnConsultations, Refusal } from '@/shared/api/wire'
 import { afterCrowd } from '@/shared/live/crowd'
+import { useWatchedByShell } from '@/shared/reading/readings'
 import { useLive } from './live'
 import { useSession } from './session'
 
@@ -44,7 +45,7 @@ export const useConsultations = defineStore('consultations', () => {
   const own = shallowRef<OwnConsultations>()
   const desk = shallowRef<Consultation[]>()
   const limitSeconds = ref(24 * 3600)
-  const refusal = ref<Refusal>()
+  const refusal = shallowRef<Refusal>()
   const answers = computed(
     () => session.me?.offices.some((it) => it.node.startsWith('b-') && mayAnswer(it.role)) ?? false,
   )
@@ -88,6 +89,11 @@ export const useConsultations = defineStore('consultations', () => {
         .filter((one) => one.state !== 'closed')
         .sort(byWait)
   }
+
+  const outage = computed(() =>
+    live.status === 'live' && isOutage(refusal.value) ? refusal.value : undefined,
+  )
+  useWatchedByShell({ data: own, outage, load })
 
   live.connection.on('consultation', (push) => put(push.consultation))
   live.connection.onUp(() => afterCrowd(load))

@@ -1,11 +1,12 @@
 import { defineStore } from 'pinia'
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, shallowRef, watch } from 'vue'
 import { get } from '@/shared/api/http'
-import { refusalOf } from '@/shared/api/refusal'
+import { isOutage, refusalOf } from '@/shared/api/refusal'
 import type { MatterView } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
 import { afterRoom } from '@/shared/live/crowd'
 import { useConsultations } from './consultations'
+import { useWatchedByShell } from '@/shared/reading/readings'
 import { useLive } from './live'
 import { useSession } from './session'
 
@@ -37,7 +38,7 @@ export const useDesk = defineStore('desk', () => {
   const questions = useConsultations()
   const matters = shallowRef<MatterView[]>()
   const putOff = shallowRef<MatterView[]>([])
-  const refusal = ref<Refusal>()
+  const refusal = shallowRef<Refusal>()
   const waiting = computed(() => matters.value?.reduce((sum, it) => sum + it.own, 0) ?? 0)
 
   let asked = 0
@@ -52,6 +53,11 @@ export const useDesk = defineStore('desk', () => {
       if (turn === asked) refusal.value = refusalOf(error)
     }
   }
+  const outage = computed(() =>
+    live.status === 'live' && isOutage(refusal.value) ? refusal.value : undefined,
+  )
+  useWatchedByShell({ data: matters, outage, load })
+
   live.connection.onUp(() => afterRoom(load))
   // When many branches change at once, their notices make one reading.
   let soon: unknown

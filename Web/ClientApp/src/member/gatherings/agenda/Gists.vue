@@ -12,7 +12,7 @@ import AgendaList from './AgendaList.vue'
 /** The agenda with a field for the gist: below every item if `all` is set, otherwise below the current one. */
 const props = defineProps<{ gathering: string; proceedings: Proceedings; all?: boolean }>()
 const LONGEST = 2000
-const { fields, save, sync, loaded, refusal } = useFields(props.gathering, 'gists', async () =>
+const { fields, save, sync, loaded, isSaved, refusal } = useFields(props.gathering, 'gists', async () =>
   (await get('/api/gatherings/{id}/gists', { id: props.gathering })).map((it) => ({
     key: `text/${it.item}`,
     text: it.text,
@@ -66,7 +66,7 @@ function leave() {
   <template v-if="refusal">
     <RefusalNote :refusal="refusal" />
     <p class="spread small">
-      {{ $t('agenda.unsaved') }}
+      <span v-if="!isSaved">{{ $t('agenda.unsaved') }}</span>
       <button type="button" class="button slim" @click="sync">{{ $t('act.retry') }}</button>
     </p>
   </template>

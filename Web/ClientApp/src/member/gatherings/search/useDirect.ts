@@ -49,8 +49,11 @@ export function useDirect(words: Ref<string>, isShort: Ref<boolean>, kept?: Reco
     ])
     return { people, minutes, officers }
   }
-  const reader = useReader(read, { when: () => false, typed: words })
-  const records = computed(() => reader.data.value ?? kept ?? { people: [], minutes: [] })
+  const reader = useReader(read, { key: () => words.value, when: () => false, typed: words })
+  const keptFor = words.value
+  const records = computed(
+    () => reader.data.value ?? (words.value === keptFor ? kept : undefined) ?? { people: [], minutes: [] },
+  )
   const hasAny = computed(() =>
     [pages.value, meetings.value, ...Object.values(records.value)].some((it) => it?.length),
   )

@@ -10,8 +10,15 @@ const LOST = [UNREACHABLE.rule, UNEXPECTED.rule, 'hub.uncertain']
 const pause = (ms: number) => new Promise<undefined>((resolve) => setTimeout(resolve, ms))
 const never = () => new Promise<never>(() => undefined)
 
-export function unlessLost(error: unknown): undefined {
+function unlessLost(error: unknown): undefined {
   if (!LOST.includes(refusalOf(error).rule)) throw error
+}
+
+/** For what is not repeated unasked: a lost answer leaves it open whether it was stored, and `open` says so. */
+export async function sentOnce(send: () => Promise<Reply>, open = UNCONFIRMED): Promise<Reply> {
+  const reply = await (navigator.onLine === false ? send() : send().catch(unlessLost))
+  if (!reply) throw new RefusedError(open, 0)
+  return reply
 }
 
 /**

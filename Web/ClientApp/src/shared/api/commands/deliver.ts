@@ -1,7 +1,7 @@
 import { requestId } from '@/shared/live/ids'
 import { RefusedError, SAVED_BEFORE, SAVED_OTHERWISE, isDoubtful, refusalOf } from '../refusal'
 import { prompts, type Command, type Earlier, type Offer, type Reply } from './command'
-import { confirmed } from './confirm'
+import { confirmed, sentOnce } from './confirm'
 import { differences } from './differences'
 import { idOfPress, presses } from './press'
 import { giveBack, settle, take, type Unsettled } from './unsettled'
@@ -55,7 +55,7 @@ async function send(command: Command, slot: Unsettled): Promise<Reply> {
   const doubt = () => void (slot.versions.includes(command) || slot.versions.push(command))
   try {
     const once = () => command.send(slot.id)
-    return await (command.isFile ? once() : confirmed(once, doubt))
+    return await (command.isFile ? sentOnce(once) : confirmed(once, doubt))
   } catch (error) {
     const refusal = refusalOf(error)
     if (refusal.rule === SAVED_OTHERWISE.rule) return { answer: undefined, repeat: 'changed' }

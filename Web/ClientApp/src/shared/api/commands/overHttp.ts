@@ -1,6 +1,6 @@
-import { RefusedError, UNCONFIRMED } from '../refusal'
+import { UNCONFIRMED } from '../refusal'
 import type { Reply } from './command'
-import { unlessLost } from './confirm'
+import { sentOnce } from './confirm'
 import { deliver } from './deliver'
 import { makes } from './ownIds.json'
 import { idOfPress, presses } from './press'
@@ -33,10 +33,8 @@ const MAYBE_SAVED = {
 
 /** The hub would not recognise a repeat, so a form only says that the outcome is open. */
 async function sendWithoutId(route: string, send: () => Promise<Reply>): Promise<unknown> {
-  const mayStore = presses[0]?.shown && navigator.onLine && !SENT_PLAINLY.test(route)
-  const reply = await (mayStore ? send().catch(unlessLost) : send())
-  if (!reply) throw new RefusedError(MAYBE_SAVED, 0)
-  return reply.answer
+  const mayStore = presses[0]?.shown && !SENT_PLAINLY.test(route)
+  return (await (mayStore ? sentOnce(send, MAYBE_SAVED) : send())).answer
 }
 
 /** Gives a POST the ids that its route takes, and delivers it as a command where the hub can recognise its repeat. */
