@@ -2,8 +2,7 @@ import { computed, onMounted, onUnmounted, shallowRef, watch } from 'vue'
 import { readGathering, readTimeline } from '@/shared/api/gatherings'
 import { get } from '@/shared/api/http'
 import { isLasting } from '@/shared/api/refusal'
-import type { Proceedings } from '@/shared/api/schema'
-import type { Counts } from '@/shared/api/wire'
+import type { Brief, Counts } from '@/shared/api/wire'
 import { useEvent } from '@/shared/live/useEvent'
 import { useRoom } from '@/member/gatherings/room/useRoom'
 import { useWatchedByShell } from '@/shared/reading/readings'
@@ -19,10 +18,13 @@ export function useConsole(id: string) {
   const gathering = useReader(() => readGathering(id), asTold)
   const charts = useReader(() => readTimeline(id), asTold)
   const chair = useReader(() => get('/api/gatherings/{id}/chair', { id }), asTold)
-  const [brief, timeline, chairing] = [gathering.data, charts.data, chair.data]
+  const [timeline, chairing] = [charts.data, chair.data]
+  /** As last read or pushed. A push lacks the proceedings, so it must not take the place of a read. */
+  const brief = shallowRef<Brief>()
+  watch(gathering.data, (read) => (brief.value = read), { flush: 'sync' })
   const refusal = computed(() => gathering.failure.value ?? chair.failure.value)
   const chartsStale = computed(() => !!charts.failure.value)
-  const planned = shallowRef<Proceedings>()
+  const planned = computed(() => gathering.data.value?.proceedings)
   const counts = shallowRef<Counts>()
   const room = useRoom(id, true)
   let soon: ReturnType<typeof setTimeout> | undefined
@@ -38,7 +40,6 @@ export function useConsole(id: string) {
   async function load() {
     await gathering.load()
     if (!brief.value) return
-    planned.value = brief.value.proceedings
     if (brief.value.type === 'jointActivity') roster.filter.value = 'all'
     counts.value ??= brief.value.counts
     if (brief.value.state !== 'planned') void charts.load()
