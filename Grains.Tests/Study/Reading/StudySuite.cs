@@ -876,5 +876,5 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     private static NodeRow Row(RosterNode node) => new(node.Id, node.Parent, node.Kind, node.Name, node.Path);
 
     private async Task<Matter[]> WaitsAsync(Actor officer) =>
-        [.. await ((IDesk)Study).Waits(officer, hub.Clock.Now(), default)];
+        [.. await ((IDesk)hub.Services.GetRequiredService<StudyApprovals>()).Waits(officer, hub.Clock.Now(), default)];
 }

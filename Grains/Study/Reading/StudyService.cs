@@ -109,7 +109,7 @@ public sealed class StudyService(
     Shelves shelves,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IApprovals, INodeEnds, IDeskDeadlines
+) : IFeature, INodeEnds, IDeskDeadlines
 {
     internal const string Notice = "study";
     private const int StudiosMost = 50;
@@ -463,63 +463,6 @@ public sealed class StudyService(
             .May($"update study_item set node = {into} where node = {node}")
             .May($"update study_studio set node = {into} where node = {node}");
 
-    async Task<IEnumerable<OpenRequest>> IApprovals.Requests(
-        Actor officer,
-        DateTimeOffset now,
-        CancellationToken cancellation
-    )
-    {
-        string[] own =
-        [
-            .. officer
-                .Offices.Where(static o => StudyRules.Publishers.Contains(o.Role))
-                .Select(static o => o.Node)
-                .Distinct(),
-        ];
-        if (own.Length == 0)
-        {
-            return [];
-        }
-
-        string[] roles = [.. StudyRules.Publishers.Select(static role => role.ToString())];
-        // It goes one level up if no officer is left to approve it, or if an emergency was not signed in time.
-        Sql inReview = $"""
-            i.stage = 'Review' and i.withdrawn_at is null and (i.node in {own} or (n.parent in {own} and not exists (
-                select 1 from office o where o.node = i.node and o.role in {roles} and o.ended_at is null
-                    and o.member <> coalesce(i.member, '')
-                    and not exists (select 1 from study_review r where r.item = i.id and r.revision = i.revision
-                        and r.member = o.member)
-                    and not exists (select 1 from study_writer w where w.item = i.id and w.member = o.member))))
-            order by i.edited_at limit {Paging.Most}
-            """;
-        Sql unsigned = $"""
-            i.urgent_at is not null and i.signed_at is null
-                and (i.node in {own} or (n.parent in {own} and i.urgent_at <= {now - StudyRules.SignWithin}))
-            order by i.edited_at limit {Paging.Most}
-            """;
-        var requests = (await Items(unsigned, cancellation))
-            .Select(static it => new OpenRequest(SigningOf(it), LineOf(it)))
-            .ToList();
-        foreach (var item in await Items(inReview, cancellation))
-        {
-            requests.Add(new OpenRequest((await ReviewOf(item)).Approval, LineOf(item)));
-        }
-
-        return requests;
-
-        static Matter LineOf(WorkingItem item) =>
-            new(
-                MatterKind.Study,
-                item.Id,
-                item.Title.Length > 0 ? item.Title : Prose.Lead(item.Body),
-                item.UrgentAt ?? item.EditedAt,
-                item.UrgentAt + StudyRules.SignWithin ?? item.DueAt
-            )
-            {
-                Name = item.MemberName is { Length: > 0 } author ? new MatterName(author, item.Member) : null,
-            };
-    }
-
     /// <summary>An item that was released as it stands, as a demo tenant has it.</summary>
     public static RelationWrite[] Published(
         string id,
@@ -613,14 +556,14 @@ public sealed class StudyService(
             ?? StudyRules.UsualReviewers(kind)
         );
 
-    private static Approval SigningOf(WorkingItem item) =>
+    internal static Approval SigningOf(WorkingItem item) =>
         new(StudyRefusals.Own)
         {
             Authors = [item.UrgentBy, item.Member],
             Officer = by => StudyRules.AskOversee(by, item.Path),
         };
 
-    private async Task<(Approval Approval, bool IsLast)> ReviewOf(WorkingItem item)
+    internal async Task<(Approval Approval, bool IsLast)> ReviewOf(WorkingItem item)
     {
         var needed = await Reviewers(item.Node, item.Kind);
         var people = (
