@@ -6,7 +6,7 @@ internal sealed record OpenRequest(Approval Approval, Matter Line);
 /// <summary>A feature whose requests wait for a second person. Their <see cref="Approval"/> says who gets the line in 待办.</summary>
 internal interface IApprovals : IDesk
 {
-    /// <summary>The requests that lie at the officer's organisations, whoever made them and whoever may confirm them.</summary>
+    /// <summary>All open requests in the officer's organisations, including those that the officer cannot confirm.</summary>
     Task<IEnumerable<OpenRequest>> Requests(Actor officer, DateTimeOffset now, CancellationToken cancellation);
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
