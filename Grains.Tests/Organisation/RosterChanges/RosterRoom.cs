@@ -122,6 +122,25 @@ internal sealed class RosterRoom(GrainsOverStorage hub)
             true
         );
 
+    /// <summary>Reads a roster as the committee's secretary. The trees of other tests are left out.</summary>
+    public async Task<RosterVerdict> CheckAsync(string roster, string? under = null)
+    {
+        var book = await Dues.Get<RosterBookReader>().ReadAsync();
+        return RosterCheck.Run(
+            roster,
+            book with
+            {
+                Nodes = [.. book.Nodes.Where(it => TreeRules.IsWithin(it.Path, Dues.Root.Node.Path))],
+            },
+            RosterOptions.Now(330_108) with
+            {
+                Today = Today,
+                By = Above,
+                Choices = new() { Under = under },
+            }
+        );
+    }
+
     /// <summary>Imports as the committee's secretary, and answers the import's id.</summary>
     public async Task<string> ImportAsync(RosterPlan plan)
     {

@@ -204,7 +204,10 @@ public abstract class TreeModelSuite(GrainsOverStorage hub, int steps)
                 .OrderBy(static h => h.Key, StringComparer.Ordinal)
                 .Select(h => (h.Key, h.Value, then.Nodes[h.Value].Name));
             var found = await _tree.Past.MembersOn(node, at, count: 200);
-            Assert.Equal(expected, found.Select(static m => (m.Member, m.Node, m.NodeName)));
+            Assert.Equal(
+                expected,
+                found.Where(static m => !m.Assumed).Select(static m => (m.Member, m.Node, m.NodeName))
+            );
         }
 
         foreach (var (member, home) in then.Homes.OrderBy(static h => h.Key, StringComparer.Ordinal).Take(10))

@@ -345,6 +345,38 @@ public abstract partial class DutySuite
         );
     }
 
+    [Theory]
+    [InlineData("2026-01-01 10:00", Open, Missed)]
+    [InlineData("2026-01-04 10:00", Open, Unrecorded)]
+    [InlineData("2026-11-10 10:00", Unrecorded, Unrecorded)]
+    public async Task A_branch_owes_the_year_in_which_it_is_entered_and_misses_only_what_Hub_has_seen_whole(
+        string entered,
+        DutyState running,
+        DutyState over
+    )
+    {
+        var year = await YearScene.Found(hub, entered);
+        await year.Hold("2026-11-20 16:00", ThemeDay, year.Members);
+
+        Assert.Equal(
+            (running, Unrecorded),
+            (await year.State(DutyIds.Life, "2026"), await year.State(DutyIds.Life, "2025"))
+        );
+        year.Go("2027-01-05 10:00");
+        Assert.Equal(over, await year.State(DutyIds.Life, "2026"));
+
+        // Twelve theme days, three quarterly duties and four yearly ones.
+        var row = Assert.Single(
+            (await year.Get<BranchTable>().Below(YearScene.Row(year.Root), false, null, Of("2026"))).Items
+        );
+        Assert.Equal(new Ratio(DutyQueries.Duties, 1, 28), row.Duties);
+        Assert.Equal(27, row.Unrecorded + row.Missed);
+        Assert.Equal(
+            row.Duties,
+            (await year.Get<DutyYears>().Read(year.Above, YearScene.Row(year.Branch), 2026))!.Done
+        );
+    }
+
     private static async Task Store(YearScene year, Changes changes) =>
         Assert.Null(await year.Get<CommandRunner>().Run(changes.TouchDuties(year.Branch.Id)));
 }

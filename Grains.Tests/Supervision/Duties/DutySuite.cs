@@ -281,7 +281,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-04") is { State: Open, DaysLeft: 2 });
         year.Go("2026-05-01 00:00");
         Assert.Equal(
-            (NotOwed, Missed),
+            (Unrecorded, Missed),
             (await year.State(DutyIds.ThemeDay, "2026-03"), await year.State(DutyIds.ThemeDay, "2026-04"))
         );
         Assert.Equal((1, 1), (await Notices(year.Secretary), await Notices(year.Above)));

@@ -81,7 +81,10 @@ internal sealed record Payer(
     DateOnly? Billed,
     int Step,
     DateOnly? StepMonth
-);
+)
+{
+    public DateOnly? ArrivedOn { get; init; }
+}
 
 /// <summary>What a member was until a change.</summary>
 [method: ExplicitConstructor]
@@ -380,7 +383,8 @@ internal sealed class DuesAccount(Payer payer, BooksMap map, HubCalendar calenda
         // Those on the roster when the books were opened are taken to have been there since their first month.
         var wasHere =
             (payer.CreatedAt <= StartOf(month) || payer.CreatedAt <= books.OpenedAt)
-            && !(payer.JoinedOn > month.EndOfMonth());
+            && !(payer.JoinedOn > month.EndOfMonth())
+            && !(payer.ArrivedOn > month);
         var owes =
             IsBeforeApproval(month)
             || (standing.Relation == Relation.Registered && wasHere)

@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Organisation;
 using Storage;
 using Storage.Queries;
 
@@ -45,7 +46,7 @@ public sealed class DuesAccounts(HubDatabase database, BooksDirectory directory,
         // The versions come first: anything that changes after this reading makes the commit fail.
         var payers = await database.Query<Payer>(
             $"""
-            select m.id, m.name, m.node, m.category, m.relation, m.joined_on, m.created_at,
+            select m.id, m.name, m.node, m.category, m.relation, m.joined_on, m.arrived_on, m.created_at,
                 coalesce(a.version, 0) as version, a.billed, coalesce(a.step, 0) as step, a.step_month
             from member m left join dues_account a on a.member = m.id where m.id in {members}
             """
@@ -72,21 +73,7 @@ public sealed class DuesAccounts(HubDatabase database, BooksDirectory directory,
         var requests = database.Query<DuesRequest>(
             $"select * from dues_request where member in {members} order by at, id"
         );
-        var past = database.Query<PastStanding>(
-            $"""
-            select subject as member, at as until, coalesce((select c.wanted from roster_change c
-                    where c.member = o.subject and c.kind = 'Place' and c.reason <> '' and c.state = 'Done'
-                        and c.version >= o.version - 1 order by c.version desc limit 1), from_node) as node,
-                from_category as category, from_relation as relation
-            from organisation_change o where subject in {members} and kind = 'Standing' and from_node is not null
-                and not exists (select 1 from roster_change c where c.id = o.source and c.state = 'Undone'
-                    and (c.parent is null or c.kind = 'Remove'))
-                and not exists (select 1 from organisation_change back where back.subject = o.subject
-                    and back.cause = 'transfer' and back.source like '%/undone'
-                    and back.source in (o.source, o.source || '/undone'))
-                order by subject, version
-            """
-        );
+        var past = database.Query<PastStanding>(RosterAsItWas.EarlierStandings(members));
         var admissions = database.Query<AdmissionDates>(
             $"select member, day, at from development_step where member in {members} and step = 'Admitted' order by version"
         );

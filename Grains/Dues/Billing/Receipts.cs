@@ -35,6 +35,11 @@ public sealed record DuesReceipt(
 
     public DuesBill Covers => DuesBill.FromJson(Bill);
 
+    /// <summary>It came after the other receipt, and settles a difference on that month.</summary>
+    internal bool Corrects(DuesReceipt other, DateOnly month) =>
+        (At, Number).CompareTo((other.At, other.Number)) > 0
+        && Covers.Lines.Any(it => it.Month == month && it.PaidBefore is not null);
+
     /// <summary>Until when the member can object to a cash receipt.</summary>
     public DateTimeOffset? DisputeUntil =>
         Channel == PayChannel.Cash && VoidedAt is null ? HubCalendar.Usual.LastMoment(At, 30) : null;
@@ -195,10 +200,22 @@ public sealed class Receipts(
 
         var (map, byMember) = (loaded[0].Map, loaded.ToDictionary(static it => it.Payer.Id));
         var (changes, income, forCentre) = (new Changes(), new List<(string Node, long Fen)>(), 0L);
+        List<DuesReceipt> standing =
+        [
+            .. await database.Query<DuesReceipt>(
+                $"select * from dues_receipt where member in {members} and voided_at is null"
+            ),
+        ];
         foreach (var receipt in wrong)
         {
             var (account, bill) = (byMember[receipt.Member], receipt.Covers);
-            if (bill.Lines.Any(it => account.Months.GetValueOrDefault(it.Month)?.Paid != it.Fen + (it.PaidBefore ?? 0)))
+            standing.RemoveAll(it => it.Id == receipt.Id);
+            var others = standing.FindAll(it => it.Member == receipt.Member);
+            if (
+                bill.Lines.Any(it =>
+                    !account.Months.ContainsKey(it.Month) || others.Exists(other => other.Corrects(receipt, it.Month))
+                )
+            )
             {
                 return wrong.Count == 1 ? DuesRefusals.VoidOrder : DuesRefusals.VoidOrder.About(receipt.Name);
             }
@@ -208,6 +225,7 @@ public sealed class Receipts(
             income.Add((receipt.Node, isGift ? 0 : bill.Extra));
             forCentre += isGift ? bill.Extra : 0;
             changes.Then(TakeBack(account, receipt));
+            KeepPaid(account, bill, others);
         }
 
         foreach (var part in income.GroupBy(it => map.Books(it.Node)?.Id ?? wrong[0].Books))
@@ -229,6 +247,20 @@ public sealed class Receipts(
             .Then(changes)
             .Then(await directory.TellPaid(map, income.Select(static it => it.Node)))
             .Then(DuesAccounts.Notify(members, DuesNoticeKind.Void, now, urgency: Urgency.Soon));
+    }
+
+    /// <summary>Two records that were merged may each have paid a month. It then stays paid by the other receipt.</summary>
+    private static void KeepPaid(DuesAccount account, DuesBill voided, List<DuesReceipt> others)
+    {
+        foreach (
+            var month in voided.Lines.Select(it => account.Months[it.Month]).Where(static it => it.Receipt is null)
+        )
+        {
+            account.Months[month.Month] = month with
+            {
+                Receipt = others.Find(other => other.Covers.Lines.Any(it => it.Month == month.Month))?.Id,
+            };
+        }
     }
 
     private static Changes TakeBack(DuesAccount account, DuesReceipt receipt)

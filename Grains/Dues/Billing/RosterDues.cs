@@ -144,6 +144,16 @@ public sealed class RosterDues(HubDatabase database, HubCalendar calendar) : IFe
     {
         var before = await Months($"dues_month_kept where change = {merge.Id}");
         var now = await Months($"dues_month where member = {kept}");
+        if (
+            await database.First<string>(
+                $"select r.id from dues_month_kept k join dues_receipt r on r.id = k.receipt where k.change = {merge.Id} and r.voided_at is not null"
+            )
+            is not null
+        )
+        {
+            return DuesRefusals.MergeBooked;
+        }
+
         var changes = new Changes();
         foreach (var handed in before.Where(it => it.Member == merge.Member && it.Receipt is not null))
         {

@@ -131,29 +131,24 @@ public sealed class YearAttendance(
         return counts;
     }
 
-    /// <summary>A condition on the member <c>m</c>. An ended node has no roster, so it lists all whom it had that year.</summary>
-    private Sql IsListed(NodeRow node, Period year) =>
-        node.EndedAt is null ? IsOrWasExpected(node, year) : WasListed(node, year);
-
-    /// <summary>Somebody who has left keeps their line where one of the node's own meetings of that year expected them.</summary>
-    private Sql IsOrWasExpected(NodeRow node, Period year) =>
-        $"""
-            m.id in (select m.id from member m where {MemberQueries.OnOwnRoster(node.Id)}
-                union select m.id from member m where {WasListed(node, year)}
-                    and exists (select 1 from roster_line was join gathering held on held.id = was.gathering
-                        where was.member = m.id and was.expected = 1 and held.node in ({TreeAsItWas.Parts(node.Id)})
-                            and held.state in ('Closed', 'Signed') and held.trial = 0
-                            and held.opened_at >= {year.Begins(calendar)} and held.opened_at < {year.Ends(calendar)}))
+    /// <summary>
+    /// A condition on the member <c>m</c>: they belonged to the node at the year's end, or have left and one of its own meetings
+    /// of that year expected them.
+    /// </summary>
+    private Sql IsListed(NodeRow node, Period year)
+    {
+        var (last, parts) = (EndOf(node, year).AddMilliseconds(-1), TreeAsItWas.Parts(node.Id));
+        Sql partsThen = $"select id from node where id = {node.Id} union {TreeAsItWas.IdsOfPartsAt([node.Id], last)}";
+        Sql listed = $"""
+            m.id in (select p.id from ({RosterAsItWas.OnRoster(partsThen, last)}) p
+                union select was.member from roster_line was join gathering held on held.id = was.gathering
+                where was.member in ({RosterAsItWas.EverOn(parts)}) and {RosterAsItWas.IsReal($"was.member")}
+                    and was.expected = 1 and held.node in ({parts})
+                    and held.state in ('Closed', 'Signed') and held.trial = 0
+                    and held.opened_at >= {year.Begins(calendar)} and held.opened_at < {year.Ends(calendar)})
             """;
-
-    private Sql WasListed(NodeRow node, Period year) =>
-        $"""
-            m.id in (select s.member from membership s
-                where s.node in ({TreeAsItWas.Parts(node.Id)}) and s.kind = 'Home' and s.since < {EndOf(node, year)}
-                    and (s.until is null or s.until > {year.Begins(calendar)}))
-                and not exists (select 1 from roster_change c
-                    where c.member = m.id and c.kind in ('Remove', 'Merge') and c.state = 'Done')
-            """;
+        return listed;
+    }
 
     private DateTimeOffset EndOf(NodeRow node, Period year) =>
         node.EndedAt < year.Ends(calendar) ? node.EndedAt.Value : year.Ends(calendar);

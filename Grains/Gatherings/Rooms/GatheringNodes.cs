@@ -4,7 +4,7 @@ using Storage;
 namespace Grains.Gatherings;
 
 /// <summary>Gatherings follow their node through the tree.</summary>
-internal sealed class GatheringNodes : IFeature, INodeEnds
+internal sealed class GatheringNodes(HubDatabase database) : IFeature, INodeEnds
 {
     // Whoever runs such a gathering is fenced out and loads the new path: its officers' rights follow it.
     public void Moves(Changes changes, string from, string to) =>
@@ -25,6 +25,12 @@ internal sealed class GatheringNodes : IFeature, INodeEnds
             """
         );
 
+    public async Task<Refusal?> AskEnd(string node) =>
+        await database.First<string>(Running(node)) is null ? null : TreeRefusals.MeetingRuns;
+
+    public void Ends(Changes changes, string node, TreeEvent change) =>
+        changes.Must($"update node set name = name where id = {node} and not exists ({Running(node)})");
+
     // A merge gave the node's past gatherings the path of its successor.
     public Task<Changes> Returns(NodeRow node, string? successor) =>
         Task.FromResult(
@@ -32,4 +38,10 @@ internal sealed class GatheringNodes : IFeature, INodeEnds
                 $"update gathering set node_path = {node.Path}, fence = fence + 1 where node = {node.Id} and node_path <> {node.Path}"
             )
         );
+
+    private static Sql Running(string node) =>
+        $"""
+            select id from gathering where state in ('Planned', 'Open') and state = 'Open' and substr(id, 1, 2) = 'g-'
+                and node in (select id from node where id = {node} or (parent = {node} and kind = 'Group'))
+            """;
 }

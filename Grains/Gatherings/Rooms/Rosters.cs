@@ -35,24 +35,30 @@ internal static class Rosters
             charter.Type switch
             {
                 var type when type.IsCommittee() => PastCommittee(charter),
-                var type when type.SpansUnits() => DelegatesAndSeats(charter, HeldThen(charter)),
+                var type when type.SpansUnits() => DelegatesAndSeats(charter, RosterAsItWas.HeldPost(charter.OpensAt)),
                 _ => PastMembers(charter),
             }
         );
 
     /// <summary>
-    /// The people who held a post of the committee, represented a unit, or belonged to the subtree, when a past meeting
-    /// began.
+    /// Where Hub knows no group, committee or delegate of that day: today's lines, of those who were Party members in the
+    /// same branch then.
     /// </summary>
-    public static Sql PastPeople(GatheringCharter charter)
+    public static Sql LinesOfThoseThere(GatheringCharter charter)
     {
-        Sql holders =
-            $"select o.member from office o where o.node = {charter.Node} and {CommitteePost} and {HeldThen(charter)}";
-        Sql delegates = $"select member from ({DelegatesAndSeats(charter, HeldThen(charter))}) d where expected = 1";
-        Sql members = $"select s.member from membership s where {BelongedThen(charter)}";
-        return charter.Type.IsCommittee() ? holders
-            : charter.Type.SpansUnits() ? delegates
-            : members;
+        Sql listed = $"select member from today";
+        Sql lines = $"""
+            with today as ({Lines(charter)})
+            select today.* from today join ({RosterAsItWas.People(listed,
+                charter.OpensAt
+            )}) m on m.id = today.member
+            join member own on own.id = m.id join node home on home.id = own.node
+            where {PartyMember} and (m.node = home.id or home.parent = ({RosterAsItWas.BranchOf(
+                $"m.id",
+                charter.OpensAt
+            )}))
+            """;
+        return lines;
     }
 
     /// <summary>应到, in the column <c>member</c>.</summary>
@@ -121,9 +127,6 @@ internal static class Rosters
 
     /// <summary>Whether the post <c>o</c> is still held at that moment.</summary>
     public static Sql Held(Sql at) => $"o.ended_at is null and (o.until is null or o.until > {at})";
-
-    private static Sql HeldThen(GatheringCharter charter) =>
-        $"o.since <= {charter.OpensAt} and (o.ended_at is null or o.ended_at > {charter.OpensAt}) and (o.until is null or o.until > {charter.OpensAt})";
 
     /// <summary>Who represents the unit <c>n</c>: its secretary, or else its longest-serving deputy.</summary>
     private static Sql Delegate(Sql held) =>
@@ -197,40 +200,38 @@ internal static class Rosters
             where o.node = {charter.Node} and {SentIn($"{charter.NodePath}")} and {Held($"{charter.OpensAt}")}
             """;
 
-    private static Sql PastCommittee(GatheringCharter charter) =>
-        $"""
+    private static Sql PastCommittee(GatheringCharter charter)
+    {
+        Sql holders =
+            $"select o.member from office o where o.node = {charter.Node} and {CommitteePost} and {RosterAsItWas.HeldPost(charter.OpensAt)}";
+        Sql lines = $"""
             select m.id as member, m.name, h.name as unit, m.category, m.relation, 1 as expected,
                 {VotesAtHome} as eligible, 0 as granted, 0 as tie
-            from ({PastStandings(charter)}) m join node h on h.id = m.node
+            from ({RosterAsItWas.People(holders, charter.OpensAt)}) m join node h on h.id = m.node
             """;
+        return lines;
+    }
 
-    private static Sql PastMembers(GatheringCharter charter) =>
-        $"""
-            select m.id as member, m.name, n.name as unit, m.category, case when s.kind = 'Card' then 'ActivityCard'
-                else m.relation end as relation,
-                1 as expected, case when s.kind = 'Home' then {VotesAtHome} else 0 end as eligible,
-                case when s.kind = 'Home' and {Granted(charter)} then 1 else 0 end as granted,
-                case when s.kind = 'Home' then 0 else 1 end as tie
-            from ({PastStandings(charter)}) m join membership s on s.member = m.id join node n on n.id = m.node
-            where {BelongedThen(charter)} and {PartyMember}
+    private static Sql PastMembers(GatheringCharter charter)
+    {
+        var below = TreeAsItWas.Below;
+        Sql visitors = $"select member from visitor";
+        Sql lines = $"""
+            {TreeAsItWas.Subtree(charter.Node, charter.OpensAt)}, visitor as ({RosterAsItWas.Visitors(
+                below,
+                charter.OpensAt
+            )})
+            select m.id as member, m.name, n.name as unit, m.category, m.relation, 1 as expected,
+                {VotesAtHome} as eligible, case when {Granted(charter)} then 1 else 0 end as granted, 0 as tie
+            from ({RosterAsItWas.OnRoster(below, charter.OpensAt)}) m join node n on n.id = m.node where {PartyMember}
+            union all
+            select m.id, m.name, n.name, m.category, case when s.kind = 'Card' then 'ActivityCard' else m.relation end,
+                1, 0, 0, 1
+            from ({RosterAsItWas.People(visitors, charter.OpensAt)}) m
+            join visitor s on s.member = m.id join node n on n.id = m.node where {PartyMember}
             """;
-
-    private static Sql BelongedThen(GatheringCharter charter) =>
-        $"""
-            s.kind <> 'Seat' and s.since <= {charter.OpensAt} and (s.until is null or s.until > {charter.OpensAt})
-            and s.node in ({TreePast.Subtree(charter.Node, charter.OpensAt)} select id from below)
-            """;
-
-    // A person's first change since then says what they were before it.
-    private static Sql PastStandings(GatheringCharter charter) =>
-        $"""
-            select p.id, p.name, coalesce(c.from_node, p.node) as node, coalesce(c.from_category,
-                p.category) as category, coalesce(c.from_relation, p.relation) as relation
-            from member p left join organisation_change c on c.seq = (
-                select min(x.seq) from organisation_change x where x.subject = p.id and x.kind = 'Standing'
-                    and x.at > {charter.OpensAt})
-            where p.id in ({PastPeople(charter)})
-            """;
+        return lines;
+    }
 
     // The level above can give a vote to the 非在册 full members of a node.
     private static Sql Granted(GatheringCharter charter) =>

@@ -175,20 +175,14 @@ public sealed class Summoning(
         ];
     }
 
-    /// <summary>
-    /// The roster of a meeting that was held without the hub. For a day before the hub knew anybody there, today's has
-    /// to do, without those who joined the Party later.
-    /// </summary>
+    /// <summary>The roster of a meeting that was held without the hub.</summary>
     internal async Task<Sql> PastRoster(GatheringCharter charter) =>
-        await database.First<string>($"{Rosters.PastPeople(charter)} limit 1") is not null
+        await database.First<string>(
+            $"select member from ({Rosters.PastLines(charter)}) past where expected = 1 limit 1"
+        )
+            is not null
             ? Rosters.PastLines(charter)
-            : JoinedBy(calendar.DateOf(charter.OpensAt), Rosters.Lines(charter));
-
-    private static Sql JoinedBy(DateOnly day, Sql lines) =>
-        $"""
-            select line.* from ({lines}) line
-            where not exists (select 1 from member later where later.id = line.member and later.joined_on > {day})
-            """;
+            : Rosters.LinesOfThoseThere(charter);
 
     public async Task<MeetingPreview> Preview(GatheringCharter charter)
     {

@@ -207,7 +207,7 @@ public sealed class MeetingVoids(
         await database.First<long>(
             $"""
             select count(*) from gathering g join late_entry own on own.gathering = g.id
-                join gathering t on t.node_path = g.node_path and t.type = g.type
+                join gathering t on t.node_path = g.node_path and t.node = g.node and t.type = g.type
                 join late_entry l on l.gathering = t.id
             where g.id = {id} and t.voided = 0 and t.opens_at < g.closes_at and t.closes_at > g.opens_at
             """

@@ -1,3 +1,4 @@
+using Grains.Organisation;
 using Storage;
 
 namespace Grains.Notifications;
@@ -17,6 +18,8 @@ public sealed class DueLines(
         var today = calendar.At(calendar.DateOf(now), TimeOnly.MinValue);
         var settled = Sql.AnyOf(targets.Select(target => target.IsSettled(now)).OfType<Sql>());
         var node = Sql.FirstOf(targets.Select(static target => target.NodeOf($"i.place")));
+        // One officer's word must not silence the warning that an account is being taken over.
+        var hasDied = DepartureRows.HasDied($"i.member", $"i.urgency = {Urgency.Security}");
         return database.Query<DueLine>(
             $"""
             select i.member, i.event, i.urgency, i.place, i.at, i.rang_at, q.starts, q.ends,
@@ -26,7 +29,7 @@ public sealed class DueLines(
                 coalesce(g.is_emergency, 0) as is_emergency,
                 case when i.urgency = {Urgency.Meeting} then g.opens_at else g.closes_at end as ends_at,
                 case when i.read_at is not null
-                    or {settled}
+                    or {settled} or {hasDied}
                     or (i.urgency = {Urgency.Soon}
                         and exists (select 1 from inbox o where o.member = i.member and o.place = i.place
                             and o.urgency = i.urgency and o.rang_at >= i.at))

@@ -10,9 +10,9 @@ internal static class MemberRows
         new Changes()
             .Must(
                 $"""
-                insert into member (id, number, name, category, relation, phone, joined_on, node, created_at)
+                insert into member (id, number, name, category, relation, phone, joined_on, node, created_at, came_later)
                 values ({member.Id}, {member.Number}, {member.Name}, {member.Category}, {member.Relation},
-                    {member.Phone}, {member.Joined}, {member.Node}, {now})
+                    {member.Phone}, {member.Joined}, {member.Node}, {now}, 1)
                 """
             )
             .Must(

@@ -120,6 +120,26 @@ internal static class DepartureRows
     public static Sql NumberHolder(string member) =>
         $"select o.id from member m join member o on o.number = substr(m.number, 1, 19) where m.id = {member} and o.id <> m.id";
 
+    /// <summary>Selects a record that was made since, with the person's name and their phone, 工号 or day of joining.</summary>
+    public static Sql LaterRecord(RosterChange change) =>
+        $"""
+            select o.id from former_member f join member m on m.id = f.member join member o on o.name = m.name
+            where f.change = {change.Id} and o.created_at >= {change.DecidedAt} and o.id <> {change.Other ?? ""}
+                and o.node <> {OutsideFounded.Node}
+                and (o.phone = f.phone or o.staff_number = f.staff_number
+                    or (coalesce(o.phone, o.staff_number) is null and o.created_at > m.created_at
+                        and (o.joined_on = m.joined_on or (o.node = {change.Node} and o.joined_on is null))))
+            """;
+
+    /// <summary>Whether somebody's death has been entered, confirmed or not.</summary>
+    /// <param name="needsConfirmation">Where this holds, only a confirmed death counts.</param>
+    public static Sql HasDied(Sql member, Sql needsConfirmation) =>
+        $"""
+            exists (select 1 from roster_change death where death.member = {member} and death.kind = 'End'
+                and death.wanted = 'Deceased'
+                and (death.state = 'Done' or (death.state = 'Waiting' and not ({needsConfirmation}))))
+            """;
+
     /// <summary>Ends running posts in the tree so that <see cref="ResumePosts"/> finds them.</summary>
     public static Sql EndPosts(Sql which, Actor by, DateTimeOffset now) =>
         $"""

@@ -22,6 +22,7 @@ internal static class EditedValues
             Phone = entry.Phone,
             Joined = entry.Joined?.Text(),
             Department = entry.Department,
+            Arrived = entry.Arrived?.Text(),
             Category = entry.Person.Category,
             Relation = entry.Person.Relation,
         };
@@ -36,6 +37,7 @@ internal static class EditedValues
             (RosterChangeKind.Name, edit.Name, RosterChangeRefusals.Name),
             (RosterChangeKind.Phone, edit.Phone, RosterChangeRefusals.Phone),
             (RosterChangeKind.Joined, edit.Joined, RosterChangeRefusals.Day),
+            (RosterChangeKind.Arrived, edit.Arrived, RosterChangeRefusals.Arrived),
             (RosterChangeKind.Department, edit.Department, RosterChangeRefusals.Department),
             (RosterChangeKind.Category, edit.Category?.ToString(), Rulebook.Invalid),
             (RosterChangeKind.Relation, edit.Relation?.ToString(), Rulebook.Invalid),
@@ -43,7 +45,8 @@ internal static class EditedValues
         var values = new List<(RosterChangeKind, string)>();
         foreach (var (kind, typed, refusal) in fields.Where(static it => it.Typed is not null))
         {
-            if (typed!.Length > TypedMost || Stored(kind, PlainText.Clean(typed), today) is not { } value)
+            var latest = kind == RosterChangeKind.Arrived ? HubCalendar.Usual.DateOf(entry.EnteredAt) : today;
+            if (typed!.Length > TypedMost || Stored(kind, PlainText.Clean(typed), latest) is not { } value)
             {
                 return (refusal, []);
             }
@@ -54,7 +57,7 @@ internal static class EditedValues
         return (null, values);
     }
 
-    private static string? Stored(RosterChangeKind kind, string text, DateOnly today) =>
+    private static string? Stored(RosterChangeKind kind, string text, DateOnly latest) =>
         kind switch
         {
             RosterChangeKind.Name => RosterWords.ToName(TableText.Tidy(text)) is { } name
@@ -63,8 +66,8 @@ internal static class EditedValues
                 : null,
             _ when text.Length == 0 => "",
             RosterChangeKind.Phone => RosterWords.ToTypedPhone(TableText.Tidy(text)),
-            RosterChangeKind.Joined => RosterWords.ToDate(TableText.Tidy(text)) is { } day
-            && day <= today
+            RosterChangeKind.Joined or RosterChangeKind.Arrived => RosterWords.ToDate(TableText.Tidy(text)) is { } day
+            && day <= latest
             && day >= RosterWords.Earliest
                 ? day.Text()
                 : null,

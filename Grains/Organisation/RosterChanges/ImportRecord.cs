@@ -10,6 +10,7 @@ internal static class ImportRecord
     public const int PeopleMost = 20_000;
 
     public const string Member = "member";
+    public const string ListedAgain = "listed";
     public const string Node = "node";
     public const string Post = "post";
 
@@ -51,6 +52,7 @@ internal static class ImportRecord
         IEnumerable<(string Kind, string Key)> added =
         [
             .. plan.Members.Select(static it => (Member, it.Id)),
+            .. plan.ListedAgain.Take(PeopleMost).Select(static it => (ListedAgain, it)),
             .. plan.Nodes.Select(static it => (Node, it.Id)),
             .. plan.Offices.Select(static it => (Post, KeyOf(it))),
         ];
@@ -93,6 +95,7 @@ internal static class ImportRecord
             (RosterChangeKind.Name, person.Actor.Name),
             (RosterChangeKind.Phone, person.Phone),
             (RosterChangeKind.Joined, person.Joined?.Text()),
+            (RosterChangeKind.Arrived, person.Arrived?.Text()),
             (RosterChangeKind.Department, person.Department),
             (RosterChangeKind.StaffNumber, person.StaffNumber),
             (RosterChangeKind.Category, $"{person.Actor.Category}"),

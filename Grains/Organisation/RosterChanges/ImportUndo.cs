@@ -34,6 +34,9 @@ public enum StayReason
 
     /// <summary>Removing them takes somebody's confirmation.</summary>
     NeedsConfirmation,
+
+    /// <summary>A later import lists them too.</summary>
+    ListedAgain,
 }
 
 /// <summary>Somebody whom an import added.</summary>
@@ -189,6 +192,7 @@ public sealed class ImportUndo(
             """
         );
         var changed = later.Select(static it => it.Member).ToHashSet();
+        var listedAgain = (await ListedSince(import)).ToHashSet();
         // Somebody whose removal already waits needs no second one.
         added.ExceptWith(
             later
@@ -242,6 +246,7 @@ public sealed class ImportUndo(
         StayReason? Stays(RosterEntry it) =>
             it.TookPart ? StayReason.TookPart
             : changed.Contains(it.Member) ? StayReason.Changed
+            : listedAgain.Contains(it.Member) ? StayReason.ListedAgain
             : Removal(by, it, now).Needs != Confirmation.Nobody ? StayReason.NeedsConfirmation
             : null;
     }
@@ -261,6 +266,14 @@ public sealed class ImportUndo(
             select o.member, o.node, o.role, n.kind, n.path from office o join node n on n.id = o.node
             where o.ended_at is null and o.appointed_by is null and o.election is null
                 and o.member || '/' || o.node || '/' || o.role in ({TouchedRows.Keys(import, ImportRecord.Post)})
+            """
+        );
+
+    private Task<IReadOnlyList<string>> ListedSince(RecentImport import) =>
+        database.Query<string>(
+            $"""
+            select r.key from roster_import i join roster_change_row r on r.change = i.id
+            where i.at >= {import.At} and i.undone_at is null and r.kind = {ImportRecord.ListedAgain}
             """
         );
 

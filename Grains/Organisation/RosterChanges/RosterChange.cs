@@ -25,6 +25,9 @@ public enum RosterChangeKind
 
     /// <summary>The record is a duplicate of another.</summary>
     Merge,
+
+    /// <summary>The day of coming to the branch in which the person was entered.</summary>
+    Arrived,
 }
 
 /// <summary>The names are stored; never rename one.</summary>
@@ -73,6 +76,21 @@ public enum EndReason
     /// <summary>停止党籍</summary>
     Suspended,
     Other,
+}
+
+public static class EndReasons
+{
+    public static string Word(this EndReason why) =>
+        why switch
+        {
+            EndReason.TransferredOut => "转出",
+            EndReason.Deceased => "去世",
+            EndReason.Resigned => "退党",
+            EndReason.StruckOff => "除名",
+            EndReason.Expelled => "开除党籍",
+            EndReason.Suspended => "停止党籍",
+            _ => "离开",
+        };
 }
 
 /// <summary>A row of <c>roster_change</c>. An empty value means that there is none.</summary>

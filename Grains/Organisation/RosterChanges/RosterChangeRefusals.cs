@@ -23,6 +23,17 @@ public static class RosterChangeRefusals
         400
     );
 
+    public static readonly Refusal Arrived = new(
+        "roll.arrived",
+        "转入日期的格式不对，或者晚于此人录入系统的那一天。此后的调动以组织关系转接为准。",
+        "The day of arrival is malformed, or after this person was entered. Later moves are recorded by transfers.",
+        400
+    );
+    public static readonly Refusal EnteredAgain = new(
+        "roll.entered-again",
+        "此人后来又录入了一次，撤回会让名册上有两条记录。请先删除后录入的那一条。",
+        "This person has been entered again since, so undoing would list them twice. Remove the later record first."
+    );
     public static readonly Refusal BeforeJoining = new(
         "roll.before-joining",
         "离开的日期早于入党日期。",

@@ -2,6 +2,7 @@ namespace Grains.Organisation;
 
 /// <summary>Changes the fields that are given. An empty text clears the phone, the day of joining or the department.</summary>
 /// <param name="Reason">Required for the category and the relation.</param>
+/// <param name="Arrived">The day of coming to the branch, not after the person was entered. Empty for unknown.</param>
 public sealed record EditMember(
     string? RequestId,
     string? Name = null,
@@ -11,7 +12,8 @@ public sealed record EditMember(
     Category? Category = null,
     Relation? Relation = null,
     string? Reason = null,
-    FieldValues? Was = null
+    FieldValues? Was = null,
+    string? Arrived = null
 ) : IEdit;
 
 /// <summary>Puts people of one branch into a 党小组.</summary>

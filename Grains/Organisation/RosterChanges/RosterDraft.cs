@@ -143,9 +143,12 @@ internal sealed class RosterDraft(Actor by, DateTimeOffset now)
             return Changes;
         }
 
+        // A membership may have ended last year, whose duties then count one person less.
+        var lastYear = HubCalendar.Usual.DateOf(now).Year - 1;
+        var year = _news.Exists(it => it.Day?.Year <= lastYear) ? lastYear : (int?)null;
         foreach (var node in _news.Select(static it => it.Node).Distinct().Take(ToldMost))
         {
-            Changes.TouchDuties(node).TellPage(node, Notice, node).TellPage(node, "members", node).TellDesk(node);
+            Changes.TouchDuties(node, year).TellPage(node, Notice, node).TellPage(node, "members", node).TellDesk(node);
         }
 
         foreach (var member in _news.SelectMany(static it => it.People).Distinct().Take(ToldMost))
@@ -170,6 +173,7 @@ internal sealed class RosterDraft(Actor by, DateTimeOffset now)
             RosterChangeKind.Phone => $"phone",
             RosterChangeKind.StaffNumber => $"staff_number",
             RosterChangeKind.Joined => $"joined_on",
+            RosterChangeKind.Arrived => $"arrived_on",
             _ => $"department",
         };
 
@@ -177,5 +181,5 @@ internal sealed class RosterDraft(Actor by, DateTimeOffset now)
         change
             is { Parent: null, Kind: not (RosterChangeKind.Department or RosterChangeKind.Place) }
                 or { IsBranchCorrection: true }
-        && !(change.Ends(EndReason.Deceased) && change.State == RosterChangeState.Done);
+        && !(change.Ends(EndReason.Deceased) && change.State is RosterChangeState.Done or RosterChangeState.Waiting);
 }

@@ -142,6 +142,8 @@ public sealed class RosterEffects(
         return last != change.Id || keptIsGone ? RosterChangeRefusals.Stale
             : await database.First<string>(DepartureRows.NumberHolder(entry.Member)) is not null
                 ? RosterChangeRefusals.NumberTaken
+            : await database.First<string>(DepartureRows.LaterRecord(change)) is not null
+                ? RosterChangeRefusals.EnteredAgain
             : null;
     }
 

@@ -19,6 +19,8 @@ internal sealed record RosterEntry(
     bool HasAttendedOrPaid
 )
 {
+    public DateOnly? Arrived { get; init; }
+
     public bool TookPart => IsInUse || HasAttendedOrPaid;
 
     public string Member => Person.Member;
@@ -40,6 +42,7 @@ internal sealed record RosterEntry(
             RosterChangeKind.Name => Person.Name,
             RosterChangeKind.Phone => Phone,
             RosterChangeKind.Joined => Joined?.Text(),
+            RosterChangeKind.Arrived => Arrived?.Text(),
             RosterChangeKind.Department => Department,
             RosterChangeKind.StaffNumber => StaffNumber,
             RosterChangeKind.Category => $"{Person.Category}",
@@ -69,7 +72,7 @@ public sealed class RosterEntries(
         // The version comes first: whatever changes after this reading makes the commit fail.
         var rows = await database.Query<Row>(
             $"""
-            select m.id, m.version, n.kind, m.phone, m.joined_on, m.department, m.staff_number, m.created_at,
+            select m.id, m.version, n.kind, m.phone, m.joined_on, m.arrived_on, m.department, m.staff_number, m.created_at,
                 case when {SignedIn.Ever($"m.id")} then 1 else 0 end as is_in_use,
                 case when {tookPart} then 1 else 0 end as took_part
             from member m join node n on n.id = m.node where m.id in {ids}
@@ -107,6 +110,7 @@ public sealed class RosterEntries(
         NodeKind Kind,
         string? Phone,
         DateOnly? JoinedOn,
+        DateOnly? ArrivedOn,
         string? Department,
         string? StaffNumber,
         DateTimeOffset CreatedAt,
@@ -115,6 +119,9 @@ public sealed class RosterEntries(
     )
     {
         public RosterEntry ToEntry(Actor person) =>
-            new(person, Version, Kind, Phone, JoinedOn, Department, StaffNumber, CreatedAt, IsInUse, TookPart);
+            new(person, Version, Kind, Phone, JoinedOn, Department, StaffNumber, CreatedAt, IsInUse, TookPart)
+            {
+                Arrived = ArrivedOn,
+            };
     }
 }

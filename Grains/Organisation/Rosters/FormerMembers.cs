@@ -52,6 +52,34 @@ internal static class FormerMembers
             .Select(it => $"{it.Heading} {row.Text(it.Column)}")
             .FirstOrDefault();
 
+    /// <summary>When the person last came, by a column of such days or a remark like 2026年7月转入.</summary>
+    public static TableDate? Arrival(TableRecord row, SideColumns side, TableReading reading)
+    {
+        var cells = row
+            .Sheet.ColumnsOf(RosterColumn.Arrived)
+            .Select(row.Plain)
+            .Concat(side.Remarks.Select(it => ArrivalRemark.Match(row.Plain(it)).Groups["day"].Value));
+        TableDate? latest = null;
+        foreach (var cell in cells.Where(static it => it.Length > 0))
+        {
+            if (TableDate.Read(cell) is { } date)
+            {
+                latest = latest?.First > date.First ? latest : date;
+            }
+            else
+            {
+                reading.Note(
+                    "arrived-unclear",
+                    "{n} 人的转入日期读不出来，不导入这一项",
+                    "People whose day of arrival cannot be read, and is left out: {n}",
+                    TableText.Shorten($"{row.Text(RosterColumn.Name)}：{cell}", CellMost)
+                );
+            }
+        }
+
+        return latest;
+    }
+
     /// <summary>The cell says it in words, or fills in a heading that does.</summary>
     public static bool Says(string heading, string cell) =>
         IsState(cell)
@@ -84,6 +112,9 @@ internal static class FormerMembers
         field ??= Regexes.Compile(
             $"^(?!原[^因]|.*(转入|拟|计划|申请|[父母]))(.*({Leaving}|转往|减少|离开(本?支部|党?组织|日期|时间)|党籍终止|终止党籍))"
         );
+
+    private static Regex ArrivalRemark =>
+        field ??= Regexes.Compile("^于?(?<day>[0-9]{4}[-0-9./年月日]+) ?([由从自].{1,30})?[转调]入");
 
     private static Regex When => field ??= Regexes.Compile("时间|日期|年月");
 

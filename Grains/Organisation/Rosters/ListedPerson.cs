@@ -32,6 +32,9 @@ internal sealed record ListedPerson(
 
     public TableDate? Joined { get; init; }
 
+    /// <summary>When they came to the branch.</summary>
+    public TableDate? Arrived { get; init; }
+
     /// <summary>The cell says that nobody knows the day, so the registration number does not tell it either.</summary>
     public bool IsJoinedUnknown { get; init; }
 

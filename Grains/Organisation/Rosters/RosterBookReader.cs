@@ -58,6 +58,8 @@ public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : 
         return new RosterBook(nodes, people.Select(static it => it.Number).ToHashSet(), people, secretaries.ToHashSet())
         {
             Tree = head,
+            EarlierHomes = await snapshot.Query<EarlierHome>(EarlierHomes),
+            Merged = await snapshot.Query<MergedNode>(Merged),
             Granting = granting.ToHashSet(StringComparer.Ordinal),
             Enterprises =
             [
@@ -78,6 +80,23 @@ public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : 
         };
     }
 
+    // A record that was removed as a mistake may be entered again. The files of a leaver follow their branch into a merge.
+    private static Sql EarlierHomes =>
+        $"""
+            select c.member, n.path, c.decided_at as until, case when c.kind = 'End' then c.wanted else c.kind end as why
+            from roster_change c join node n on n.id = c.node where c.kind in ('End', 'Merge') and c.state = 'Done'
+            union all
+            select s.member, n.path, s.until, null from membership s join node n on n.id = s.node
+            where s.kind = 'Home' and s.until is not null and {RosterAsItWas.IsReal($"s.member")}
+            """;
+
+    private static Sql Merged =>
+        $"""
+            select n.parent, n.name, n.path, heir.name as successor_name
+            from node n join organisation_change c on c.subject = n.id join node heir on heir.id = c.source
+            where n.dissolved_at is not null and n.kind <> 'Group' and {NodeArchive.HandsOver}
+            """;
+
     private static async Task<List<RosterPerson>> PeopleAsync(DbTransaction snapshot)
     {
         var offices = (
@@ -92,7 +111,7 @@ public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : 
         ).ToHashSet();
         var calendar = new HubCalendar();
         var people = await snapshot.Query<PersonRow>(
-            $"select id, number, name, category, relation, phone, node, joined_on, staff_number, department, version, created_at from member"
+            $"select id, number, name, category, relation, phone, node, joined_on, staff_number, department, arrived_on, version, created_at from member"
         );
         return
         [
@@ -105,6 +124,7 @@ public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : 
             {
                 StaffNumber = it.StaffNumber,
                 Department = it.Department,
+                Arrived = it.ArrivedOn,
                 Kept = kept.GetValueOrDefault(it.Id, []),
                 Version = it.Version,
                 IsInUse = inUse.Contains(it.Id),
@@ -125,6 +145,7 @@ public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : 
         DateOnly? JoinedOn,
         string? StaffNumber,
         string? Department,
+        DateOnly? ArrivedOn,
         long Version,
         DateTimeOffset CreatedAt
     );

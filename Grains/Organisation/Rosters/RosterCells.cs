@@ -81,6 +81,7 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
             SaysRelation = relationCell.Length > 0,
             Phone = phone,
             Joined = joined,
+            Arrived = FormerMembers.Arrival(row, side, reading),
             IsJoinedUnknown = isJoinedUnknown,
             Number = row.Plain(RosterColumn.Number),
             StaffNumber = staffNumber,

@@ -70,7 +70,7 @@ public static class RosterCheck
         var reading = new TableReading(file, RosterColumn.Roster, options.Choices);
         var problems = reading.Problems;
         var tree = new RosterTree(book.Nodes, options.MintNode);
-        var places = new RosterPlaces(tree, options, reading);
+        var places = new RosterPlaces(tree, options, reading) { Merged = book.Merged };
         var people = new RosterReader(book, options, tree, places, reading);
         var nodes = new RosterNodes(book, options, tree, places, problems);
         var enterprises = new RosterEnterprises(book, options, places, problems);
@@ -124,6 +124,7 @@ public static class RosterCheck
                     {
                         Enterprises = enterprises.Added,
                         Updates = people.Updates,
+                        ListedAgain = people.ListedAgain,
                     }
                 );
         return new RosterVerdict(plan, reading.OrderedProblems(), people.Rows, minted, reading.Preview())

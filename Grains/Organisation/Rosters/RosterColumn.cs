@@ -164,6 +164,18 @@ public static class RosterColumn
         Recognises = static (heading, cells) => cells.Any(it => FormerMembers.Says(heading, it)),
     };
 
+    /// <summary>When somebody came to the branch. It repeats, so that it stays among the <see cref="SideColumns"/>.</summary>
+    public static readonly TableField Arrived = new(
+        "arrived",
+        "转入日期",
+        "day of arrival",
+        "(党?组织关系|关系)?((转入|调入|迁入|接转|转接)((本|现|当前)?党?(支部|组织|单位))?|(进入?|到|来|编入)(本|现|当前)?党?支部)的?(日期|时间|年月日?)|arrived"
+    )
+    {
+        Repeats = true,
+        Unless = SomebodyElse,
+    };
+
     public static readonly TableField Number = new(
         "number",
         "登记号码",
@@ -286,6 +298,7 @@ public static class RosterColumn
             Probation,
             InParty,
             Remark,
+            Arrived,
             Left,
             Step,
             Holds,

@@ -93,7 +93,7 @@ internal sealed class RosterMatches(IReadOnlyList<RosterPerson> people)
     public IEnumerable<RosterPerson> Sharing(ListedPerson line) =>
         _byPhone[line.Phone].Concat(_byStaffNumber[line.StaffNumber]);
 
-    private static string Key(string name) => RosterWords.ToName(TableText.Tidy(name)) ?? name;
+    public static string Key(string name) => RosterWords.ToName(TableText.Tidy(name)) ?? name;
 
     private static int Agreements(RosterPerson person, ListedPerson line) =>
         (Compare(person, line).Same * DetailWeight)
@@ -112,7 +112,7 @@ internal sealed class RosterMatches(IReadOnlyList<RosterPerson> people)
         || IsMisspelt(person, line)
         || (Compare(person, line).Different == 0 && SharesPhoneOrStaffNumber(person, line));
 
-    private static bool SharesPhoneOrStaffNumber(RosterPerson person, ListedPerson line) =>
+    public static bool SharesPhoneOrStaffNumber(RosterPerson person, ListedPerson line) =>
         (line.Phone is not null && person.Phone == line.Phone)
         || (line.StaffNumber is not null && person.StaffNumber == line.StaffNumber);
 
@@ -136,7 +136,7 @@ internal sealed class RosterMatches(IReadOnlyList<RosterPerson> people)
     }
 
     /// <summary>Of phone, day of joining and 工号, where both have them.</summary>
-    private static (int Same, int Different) Compare(RosterPerson person, ListedPerson line)
+    public static (int Same, int Different) Compare(RosterPerson person, ListedPerson line)
     {
         bool?[] same =
         [

@@ -42,6 +42,8 @@ internal sealed class RosterPlaces
         }
     }
 
+    public IReadOnlyList<MergedNode> Merged { get; init; } = [];
+
     private RosterNode? Under => _chosen ?? _own ?? _tree.Root;
 
     /// <summary>
@@ -123,9 +125,11 @@ internal sealed class RosterPlaces
             levels = [parent, only with { Kind = only.Kind ?? NodeKind.Branch }];
         }
 
-        var lineage = FromRoot(levels, line, mayBeNew: above.Length > 0) is { } whole
-            ? _tree.Find(whole, line, _reading.Problems, kind)
-            : null;
+        var lineage =
+            FromRoot(levels, line, mayBeNew: above.Length > 0) is { } whole
+            && !WasMerged(whole, isBare: levels.Length == 1)
+                ? _tree.Find(whole, line, _reading.Problems, kind)
+                : null;
         return lineage is null ? null : _found[(path, above)] = lineage;
     }
 
@@ -134,6 +138,33 @@ internal sealed class RosterPlaces
         RosterPath.Split(path) is var levels && _tree.Known(levels) is { } exact ? exact
         : Named(levels[0].Name) is [var first] ? _tree.Known([.. Levels(first), .. levels[1..]])
         : null;
+
+    /// <summary>True where the path would found again what has gone into another organisation. The preview says so.</summary>
+    /// <param name="isBare">The file gave a name without a path, which may have stood anywhere below.</param>
+    private bool WasMerged(RosterLevel[] levels, bool isBare)
+    {
+        var known = Enumerable.Range(1, levels.Length).TakeWhile(it => _tree.Known(levels[..it]) is not null).Count();
+        if (known == levels.Length || _tree.Known(levels[..known]) is not { } parent || !_options.MayTouch(parent))
+        {
+            return false;
+        }
+
+        var name = RosterPath.Likeness(levels[known].Name);
+        var merged = Merged.FirstOrDefault(it =>
+            (it.Parent == parent.Id || (isBare && TreeRules.IsWithin(it.Path, parent.Path)))
+            && RosterPath.Likeness(it.Name) == name
+        );
+        if (merged is not null)
+        {
+            _reading.Note(
+                "merged-since",
+                $"“{merged.Name}”已并入“{merged.SuccessorName}”，写着它的 {{n}} 处不导入。要重新成立，请先在组织架构里新建",
+                $"{merged.Name} has gone into {merged.SuccessorName}. Unless it is founded again in the tree, what names it is not imported: {{n}}"
+            );
+        }
+
+        return merged is not null;
+    }
 
     private static IEnumerable<RosterLevel> Levels(IEnumerable<RosterNode> lineage) =>
         lineage.Select(static it => new RosterLevel(it.Name, null));

@@ -26,6 +26,9 @@ public sealed record RosterPlan(
     /// <summary>What the file corrects of people who are on the roster already.</summary>
     public IReadOnlyList<RosterUpdate> Updates { get; init; } = [];
 
+    /// <summary>Those on the roster whom the file lists again.</summary>
+    public IReadOnlyList<string> ListedAgain { get; init; } = [];
+
     /// <summary>People on the roster who get a new 工号.</summary>
     public int StaffNumbers => Updates.Count(static it => it.Now.StaffNumber != it.Was.StaffNumber);
 
@@ -123,6 +126,9 @@ public sealed record RosterMember(
     /// <summary>部门; null where unknown.</summary>
     public string? Department { get; init; }
 
+    /// <summary>The day of coming to the branch; null where unknown.</summary>
+    public DateOnly? Arrived { get; init; }
+
     public IReadOnlyList<KeptValue> Kept { get; init; } = [];
 }
 
@@ -132,6 +138,9 @@ public sealed record RosterPerson(Actor Actor, string Number, string? Phone = nu
     public string? StaffNumber { get; init; }
 
     public string? Department { get; init; }
+
+    /// <summary>The day of coming to the branch; null where unknown.</summary>
+    public DateOnly? Arrived { get; init; }
 
     public IReadOnlyList<KeptValue> Kept { get; init; } = [];
 
@@ -176,6 +185,10 @@ public sealed record RosterBook(
 
     /// <summary>Running enterprises of the registry.</summary>
     public IReadOnlyList<RosterEnterprise> Enterprises { get; init; } = [];
+
+    public IReadOnlyList<EarlierHome> EarlierHomes { get; init; } = [];
+
+    public IReadOnlyList<MergedNode> Merged { get; init; } = [];
 
     public static RosterBook Empty { get; } = new([], new HashSet<string>(), [], new HashSet<string>());
 

@@ -19,6 +19,7 @@ internal sealed class RosterReader
     private readonly RosterMatches _matches;
     private readonly RosterUpdates _updates;
     private readonly RosterOffices _offices;
+    private readonly RosterLeavers _leavers;
 
     /// <summary>Null where one sheet lists all people, so that no line has to wait for another.</summary>
     private readonly SheetTwins? _twins;
@@ -45,7 +46,7 @@ internal sealed class RosterReader
             new(book.People)
         );
         (_updates, _offices) = (new(options, tree, _matches, reading), new(book, options, reading));
-        _groups = new(tree, reading);
+        (_groups, _leavers) = (new(tree, reading), new(book, options, tree, reading));
         _twins = reading.Sheets.Count(static it => it.Shape == RosterColumn.People) > 1 ? new(reading) : null;
     }
 
@@ -56,6 +57,8 @@ internal sealed class RosterReader
     public List<RosterUpdate> Updates => _updates.Found;
 
     public List<NamesakeQuestion> Namesakes { get; } = [];
+
+    public List<string> ListedAgain { get; } = [];
 
     public int Rows { get; private set; }
 
@@ -135,7 +138,7 @@ internal sealed class RosterReader
             {
                 Update(line, person);
             }
-            else
+            else if (own.Count > 1 || !_leavers.LeavesOut(line))
             {
                 Refuse(
                     line,
@@ -147,7 +150,11 @@ internal sealed class RosterReader
         }
         else if (_matches.Likely(line).FindAll(it => MayUpdate(it.Person)) is { Count: > 0 } likely)
         {
-            _undecided.Add((line, likely));
+            // A leaver's line must not pass for a correction of their namesake.
+            if (likely[0].Agreements > 1 || !_leavers.LeavesOut(line, onlySure: true))
+            {
+                _undecided.Add((line, likely));
+            }
         }
         else
         {
@@ -215,6 +222,7 @@ internal sealed class RosterReader
         if (_listed.TryAdd(person.Actor.Member, line.At))
         {
             _listed.TryAdd(KeyOf(line), line.At);
+            ListedAgain.Add(person.Actor.Member);
             _offices.Give(line, _updates.Take(line, person).Actor);
         }
         else
@@ -225,6 +233,11 @@ internal sealed class RosterReader
 
     private void Add(ListedPerson line)
     {
+        if (_leavers.LeavesOut(line))
+        {
+            return;
+        }
+
         var number = Number(line);
         Once(line);
 
@@ -265,6 +278,7 @@ internal sealed class RosterReader
             {
                 StaffNumber = line.StaffNumber,
                 Department = line.Department,
+                Arrived = line.Arrived?.First,
                 Kept = line.Kept,
             }
         );

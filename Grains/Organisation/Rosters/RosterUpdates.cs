@@ -39,6 +39,7 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
             ("姓名", was.Actor.Name, now.Actor.Name),
             ("手机号", was.Phone, now.Phone),
             ("入党日期", was.Joined?.Text(), now.Joined?.Text()),
+            ("转入日期", was.Arrived?.Text(), now.Arrived?.Text()),
             ("工号", was.StaffNumber, now.StaffNumber),
             ("部门", was.Department, now.Department),
             ("类别", RosterWords.Of(was.Actor.Category), RosterWords.Of(now.Actor.Category)),
@@ -82,7 +83,7 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
                 $"""
                 update member set name = {now.Actor.Name}, phone = {now.Phone}, joined_on = {now.Joined},
                     staff_number = {now.StaffNumber},
-                    department = {now.Department}
+                    department = {now.Department}, arrived_on = {now.Arrived}
                     {(now.Phone == was.Phone ? (Sql)$"" : $", phone_by = {officer}, phone_at = {at}")}
                     {(now.StaffNumber == was.StaffNumber ? (Sql)$"" : $", staff_by = {officer}, staff_at = {at}")}
                 where id = {member} and version = {was.Version} and name = {was.Actor.Name}
@@ -147,6 +148,13 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
                 line.Joined is { } date && !(was.Joined >= date.First && was.Joined <= date.Last)
                     ? date.First
                     : was.Joined,
+            // A day after their entry is that of a transfer, which Hub has seen.
+            Arrived =
+                line.Arrived is { } came
+                && came.First <= was.EnteredOn
+                && !(was.Arrived >= came.First && was.Arrived <= came.Last)
+                    ? came.First
+                    : was.Arrived,
             StaffNumber = line.StaffNumber ?? was.StaffNumber,
             Department = line.Department ?? was.Department,
         };

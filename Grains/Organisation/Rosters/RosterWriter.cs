@@ -44,7 +44,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
     );
     private static readonly BulkTable Members = new(
         "member",
-        "id, number, name, category, relation, phone, joined_on, node, created_at, staff_number, staff_by, staff_at, department"
+        "id, number, name, category, relation, phone, joined_on, node, created_at, staff_number, staff_by, staff_at, department, arrived_on, came_later"
     );
     private static readonly BulkTable Memberships = new("membership", "member, node, since");
     private static readonly BulkTable Offices = new("office", "member, node, role, since");
@@ -94,6 +94,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
             + plan.Enterprises.Count
             + declared.Count;
         var officer = act.Actor == RosterAct.Hub.Actor ? null : act.Actor;
+        var cameLater = await WithEarlierRoster(plan, now.Moment(), cancellation);
         var written = 0;
         try
         {
@@ -136,6 +137,8 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                             member.StaffNumber is null ? null : officer,
                             member.StaffNumber is null ? null : now,
                             member.Department,
+                            member.Arrived?.Text(),
+                            cameLater.Contains(member.Node).Bit(),
                         ]
                     );
                     await Write(
@@ -195,6 +198,20 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
         }
 
         progress?.Report(new RosterProgress("done", total, total));
+    }
+
+    /// <summary>The nodes whose new people are no part of a first roster. A new group goes by its branch.</summary>
+    private async Task<HashSet<string>> WithEarlierRoster(
+        RosterPlan plan,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
+    {
+        var known = (
+            await database.Query<string>(RosterAsItWas.HaveRoster([.. plan.Roots()], now), cancellation)
+        ).ToHashSet();
+        var groups = plan.Nodes.Where(it => it.Kind == NodeKind.Group && known.Contains(it.Parent!));
+        return [.. known, .. groups.Select(static it => it.Id)];
     }
 
     /// <summary>

@@ -112,6 +112,7 @@ internal sealed class SheetTwins(TableReading reading)
             IsPlaced = one.IsPlaced || other.IsPlaced,
             Phone = one.Phone ?? other.Phone,
             Joined = joined,
+            Arrived = one.Arrived ?? other.Arrived,
             IsJoinedUnknown = one.IsJoinedUnknown || other.IsJoinedUnknown,
             Number = one.Number.Length > 0 ? one.Number : other.Number,
             StaffNumber = one.StaffNumber ?? other.StaffNumber,

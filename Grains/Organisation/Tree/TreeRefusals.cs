@@ -116,4 +116,10 @@ public static class TreeRefusals
         "账设在党委。这个组织已有账目、未交的党费或覆盖的企业，不能改为党委，也不能由党委改为其他类型。",
         "Committees keep the books. With books, unpaid dues or enterprises of its own, it can't become or stop being a committee."
     );
+
+    public static readonly Refusal MeetingRuns = new(
+        "tree.meeting-runs",
+        "这个组织或它的党小组正在开会。请等会议结束，再合并或撤销。",
+        "This organisation or one of its groups is holding a meeting. Merge or dissolve it when that has ended."
+    );
 }

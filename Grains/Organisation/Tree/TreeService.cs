@@ -157,6 +157,7 @@ public sealed class TreeService(
             : node.Parent is null ? TreeRefusals.Root
             : await Reach(node) is not { Own: 0, Children: 0, SectorChildren: 0 } || await IsNeeded(id)
                 ? TreeRefusals.NotEmpty
+            : await AskEnd(id) is { } obstacle ? obstacle
             : End(await Farewells(Touch(id, node.Parent), id, change), id, "dissolved", "", change)
                 .Answer(OrganisationAnswer.Text(id, 1))
         );
@@ -268,6 +269,11 @@ public sealed class TreeService(
             return TreeRefusals.NameTaken;
         }
 
+        if (await AskEnd(id) is { } obstacle)
+        {
+            return obstacle;
+        }
+
         var changes = Touch(id, node.Parent, into.Id)
             .May(Note(change, "moved", id, into.Id, $"parent = {id}"))
             .May(Note(change, "sector", id, into.Id, $"sector_parent = {id}"))
@@ -334,6 +340,11 @@ public sealed class TreeService(
             var decided = await decide(change);
             return decided.Refusal is null ? decided.Then(papers.Note(id, paper, change)) : decided;
         });
+
+    private async Task<Refusal?> AskEnd(string id) =>
+        (await Task.WhenAll(features.Select(feature => feature.AskEnd(id)))).FirstOrDefault(static it =>
+            it is not null
+        );
 
     private async Task<Changes> Farewells(Changes changes, string id, TreeEvent change) =>
         (await Task.WhenAll(features.Select(feature => feature.Farewells(id, change)))).Aggregate(

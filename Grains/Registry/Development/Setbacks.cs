@@ -21,9 +21,7 @@ public sealed class Setbacks(
     public async Task<IReadOnlyList<Decision>> Against(string member) =>
         await database.First<Decision>(
             $"""
-            select {Kind} as kind, cast(s.version as text) as id, coalesce((
-                    select max(h.node) from membership h where h.member = s.member and h.kind = 'Home'
-                        and h.since <= s.at and h.until > s.at), m.node) as node,
+            select {Kind} as kind, cast(s.version as text) as id, {RosterAsItWas.NodeOf($"m", $"s.at")} as node,
                 s.at, s.step as what, s.reason, s.actor as decider
             from development d join member m on m.id = d.member and m.category = d.stage
                 join development_step s on s.member = d.member 

@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Organisation;
 using Grains.Registry;
 using Storage;
 
@@ -55,10 +56,7 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
                 from member m join membership s on s.member = m.id
                 where m.id in {members} and s.kind in ('Home', 'Card') and s.since < {to}
                     and (s.until is null or s.until > {from})
-                    and coalesce((select c.from_category from organisation_change c
-                        where c.subject = m.id and c.kind = 'Standing' and c.at >= {to} and c.from_category is not null
-                            order by c.seq limit 1), m.category)
-                        in ('Full', 'Probationary', 'Disciplined')
+                    and {RosterAsItWas.CategoryOnFile($"m", $"{to} - 1")} in ('Full', 'Probationary', 'Disciplined')
                 order by s.member, s.since, s.node
                 """,
                 cancellation

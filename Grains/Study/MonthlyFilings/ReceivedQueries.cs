@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Dapper;
+using Grains.Organisation;
 using Grains.Registry;
 using Storage;
 using Storage.Queries;
@@ -54,9 +55,7 @@ public sealed class ReceivedQueries(HubDatabase database, HubCalendar calendar) 
         var transfers = await database.Query<TransferRow>(
             $"""
             select i.at, t.source_name as "from", t.target_name as "to", t.members,
-                coalesce((select c.from_category from organisation_change c
-                    where c.subject = m.id and c.kind = 'Standing' and c.at > f.queued_at
-                        and c.from_category is not null order by c.seq limit 1), m.category, '') as category
+                coalesce({RosterAsItWas.CategoryOnFile($"m", $"f.queued_at")}, '') as category
             from filing_inbox i join filing f on f.id = i.id join transfer t on t.id = f.matter
                 left join member m on m.id = t.member
             where i.addressee in {nodes} and f.sent_to in ('Source', 'Target')

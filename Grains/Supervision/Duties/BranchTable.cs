@@ -18,7 +18,14 @@ public sealed record BranchStanding(
     bool Leaderless,
     bool Idle,
     bool NeedsHelp
-);
+)
+{
+    /// <summary>Duties of the year that are 未记录. They count as owed.</summary>
+    public int Unrecorded { get; init; }
+
+    /// <summary>When it was merged or dissolved. Such a branch is listed in the years that are over and in which it ran.</summary>
+    public DateTimeOffset? EndedAt { get; init; }
+}
 
 /// <param name="Next">The <c>after</c> of the next page.</param>
 public sealed record BranchStandings(string Name, DateTimeOffset AsOf, BranchStanding[] Items, string? Next);
@@ -26,7 +33,7 @@ public sealed record BranchStandings(string Name, DateTimeOffset AsOf, BranchSta
 /// <summary>The branches below an organisation, in the order of the tree. Nothing sorts them by a figure.</summary>
 public sealed class BranchTable(
     HubDatabase database,
-    DutyBooks books,
+    DutyList list,
     DutyQueries duties,
     DutyPolicies policies,
     DistrictTotals districts,
@@ -84,15 +91,24 @@ public sealed class BranchTable(
                     Page + 1,
                     cancellation
                 )
+            : year.Ends(calendar) <= now
+                ? await database.Query<string>(
+                    $"""
+                    select n.id from node n where n.path > {from} and n.path >= {node.Path} and n.path < {Paths.End(
+                        node.Path
+                    )}
+                        and {DutyList.Ran(year.Begins(calendar), year.Ends(calendar))} order by n.path limit {Page + 1}
+                    """,
+                    cancellation
+                )
             : await Branches(node.Path, from, $"1 = 1", cancellation);
         string[] shown = [.. page.Take(Page)];
-        await books.Settle(shown);
+        var lines = (await list.Of(shown, year)).ToLookup(static it => it.Node);
         var rows = await database.Query<(
             string Id,
             string Name,
             string Parent,
-            int Done,
-            int Owed,
+            DateTimeOffset? EndedAt,
             int ToSign,
             int Missed,
             bool Leaderless,
@@ -101,10 +117,7 @@ public sealed class BranchTable(
         )>(
             $"""
             select n.id, n.name, p.name,
-                (select count(*) from duty d where d.node = n.id and {duties.Ends(year)} and d.state = 'Done'),
-                (select count(*) from duty d where d.node = n.id and {duties.Ends(year)}
-                and d.state not in ('NotOwed', 'Unmeasured')),
-                (select count(*) {unsigned}), (select count(*) {missed}),
+                n.dissolved_at, (select count(*) {unsigned}), (select count(*) {missed}),
                 case when {leaderless} then 1 else 0 end, case when {idle} then 1 else 0 end, case when {needsHelp}
                     then 1 else 0 end
             from node n join node p on p.id = n.parent where n.id in {shown} order by n.path
@@ -115,17 +128,21 @@ public sealed class BranchTable(
             node.Name,
             now,
             [
-                .. rows.Select(static it => new BranchStanding(
+                .. rows.Select(it => new BranchStanding(
                     it.Id,
                     it.Name,
                     it.Parent,
-                    new Ratio(DutyQueries.Duties, it.Done, it.Owed),
+                    DutyList.Done([.. lines[it.Id]]),
                     it.ToSign,
                     it.Missed,
-                    it.Leaderless,
-                    it.Idle,
-                    it.NeedsHelp
-                )),
+                    it is { Leaderless: true, EndedAt: null },
+                    it is { Idle: true, EndedAt: null },
+                    it is { NeedsHelp: true, EndedAt: null }
+                )
+                {
+                    Unrecorded = lines[it.Id].Count(static line => line.IsUnrecorded),
+                    EndedAt = it.EndedAt,
+                }),
             ],
             page.Count > Page ? shown[^1] : null
         );

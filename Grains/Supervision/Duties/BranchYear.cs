@@ -1,5 +1,7 @@
 using Dapper;
 using Grains.Gatherings;
+using Grains.Organisation;
+using Storage;
 
 namespace Grains.Supervision;
 
@@ -22,8 +24,18 @@ internal sealed record DutyNode(
     DateTimeOffset CreatedAt,
     DateTimeOffset? DissolvedAt,
     int? Year,
-    long? Version
-);
+    long? Version,
+    bool BeganInHub
+)
+{
+    /// <summary>From the node <c>n</c> and its book <c>b</c>.</summary>
+    public static Sql Select =>
+        $"""
+            select n.id, n.path, n.kind, n.created_at, n.dissolved_at, b.year, b.version,
+                case when {RosterAsItWas.BeganInHub} then 1 else 0 end as began_in_hub
+            from node n left join duty_book b on b.node = n.id
+            """;
+}
 
 /// <summary>One year of one organisation: its facts, and the duties that follow from them.</summary>
 internal sealed record BranchYear(
@@ -34,6 +46,9 @@ internal sealed record BranchYear(
     DateTimeOffset Now
 )
 {
+    /// <summary>A branch that is entered this early in a period has its duties still to do.</summary>
+    private static readonly TimeSpan FirstWeek = TimeSpan.FromDays(7);
+
     /// <summary>The other kinds that the node has been.</summary>
     public Spell[] Kinds { get; init; } = [];
 
@@ -42,10 +57,11 @@ internal sealed record BranchYear(
     /// </summary>
     public HeldGathering[] Held { get; init; } = [];
 
-    /// <summary>Ids of the gatherings that are 补录.</summary>
-    public IReadOnlySet<string> Backfilled { get; init; } = new HashSet<string>();
     public Spell[] CommitteePosts { get; init; } = [];
     public Spell[] Groups { get; init; } = [];
+
+    /// <summary>Ids of the groups that began in another branch.</summary>
+    public string[] TakenOver { get; init; } = [];
 
     /// <summary>
     /// The secretaries' terms, each with the election that began it. One that an election cut short ends with it.
@@ -90,11 +106,6 @@ internal sealed record BranchYear(
             new DutyLine(Node.Id, period.Ends(Calendar), rule.Id, period.Id, DutyState.Open, 0, 0, null, null),
             Moment(period, Calendar, Now)
         );
-        if (BeforeTheHub(rule, line, period) is { } backfilled)
-        {
-            return backfilled;
-        }
-
         line = !rule.Measured
             ? line with
             {
@@ -102,10 +113,7 @@ internal sealed record BranchYear(
             }
             : rule.Id switch
             {
-                DutyIds.CommitteeMeeting when !HasCommittee(period.Begins(Calendar)) || !HasCommittee(at) => line with
-                {
-                    State = DutyState.NotOwed,
-                },
+                DutyIds.CommitteeMeeting when !HasCommittee(line, period) => line with { State = DutyState.NotOwed },
                 DutyIds.GroupMeeting => ByGroups(line, period),
                 DutyIds.Life => ByDeed(line, Gatherings(line, period, Node.Id)) is var own
                 && own.State != DutyState.Done
@@ -145,41 +153,28 @@ internal sealed record BranchYear(
             };
         // A term has its own end, so it is owed also in the branch's first year.
         var since = rule.Id == DutyIds.Election ? line.EndsAt : period.Begins(Calendar);
-        return Node.CreatedAt > since
-            || Node.DissolvedAt < line.EndsAt
-            || !WasOwing(rule, since)
-            || !Versions.Applies(rule.Id)
-                ? line with
-                {
-                    State = DutyState.NotOwed,
-                }
-            : line.State == DutyState.Open && line.EndsAt <= Now ? line with { State = DutyState.Missed }
-            : line;
+        var isWhole = Calendar.DateOf(Node.CreatedAt) <= Calendar.DateOf(since);
+        var isOwed =
+            (isWhole || !Node.BeganInHub || Gatherings(line, period).Any(it => it.At < Node.CreatedAt))
+            && !(Node.DissolvedAt < line.EndsAt)
+            && WasOwing(rule, since)
+            && Versions.Applies(rule.Id);
+        var state =
+            !isOwed ? DutyState.NotOwed
+            : line.State != DutyState.Open ? line.State
+            : line.EndsAt > Now && Node.CreatedAt < since + FirstWeek ? DutyState.Open
+            : isWhole ? DutyState.Missed
+            : DutyState.Unrecorded;
+        return line with { State = state };
     }
+
+    private bool BeganBeforeHub(Period period) => Node.CreatedAt > period.Begins(Calendar);
 
     /// <summary>
-    /// A period that began before the branch was entered is never missed, but 补录 can do its duty. The hub knows neither
-    /// the committee nor the groups of that time, so today's groups stand for them.
+    /// The committee and the groups of this moment stand for those before Hub: the end of the branch's first days.
     /// </summary>
-    private DutyLine? BeforeTheHub(DutyRule rule, DutyLine line, Period period)
-    {
-        if (
-            Node.CreatedAt <= period.Begins(Calendar)
-            || !rule.Measured
-            || !Versions.Applies(rule.Id)
-            || !Gatherings(line, period).Any(it => Backfilled.Contains(it.Id))
-        )
-        {
-            return null;
-        }
-
-        var byGroups =
-            rule.Id == DutyIds.GroupMeeting || (rule.Id == DutyIds.Life && !Gatherings(line, period, Node.Id).Any());
-        var done = byGroups
-            ? ByGroups(line, period, Groups.Where(it => it.Holds(Now)))
-            : ByDeed(line, Gatherings(line, period));
-        return done.State == DutyState.Open ? done with { State = DutyState.NotOwed } : done;
-    }
+    private DateTimeOffset FirstKnown =>
+        new[] { Now, Node.CreatedAt + RosterAsItWas.FirstDays, Node.DissolvedAt?.AddMilliseconds(-1) ?? Now }.Min();
 
     private bool IsFor(DutyRule rule, Period period) => WasOwing(rule, Moment(period, Calendar, Now));
 
@@ -190,6 +185,11 @@ internal sealed record BranchYear(
                 ? kind == NodeKind.Committee
                 : kind is NodeKind.Branch or NodeKind.JointBranch
         );
+
+    private bool HasCommittee(DutyLine line, Period period) =>
+        BeganBeforeHub(period)
+            ? HasCommittee(Node.CreatedAt) || HasCommittee(FirstKnown) || Gatherings(line, period).Any()
+            : HasCommittee(period.Begins(Calendar)) && HasCommittee(Moment(period, Calendar, Now));
 
     private bool HasCommittee(DateTimeOffset at) =>
         CommitteePosts.Where(it => it.Holds(at)).DistinctBy(static it => it.Of).Count()
@@ -215,15 +215,15 @@ internal sealed record BranchYear(
             }
             : line;
 
-    private DutyLine ByGroups(DutyLine line, Period period) =>
-        ByGroups(
-            line,
-            period,
-            Groups.Where(it => it.Holds(period.Begins(Calendar)) && it.Holds(Moment(period, Calendar, Now)))
-        );
-
-    private DutyLine ByGroups(DutyLine line, Period period, IEnumerable<Spell> owing)
+    private DutyLine ByGroups(DutyLine line, Period period)
     {
+        var owing = Groups
+            .Where(it =>
+                BeganBeforeHub(period)
+                    ? (it.Holds(FirstKnown) && !TakenOver.Contains(it.Of)) || Gatherings(line, period, it.Of).Any()
+                    : it.Holds(period.Begins(Calendar)) && it.Holds(Moment(period, Calendar, Now))
+            )
+            .DistinctBy(static it => it.Of);
         var groups = owing.Select(it => ByDeed(line, Gatherings(line, period, it.Of))).ToList();
         var shown = groups.Find(static it => it.State == DutyState.ToSign)
             ?? groups.MaxBy(static it => it.At)

@@ -16,6 +16,9 @@ public enum DutyState
 
     /// <summary>未计量: the hub does not hold it.</summary>
     Unmeasured,
+
+    /// <summary>未记录: its period began before the hub had the branch, and nothing shows it as done. It is owed, and never late.</summary>
+    Unrecorded,
 }
 
 /// <summary>One duty of one organisation in one period.</summary>
@@ -38,6 +41,8 @@ public sealed record DutyLine(
     DateTimeOffset? At
 )
 {
+    internal bool IsUnrecorded => State == DutyState.Unrecorded;
+
     public bool IsOwed => State is not (DutyState.NotOwed or DutyState.Unmeasured);
 }
 

@@ -78,7 +78,9 @@ public sealed class DutyPlans(HubDatabase database, HubCalendar calendar) : IFea
             && Period.Parse(line.Period)!.Value.Holds(calendar.DateOf(it.OpenedAt))
         );
         var needed = line.Duty == DutyIds.GroupMeeting ? Math.Max(1, line.Needs - line.Have) : 1;
-        return line.State == DutyState.Open && its.DistinctBy(static it => it.Host).Count() >= needed
+        return
+            line.State is DutyState.Open or DutyState.Unrecorded
+            && its.DistinctBy(static it => it.Host).Count() >= needed
             ? line with
             {
                 State = DutyState.Planned,

@@ -15,8 +15,8 @@ public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IF
         "Duties done",
         "本期到期、已有事实证明完成的任务",
         "duties that end in the period and that a fact shows as done",
-        "本期到期的应完成任务（不含暂不统计的）",
-        "duties owed that end in the period, without those that are not measured"
+        "本期到期的应完成任务（含未记录的，不含暂不统计的）",
+        "duties owed that end in the period, with the unrecorded and without those that are not measured"
     )
     {
         Part = OptionalPart.Records,
@@ -83,7 +83,7 @@ public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IF
     ) =>
         database.Query<DutyLine>(
             $"""
-            select d.node, d.ends_at, d.duty, d.period, d.state, d.have, d.needs, d.proof, d.at from duty d
+            select d.node, d.ends_at, d.duty, d.period, {State} as state, d.have, d.needs, d.proof, d.at from duty d
             where d.node in {nodes} and {Ends(period)} order by d.node, d.ends_at, d.duty
             """,
             cancellation
@@ -111,7 +111,7 @@ public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IF
     )
     {
         Sql owed =
-            $"count(case when d.state = 'Done' then 1 end), count(*) from node n cross join duty d where d.node = n.id and {Ends(period)} and d.state not in ('NotOwed', 'Unmeasured')";
+            $"count(case when d.state = 'Done' then 1 end), count(*) from node n cross join duty d where d.node = n.id and {Ends(period)} and {State} not in ('NotOwed', 'Unmeasured')";
         Sql ofCommittee = $"{owed} and d.duty = {DutyIds.CommitteeMeeting}";
         Sql present = $"""
             cast(sum(h.present) as bigint), cast(sum(h.expected) as bigint) from node n cross join held h
@@ -139,4 +139,7 @@ public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IF
     /// <summary>A condition on the row <c>h</c> of <c>held</c>.</summary>
     public Sql Opened(Period period) =>
         $"h.opened_at >= {period.Begins(calendar)} and h.opened_at < {period.Ends(calendar)}";
+
+    private static Sql State =>
+        $"case when d.unrecorded = 1 and d.state = 'Unmeasured' then 'Unrecorded' else d.state end";
 }

@@ -35,9 +35,7 @@ public sealed class DutyReckoner(
         var years = touched.ToLookup(it => owners.GetValueOrDefault(it.Node, ""), it => it.Year ?? today.Year);
         var nodes = await database.Query<DutyNode>(
             $"""
-            select n.id, n.path, n.kind, n.created_at, n.dissolved_at, b.year, b.version from node n
-                left join duty_book b on b.node = n.id
-            where n.id in {owners.Values.ToArray()} and ({Owes} or b.node is not null)
+            {DutyNode.Select} where n.id in {owners.Values.ToArray()} and ({Owes} or b.node is not null)
             """
         );
 
@@ -59,7 +57,7 @@ public sealed class DutyReckoner(
         {
             DutyNode[] some = [.. nodes.Where(it => first[it.Id] <= year.First.Year)];
             var stored = (await duties.Lines([.. some.Select(static it => it.Id)], year)).ToDictionary(Key);
-            foreach (var line in (await reader.Read(some, year, versions, now)).SelectMany(static it => it.Lines()))
+            foreach (var line in (await reader.Read(some, year, versions, now)).SelectMany(ToStore))
             {
                 next.Add(line);
                 if (!stored.Remove(Key(line), out var was) || was != line)
@@ -93,6 +91,16 @@ public sealed class DutyReckoner(
         }
 
         return changes.Then(MissedNotices.Of(nodes, changed, leaders, calendar, now));
+    }
+
+    // Unrecorded duties keep a figure from reaching 100 %. Where nothing is done, none needs them, and a province that is
+    // entered in December would store millions.
+    private static List<DutyLine> ToStore(BranchYear year)
+    {
+        var lines = year.Lines().ToList();
+        return lines.Exists(static it => it.State == DutyState.Done)
+            ? lines
+            : lines.FindAll(static it => !it.IsUnrecorded);
     }
 
     private static (string, DateTimeOffset, string, string) Key(DutyLine line) =>
@@ -144,11 +152,11 @@ public sealed class DutyReckoner(
         }
 
         changes.Insert(
-            $"duty (node, ends_at, duty, period, state, have, needs, proof, at)",
+            $"duty (node, ends_at, duty, period, state, unrecorded, have, needs, proof, at)",
             changed.Select(static it => it.Is).OfType<DutyLine>(),
             static it =>
-                $"{it.Node}, {it.EndsAt}, {it.Duty}, {it.Period}, {it.State}, {it.Have}, {it.Needs}, {it.Proof}, {it.At}",
-            $"on conflict (node, ends_at, duty, period) do update set state = excluded.state, have = excluded.have, needs = excluded.needs, proof = excluded.proof, at = excluded.at"
+                $"{it.Node}, {it.EndsAt}, {it.Duty}, {it.Period}, {(it.IsUnrecorded ? DutyState.Unmeasured : it.State)}, {it.IsUnrecorded}, {it.Have}, {it.Needs}, {it.Proof}, {it.At}",
+            $"on conflict (node, ends_at, duty, period) do update set state = excluded.state, unrecorded = excluded.unrecorded, have = excluded.have, needs = excluded.needs, proof = excluded.proof, at = excluded.at"
         );
     }
 }

@@ -85,7 +85,7 @@ public sealed record ExplainMissed(string? RequestId, string? Duty, string? Peri
 public sealed class DutyYears(
     CommandRunner commands,
     HubDatabase database,
-    DutyBooks books,
+    DutyList list,
     DutyPolicies policies,
     DutyQueries duties,
     DutyPlans plans,
@@ -102,7 +102,6 @@ public sealed class DutyYears(
     /// <summary>Null for a year that has not begun.</summary>
     public async Task<DutyYear?> Read(Actor by, NodeRow node, int? asked)
     {
-        await books.Settle(node.Id);
         var (now, versions) = (clock.Now(), await policies.Versions());
         var today = calendar.DateOf(now);
         if (Period.Parse($"{asked ?? today.Year}") is not { } year || year.First > today)
@@ -110,10 +109,7 @@ public sealed class DutyYears(
             return null;
         }
 
-        var (lines, planned) = (
-            (await duties.Lines([node.Id], year)).Where(it => versions.Applies(it.Duty)).ToList(),
-            await plans.Of([(node.Id, node.Path)], versions, now)
-        );
+        var (lines, planned) = (await list.Of([node.Id], year), await plans.Of([(node.Id, node.Path)], versions, now));
         var (held, figuresOnly) = (await duties.Gatherings([node.Id], year), !Rights.IsOfficerOf(by, node.Path));
         var reasons = (
             figuresOnly
@@ -147,17 +143,14 @@ public sealed class DutyYears(
                     await database.First<DateTimeOffset>(
                         $"""
 select min(at) from (select created_at as at from node where id = {node.Id}
-    union all select opened_at from held where node = {node.Id}) known
+    union all select {now.AddYears(-1)} from node n where n.id = {node.Id} and not {RosterAsItWas.BeganInHub}
+                            union all select opened_at from held where node = {node.Id}) known
 """
                     )
                 )
                 .Year,
             now,
-            new Ratio(
-                DutyQueries.Duties,
-                lines.Count(static it => it.State == DutyState.Done),
-                lines.Count(static it => it.IsOwed)
-            ),
+            DutyList.Done(lines),
             new Ratio(
                 DutyQueries.Attendance,
                 attended.Sum(static it => it.Present),

@@ -1,4 +1,5 @@
 using Grains.Gatherings;
+using Grains.Organisation;
 using Storage;
 
 namespace Grains.Supervision;
@@ -11,7 +12,6 @@ public sealed class YearReader(
     DutyQueries duties,
     BranchPeople people,
     DutyPlans plans,
-    Backfills backfills,
     HubCalendar calendar
 ) : IFeature
 {
@@ -28,9 +28,6 @@ public sealed class YearReader(
             it.OpenedAt < Period.Of(Cycle.Month, calendar.DateOf(now)).Begins(calendar)
         );
         var held = (await duties.Gatherings(ids, year)).Concat(running).ToLookup(static it => it.Node);
-        var backfilled = await backfills.Of([
-            .. nodes.Where(it => it.CreatedAt > begins).SelectMany(it => held[it.Id]).Select(static it => it.Gathering),
-        ]);
         var kinds = ByNode(
             await database.Query<Spell>(
                 $"""select node, kind as "of", since, until from node_history where node in {ids} and until > {begins}"""
@@ -56,6 +53,12 @@ public sealed class YearReader(
                 """
             )
         );
+        string[] groupIds = [.. groups.SelectMany(static it => it).Select(static it => it.Of)];
+        var origins = (
+            await database.Query<(string, string)>(
+                $"select n.id, {TreeAsItWas.ParentOf($"n", $"0")} from node n where n.id in {groupIds}"
+            )
+        ).ToDictionary();
         var terms = ByNode(
             await database.Query<Spell>(
                 $"""
@@ -123,9 +126,10 @@ public sealed class YearReader(
         {
             Kinds = [.. kinds[node.Id]],
             Held = [.. held[node.Id]],
-            Backfilled = backfilled.Keys.ToHashSet(),
+
             CommitteePosts = [.. posts[node.Id]],
             Groups = [.. groups[node.Id]],
+            TakenOver = [.. groups[node.Id].Select(static it => it.Of).Where(it => origins[it] != node.Id)],
             Terms = [.. terms[node.Id]],
             Elections = [.. elections[node.Id]],
             Evaluations = [.. evaluations[node.Id]],

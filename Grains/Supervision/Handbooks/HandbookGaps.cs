@@ -1,4 +1,5 @@
-using Grains.Organisation;
+using Grains.Gatherings;
+using Storage;
 
 namespace Grains.Supervision;
 
@@ -18,6 +19,12 @@ public enum HandbookGapKind
 
     /// <summary>Members who have not paid a month that is over.</summary>
     Dues,
+
+    /// <summary>Any other duty of the year's list that is not done, and a meeting that does not do its duty.</summary>
+    Duty,
+
+    /// <summary>A record that was entered afterwards expects people who were not there then, or lacks some who were.</summary>
+    Roster,
 }
 
 /// <summary>Something that a handbook would lack.</summary>
@@ -33,14 +40,13 @@ public sealed record HandbookGap(HandbookGapKind Kind)
     public string? Topic { get; init; }
 
     public int? Count { get; init; }
+
+    /// <summary>The line of the year's list that it stands for.</summary>
+    public LedgerDuty? Duty { get; init; }
 }
 
-/// <summary>
-/// Finds what is missing from a branch's handbook. Unlike the duties, it also asks for the months before the branch came to
-/// the hub, because an inspector does.
-/// </summary>
-public sealed class HandbookGaps(DutyQueries duties, DutyPolicies policies, HubCalendar calendar, TimeProvider clock)
-    : IFeature
+/// <summary>Finds the duties and the people that a branch's handbook lacks.</summary>
+public sealed class HandbookGaps(HubDatabase database, Summoning summoning, HubCalendar calendar) : IFeature
 {
     private static readonly Dictionary<string, GatheringType> Meetings = new(StringComparer.Ordinal)
     {
@@ -52,40 +58,49 @@ public sealed class HandbookGaps(DutyQueries duties, DutyPolicies policies, HubC
         [DutyIds.Life] = GatheringType.OrganisationalLife,
     };
 
-    /// <summary>Of periods that have begun, and end within the span.</summary>
-    public async Task<List<HandbookGap>> OfMeetings(
-        NodeRow branch,
-        HandbookSpan span,
-        bool hasCommittee,
-        bool hasGroups
-    )
+    /// <summary>One for each line of the year's list that nothing does yet. Dues are told by the people who owe them.</summary>
+    public IEnumerable<HandbookGap> OfDuties(YearLedger ledger) =>
+        ledger
+            .Duties.Where(static it =>
+                it
+                    is { State: DutyState.Open or DutyState.Missed or DutyState.Unrecorded, Duty: not DutyIds.Dues }
+                        or { State: DutyState.ToSign, Duty: DutyIds.Evaluation }
+            )
+            .OrderBy(static it => Period.Parse(it.Period)!.Value.Last)
+            .Select(it => GapOf(it, ledger) with { Period = it.Period, Duty = it });
+
+    /// <summary>Null while the record expects exactly the people of its day. The roster may have been corrected since.</summary>
+    public async Task<HandbookGap?> OfRoster(GatheringCharter meeting)
     {
-        var (versions, gaps) = (await policies.Versions(), new List<HandbookGap>());
-        var last = calendar.DateOf(branch.EndedAt ?? clock.Now());
-        foreach (var year in span.Years)
-        {
-            var held = await duties.Gatherings([branch.Id], year);
-            foreach (var (rule, period) in versions.Schedule(year).OrderBy(static it => it.Period.Last))
+        var differing = await database.First<int>(
+            $"""
+            select count(*) from (select member from (
+                select member from ({await summoning.PastRoster(meeting)}) past where expected = 1
+                union all select member from roster_line where gathering = {meeting.Id} and expected = 1) listed
+                group by member having count(*) = 1) odd
+            where exists (select 1 from roster_line where gathering = {meeting.Id} and expected = 1)
+            """
+        );
+        return differing == 0
+            ? null
+            : new HandbookGap(HandbookGapKind.Roster)
             {
-                var isOwed =
-                    rule.Measured
-                    && span.Holds(period.Last)
-                    && period.First <= last
-                    && (hasCommittee || rule.Id != DutyIds.CommitteeMeeting)
-                    && (hasGroups || rule.Id != DutyIds.GroupMeeting);
-                if (
-                    isOwed
-                    && Meetings.TryGetValue(rule.Id, out var type)
-                    && !held.Any(it =>
-                        (it.Kind == type || it.Serves(rule.Id)) && period.Holds(calendar.DateOf(it.OpenedAt))
-                    )
-                )
-                {
-                    gaps.Add(new HandbookGap(HandbookGapKind.Meeting) { Period = period.Id, Type = type });
-                }
-            }
+                Gathering = meeting.Id,
+                Type = meeting.Type,
+                Topic = meeting.Topic,
+                Count = differing,
+            };
+    }
+
+    private HandbookGap GapOf(LedgerDuty duty, YearLedger ledger)
+    {
+        if (!Meetings.TryGetValue(duty.Duty, out var type))
+        {
+            return new HandbookGap(duty.Duty == DutyIds.Evaluation ? HandbookGapKind.Evaluation : HandbookGapKind.Duty);
         }
 
-        return gaps;
+        var period = Period.Parse(duty.Period)!.Value;
+        var wasHeld = ledger.Gatherings.Any(it => it.Kind == type && period.Holds(calendar.DateOf(it.At)));
+        return new HandbookGap(wasHeld ? HandbookGapKind.Duty : HandbookGapKind.Meeting) { Type = type };
     }
 }

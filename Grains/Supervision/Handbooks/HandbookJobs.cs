@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Organisation;
 using Storage;
+using Storage.Queries;
 
 namespace Grains.Supervision;
 
@@ -40,7 +41,8 @@ public sealed record HandbookJob(
 /// Keeps the state of the zips in the database, so that any process can tell the progress and serve the file. A zip is for the
 /// person who asked, for a day, and only while they hold the same posts.
 /// </summary>
-public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, TimeProvider clock) : IFeature
+public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock)
+    : IFeature
 {
     public const int BranchesMost = 1_000;
 
@@ -87,12 +89,30 @@ public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, T
             """
         ) > 0;
 
-    /// <summary>The running branches of a subtree, in the order of the tree, with the names of the levels above each.</summary>
-    public async Task<List<(string Id, string[] Names)>> BranchesBelow(NodeRow top, int most)
+    /// <summary>The names of those that have left the subtree since the span began.</summary>
+    public Task<IReadOnlyList<string>> MovedAway(NodeRow top, HandbookSpan span) =>
+        database.Query<string>(
+            $"""
+            select n.name from node n where n.kind <> 'Group' and (n.path < {top.Path} or n.path >= {Paths.End(
+                top.Path
+            )})
+                and n.id in (select h.node from node_history h join node p on p.id = h.parent
+                    where h.until > {span.Begins(calendar)} and p.path >= {top.Path} and p.path < {Paths.End(top.Path)})
+            order by n.path limit {Paging.Most}
+            """
+        );
+
+    /// <summary>
+    /// The branches of a subtree that ran in the span, in the order of the tree, with the names of the levels above each. It
+    /// stops at one more than a zip takes.
+    /// </summary>
+    public async Task<List<(string Id, string[] Names)>> BranchesBelow(NodeRow top, HandbookSpan span)
     {
-        Sql below = $"path >= {top.Path} and path < {Paths.End(top.Path)} and dissolved_at is null";
         var branches = await database.Query<(string Id, string Name, string Path)>(
-            $"select id, name, path from node where {below} and kind in ('Branch', 'JointBranch') order by path limit {most}"
+            $"""
+            select n.id, n.name, n.path from node n where n.path >= {top.Path} and n.path < {Paths.End(top.Path)}
+                and {DutyList.Ran(span.Begins(calendar), span.Ends(calendar))} order by n.path limit {BranchesMost + 1}
+            """
         );
         string[] above = [.. branches.SelectMany(it => Between(it.Path)).Distinct()];
         var names = (

@@ -32,40 +32,37 @@ public sealed record HandbookPost(
     DateTimeOffset? Until
 );
 
-/// <summary>Somebody came onto the roster without a transfer, or their membership ended.</summary>
-/// <param name="Why">Absent for somebody who came.</param>
-public sealed record HandbookChange(DateOnly Day, string Member, string Name, EndReason? Why);
+/// <summary>Somebody came or left without a transfer in Hub.</summary>
+/// <param name="What">In the handbook's words.</param>
+public sealed record HandbookChange(DateOnly Day, string Member, string Name, string What);
 
 /// <summary>The people of a branch as they were in a span of time. It checks no right.</summary>
 public sealed class HandbookPeople(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
 {
-    private static Sql IsReal =>
-        $"""
-            not exists (select 1 from roster_change wrong
-                where wrong.member = m.id and wrong.kind in ('Remove', 'Merge') and wrong.state = 'Done')
-            """;
+    /// <summary>The span's last moment, or the branch's.</summary>
+    public DateTimeOffset MomentOf(NodeRow branch, HandbookSpan span) =>
+        new[] { span.Ends(calendar).AddMilliseconds(-1), branch.EndedAt?.AddMilliseconds(-1) ?? clock.Now() }.Min();
 
-    /// <summary>The span's last moment. For a time before the hub had the branch's people, it is the present.</summary>
-    public async Task<DateTimeOffset> MomentOf(NodeRow branch, HandbookSpan span)
-    {
-        var last = branch.EndedAt?.AddMilliseconds(-1) ?? clock.Now();
-        var end = span.Ends(calendar).AddMilliseconds(-1);
-        return end < last && await FirstEntry(branch) <= end ? end : last;
-    }
+    /// <summary>The day on which the branch was entered, if the span began before it. Hub has not seen the time until then.</summary>
+    public async Task<DateOnly?> SeenFrom(NodeRow branch, HandbookSpan span) =>
+        await database.First<DateTimeOffset?>(
+            $"select n.created_at from node n where n.id = {branch.Id} and not {RosterAsItWas.BeganInHub}"
+        )
+            is { } entered
+        && calendar.DateOf(entered) > span.From
+            ? calendar.DateOf(entered)
+            : null;
 
-    // A person's first change since then says what they were before it.
     public Task<IReadOnlyList<HandbookPerson>> Roster(NodeRow branch, DateTimeOffset at) =>
         database.Query<HandbookPerson>(
             $"""
-            select m.id as member, m.name, coalesce(c.from_category, m.category) as category,
-                coalesce(c.from_relation, m.relation) as relation, m.joined_on, m.department, s.node,
+            select p.id as member, p.name, p.category, p.relation, m.joined_on, m.department, p.node,
                 case when n.kind = 'Group' then n.name else '' end as "group", home.path
-            from membership s join member m on m.id = s.member join node n on n.id = s.node
-                join node home on home.id = m.node
-                left join organisation_change c on c.seq = (select min(x.seq) from organisation_change x
-                    where x.subject = m.id and x.kind = 'Standing' and x.at > {at})
-            where s.node in ({TreeAsItWas.Parts(branch.Id)}) and {TreeAsItWas.WasPartOf(branch.Id, $"s.node", $"{at}")}
-                and s.kind = 'Home' and s.since <= {at} and (s.until is null or s.until > {at}) and {IsReal}
+            from ({RosterAsItWas.OnRoster(
+                TreeAsItWas.IdsOfPartsAt([branch.Id], at),
+                at
+            )}) p join member m on m.id = p.id
+            join ({TreeAsItWas.Nodes(at)}) n on n.id = p.node join node home on home.id = m.node
             """
         );
 
@@ -75,10 +72,9 @@ public sealed class HandbookPeople(HubDatabase database, HubCalendar calendar, T
             $"""
             select o.member, m.name, o.role, o.node, o.since, o.began_on, o.until
             from office o join member m on m.id = o.member
-            where o.node in ({TreeAsItWas.Parts(branch.Id)}) and o.since <= {at} and {IsReal}
-                and (o.until is null or o.until > {at} or (o.until > {span.Begins(calendar)} and o.since < {span.Ends(
-                calendar
-            )}))
+            where o.node in ({TreeAsItWas.Parts(branch.Id)}) and {RosterAsItWas.IsReal($"m.id")}
+                and (({RosterAsItWas.HeldPost(at)} and exists ({RosterAsItWas.People($"o.member", at)}))
+                    or (o.since <= {at} and o.until > {span.Begins(calendar)}))
             order by o.since, m.id
             """
         );
@@ -89,28 +85,52 @@ public sealed class HandbookPeople(HubDatabase database, HubCalendar calendar, T
         var ended = await database.Query<(DateOnly Day, string Member, string Name, EndReason Why)>(
             $"""
             select c.day, m.id, m.name, c.wanted from roster_change c join member m on m.id = c.member
-                join organisation_change o on o.subject = c.member and o.source = c.id and o.from_node in ({parts})
-            where c.kind = 'End' and c.state = 'Done' and c.day between {span.From} and {span.To}
+            join organisation_change o on o.subject = c.member and o.source = c.id and o.from_node in ({parts})
+            where c.kind = 'End' and c.state = 'Done' and {TreeAsItWas.WasPartOf(branch.Id, $"o.from_node", $"o.at")}
             """
         );
-        // Those of the first day were there before the hub.
-        var added = await database.Query<(DateTimeOffset At, string Member, string Name)>(
+        var firstHome = RosterAsItWas.NodeOf($"m", $"m.created_at - 1");
+        var entered = await database.Query<EnteredRow>(
             $"""
-            select s.since, m.id, m.name from membership s join member m on m.id = s.member
-            where s.node in ({parts}) and s.kind = 'Home' and s.since = m.created_at and {IsReal}
-                and s.since > {(await FirstEntry(branch))?.AddDays(1) ?? clock.Now()}
-                and s.since >= {span.Begins(calendar)} and s.since < {span.Ends(calendar)}
+            select m.id, m.name, m.created_at, m.came_later, m.arrived_on, m.joined_on from member m
+            where m.id in ({RosterAsItWas.EverOn(parts)}) and {RosterAsItWas.IsReal($"m.id")}
+                and {TreeAsItWas.WasPartOf(branch.Id, firstHome, $"m.created_at")}
             """
         );
-        return
+        var merges = await database.Query<(DateTimeOffset At, string From, string Into)>(
+            $"""
+            select c.at, n.name, heir.name from organisation_change c join node n on n.id = c.subject
+            join node heir on heir.id = c.source
+            where (c.subject = {branch.Id} or c.source = {branch.Id}) and n.kind <> 'Group' and {NodeArchive.HandsOver}
+            """
+        );
+        HandbookChange[] all =
         [
-            .. ended.Select(static it => new HandbookChange(it.Day, it.Member, it.Name, it.Why)),
-            .. added.Select(it => new HandbookChange(calendar.DateOf(it.At), it.Member, it.Name, null)),
+            .. ended.Select(static it => new HandbookChange(it.Day, it.Member, it.Name, it.Why.Word())),
+            .. entered.Select(Coming).OfType<HandbookChange>(),
+            .. merges.Select(it => new HandbookChange(
+                calendar.DateOf(it.At),
+                "",
+                $"{it.From}全体党员",
+                $"并入{it.Into}"
+            )),
         ];
+        return Array.FindAll(all, it => span.Holds(it.Day));
     }
 
-    private Task<DateTimeOffset?> FirstEntry(NodeRow branch) =>
-        database.First<DateTimeOffset?>(
-            $"select min(since) from membership where node in ({TreeAsItWas.Parts(branch.Id)}) and kind = 'Home'"
-        );
+    private HandbookChange? Coming(EnteredRow it) =>
+        it.ArrivedOn is { } arrived ? new(arrived, it.Id, it.Name, "转入")
+        : it.CameLater ? new(calendar.DateOf(it.CreatedAt), it.Id, it.Name, "录入名册")
+        : it.JoinedOn is { } joined ? new(joined, it.Id, it.Name, "入党")
+        : null;
+
+    [method: ExplicitConstructor]
+    private sealed record EnteredRow(
+        string Id,
+        string Name,
+        DateTimeOffset CreatedAt,
+        bool CameLater,
+        DateOnly? ArrivedOn,
+        DateOnly? JoinedOn
+    );
 }

@@ -10,7 +10,7 @@ namespace Grains.Supervision;
 /// </summary>
 public sealed class LedgerQueries(
     HubDatabase database,
-    DutyBooks books,
+    DutyList list,
     DutyQueries duties,
     DutyPolicies policies,
     GatheringQueries gatherings,
@@ -33,9 +33,9 @@ public sealed class LedgerQueries(
     /// <param name="withDecisions">Reading them takes several statements a meeting.</param>
     public async Task<YearLedger> Read(Actor by, NodeRow node, Period year, bool withDecisions = true)
     {
-        await books.Settle(node.Id);
+        var lines = await list.Of([node.Id], year);
         var (held, versions) = (await duties.Gatherings([node.Id], year), await policies.Versions());
-        var lines = (await duties.Lines([node.Id], year)).Where(it => versions.Applies(it.Duty)).ToList();
+
         var all = await Gatherings(node, held, withDecisions);
         var own = TreeAsItWas.Parts(node.Id);
         var (came, left) = (WasOwn($"t.target", $"t.accepted_at"), WasOwn($"t.source", $"t.accepted_at"));
@@ -61,11 +61,9 @@ public sealed class LedgerQueries(
                 .. await database.Query<LedgerStep>(
                     $"""
                     select d.day, m.id as member, m.name, d.step
-                    from membership s join development_step d on d.member = s.member join member m on m.id = s.member
-                    where s.node in ({own}) and s.kind = 'Home' and d.day {inYear} and d.step <> 'Recorded'
-                        and (s.until is null or s.until > d.at) and {WasOwn($"s.node", $"d.at")}
-                        and not exists (select 1 from membership e where e.member = s.member and e.kind = 'Home'
-                            and e.since < s.since and e.until > d.at)
+                    from development_step d join member m on m.id = d.member
+                    where d.member in ({RosterAsItWas.EverOn(own)}) and d.day {inYear} and d.step <> 'Recorded'
+                        and {WasOwn(RosterAsItWas.NodeOf($"m", $"d.at"), $"d.at")}
                     order by d.day, m.name, d.version
                     """
                 ),

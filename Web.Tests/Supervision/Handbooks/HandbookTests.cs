@@ -11,7 +11,7 @@ namespace Web.Tests.Supervision;
 
 /// <summary>支部工作手册. It has its own hub, because it changes the tree.</summary>
 [Trait("Database", "Both")]
-public sealed class HandbookTests(HubServer hub) : IClassFixture<HubServer>
+public sealed partial class HandbookTests(HubServer hub) : IClassFixture<HubServer>
 {
     private static readonly Person Above = Tenant.OfficerAbove;
 
@@ -48,7 +48,7 @@ public sealed class HandbookTests(HubServer hub) : IClassFixture<HubServer>
         Assert.DoesNotContain(gaps, static it => it.EndsWith("branchCommittee", StringComparison.Ordinal));
 
         Assert.Equal(
-            "支部委员会 党小组 党员名册 党员变动 党员大会记录 支委会记录 党小组会记录 党课记录 主题党日记录 组织生活会记录 出勤情况 学习时数 发展党员 民主评议 党费收缴",
+            "支部委员会 党小组 党员名册 党员变动 党员大会记录 支委会记录 党小组会记录 党课记录 主题党日记录 组织生活会记录 出勤情况 学习时数 发展党员 民主评议 党费收缴 任务完成情况",
             string.Join(' ', book.Styled("Heading1").Select(static it => it.Split('、')[1]))
         );
         Assert.Equal(book.Styled("Heading1"), book.Styled("TOC1"));
@@ -66,7 +66,9 @@ public sealed class HandbookTests(HubServer hub) : IClassFixture<HubServer>
         static string Words(JsonElement gap) =>
             string.Join(
                 ' ',
-                gap.EnumerateObject().Where(static it => it.Name != "topic").Select(static it => $"{it.Value}")
+                gap.EnumerateObject()
+                    .Where(static it => it.Name is not ("topic" or "duty"))
+                    .Select(static it => $"{it.Value}")
             );
     }
 
@@ -183,6 +185,10 @@ public sealed class HandbookTests(HubServer hub) : IClassFixture<HubServer>
         var database = hub.Services.GetRequiredService<HubDatabase>();
         await database.Execute(
             $"insert into dues_month (member, month, node, fen, policy, due, paid) values ({chair.Id}, {month.First}, {chair.Node}, 100, 0, {month.Last}, 0)"
+        );
+        await hub.Services.GetRequiredService<Grains.Supervision.DutyBooks>().Settle(chair.Node);
+        await database.Execute(
+            $"update node set created_at = {last.Begins(new HubCalendar())} where id = {chair.Node}"
         );
         await database.Execute(
             $"""

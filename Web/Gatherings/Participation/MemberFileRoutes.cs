@@ -43,6 +43,9 @@ public sealed record MemberFileView(
 {
     /// <summary>Of somebody in a group: the id of the group's branch.</summary>
     public string? Branch { get; init; }
+
+    /// <summary>The day of coming to the branch in which they were entered, where it is known.</summary>
+    public DateOnly? ArrivedOn { get; init; }
 }
 
 public sealed class MemberFiles(
@@ -50,6 +53,7 @@ public sealed class MemberFiles(
     MemberQueries members,
     Identities identities,
     InboxService inbox,
+    TreePast past,
     YearAttendance attendance,
     WithheldNames names,
     Looks looks,
@@ -92,6 +96,7 @@ public sealed class MemberFiles(
         )
         {
             Branch = home.Kind == NodeKind.Group ? home.Parent : null,
+            ArrivedOn = await past.ArrivalOf(id, cancellation),
         };
     }
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Grains.Elections;
 using Grains.Study;
+using Grains.Supervision;
 using Web.Core;
 
 namespace Web.Supervision;
@@ -35,12 +36,16 @@ internal sealed class FigureChapters(WordWriter word, Handbook book)
                 "逾期人数只计已过交纳期限的。为了不泄露个人交纳数，“约”表示金额分批计入并取整，“—”表示没有可列出的金额；准确数额见财务的党费收缴登记表。"
             );
         }
+
+        word.Chapter("任务完成情况", onNewPage: false);
+        Duties();
     }
 
     // The branch's page names the hours only of those who are below their target.
-    private static string Of(YearHours year) =>
+    private static string Of(YearHours year, bool isUnseen) =>
         year.Target is not { } target ? "不设目标"
         : year.Hours >= target ? "已达到"
+        : isUnseen && year.Hours == 0 ? "未记录"
         : year.Hours.ToString("0.#", CultureInfo.InvariantCulture);
 
     private static string Of(Grade? grade) =>
@@ -60,7 +65,7 @@ internal sealed class FigureChapters(WordWriter word, Handbook book)
         string[][] rows =
         [
             .. book
-                .Roster.Where(it => book.Attendance.ContainsKey(it.Member))
+                .Everybody.Where(it => book.Attendance.ContainsKey(it.Member))
                 .Select(it => (Name: NameOf(it.Member, it.Name), Marks: book.Attendance[it.Member]))
                 .Select(
                     static (it, at) =>
@@ -103,7 +108,7 @@ internal sealed class FigureChapters(WordWriter word, Handbook book)
                             $"{year.Year}",
                             NameOf(it.Member, it.Name),
                             $"{year.People[it.Member].Target}",
-                            Of(year.People[it.Member]),
+                            Of(year.People[it.Member], book.SeenFrom?.Year >= year.Year),
                         }
                     )
             ),
@@ -155,6 +160,37 @@ internal sealed class FigureChapters(WordWriter word, Handbook book)
             );
         }
     }
+
+    private void Duties() =>
+        word.TableOr(
+            "这段时间没有到期的任务。",
+            [new("任务", 22), new("已完成", 11), new("应完成", 11), new("其余各期", 56, IsText: true)],
+            [
+                .. book
+                    .Ledgers.SelectMany(static it => it.Duties)
+                    .GroupBy(static it => it.Zh)
+                    .Select(static duty =>
+                        new[]
+                        {
+                            duty.Key,
+                            $"{duty.Count(static it => it.State == DutyState.Done)}",
+                            duty.Count(static it => it.State != DutyState.Unmeasured) is > 0 and var owed
+                                ? $"{owed}"
+                                : "—",
+                            NotDone(duty),
+                        }
+                    ),
+            ]
+        );
+
+    private static string NotDone(IEnumerable<LedgerDuty> periods) =>
+        string.Join(
+            '；',
+            periods
+                .Where(static it => it.State != DutyState.Done)
+                .GroupBy(static it => it.State, static it => it.Period)
+                .Select(static alike => $"{LedgerWords.Of(alike.Key)}：{string.Join('、', alike)}")
+        );
 
     private void Dues() =>
         word.TableOr(

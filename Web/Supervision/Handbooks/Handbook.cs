@@ -34,6 +34,18 @@ internal sealed record Handbook(
 
     public bool HasDues { get; init; }
 
+    /// <summary>The day on which Hub got the branch, if the span began before it.</summary>
+    public DateOnly? SeenFrom { get; init; }
+
+    /// <summary>The roster, and then those who left in the span.</summary>
+    public IEnumerable<(string Member, string Name)> Everybody =>
+        Roster
+            .Select(static it => (it.Member, it.Name))
+            .Concat(Changes.Select(static it => (it.Member, it.Name)))
+            .Concat(Ledgers.SelectMany(static it => it.Transfers).Select(static it => (it.Member, it.Name)))
+            .Where(static it => it.Member.Length > 0)
+            .DistinctBy(static it => it.Member);
+
     public string Title => TitleOf(Span);
 
     public static string TitleOf(HandbookSpan span) =>

@@ -18,7 +18,11 @@ public sealed record HandbookView(
     int Backfilled,
     HandbookGap[] Gaps,
     int? Branches
-);
+)
+{
+    /// <summary>The names of organisations that stood below it in the span and stand elsewhere now. Their books went with them.</summary>
+    public IReadOnlyList<string>? MovedAway { get; init; }
+}
 
 /// <summary>Says what is missing before a handbook is made.</summary>
 public sealed class HandbookCheck(HandbookReader reader, HandbookGaps gaps, HandbookJobs jobs, HubCalendar calendar)
@@ -34,7 +38,11 @@ public sealed class HandbookCheck(HandbookReader reader, HandbookGaps gaps, Hand
         var view = new HandbookView(place.Node.Id, place.Node.Name, span.From, span.To, 0, 0, [], null);
         if (!HandbookReader.IsBranch(place.Node))
         {
-            return view with { Branches = (await jobs.BranchesBelow(place.Node, HandbookJobs.BranchesMost + 1)).Count };
+            return view with
+            {
+                Branches = (await jobs.BranchesBelow(place.Node, span)).Count,
+                MovedAway = await jobs.MovedAway(place.Node, span),
+            };
         }
 
         var book = await reader.Outline(caller, place, span, cancellation);
@@ -59,15 +67,8 @@ public sealed class HandbookCheck(HandbookReader reader, HandbookGaps gaps, Hand
         [
             committee.Exists(static it => it.Role == Role.Secretary) ? null : new(HandbookGapKind.Secretary),
             .. book.Meetings.Where(static it => it.IsOwn && !it.IsPrinted).Select(GapOf),
-            .. await gaps.OfMeetings(
-                book.Branch,
-                book.Span,
-                committee.DistinctBy(static it => it.Member).Count() >= GatheringTypes.SmallestCommittee,
-                book.Roster.Any(static it => it.Group.Length > 0)
-            ),
-            .. book
-                .Span.Years.Where(year => LacksEvaluation(book, year))
-                .Select(static year => new HandbookGap(HandbookGapKind.Evaluation) { Period = year.Id }),
+            .. await RosterGaps(book),
+            .. book.Ledgers.SelectMany(gaps.OfDuties),
             .. book
                 .Ledgers.SelectMany(static it => it.Dues)
                 .Where(static it => it.Settled < it.Members)
@@ -89,9 +90,14 @@ public sealed class HandbookCheck(HandbookReader reader, HandbookGaps gaps, Hand
             Topic = meeting.Line.Topic,
         };
 
-    private bool LacksEvaluation(Handbook book, Period year) =>
-        book.Evaluations is { } done
-        && book.Span.Holds(year.Last)
-        && year.First <= calendar.DateOf(book.AsOf)
-        && !done.Any(it => it.Evaluation.Year == year.First.Year && it.Evaluation.Stage >= EvaluationStage.Review);
+    private async Task<List<HandbookGap?>> RosterGaps(Handbook book)
+    {
+        var found = new List<HandbookGap?>();
+        foreach (var meeting in book.Meetings.Where(static it => it is { Line.EnteredLate: true, Entrance: not null }))
+        {
+            found.Add(await gaps.OfRoster(meeting.Entrance!.Gathering.Charter));
+        }
+
+        return found;
+    }
 }

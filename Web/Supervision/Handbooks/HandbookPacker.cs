@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.IO.Compression;
+using System.Text;
 using Grains.Organisation;
 using Grains.Supervision;
 using Microsoft.Extensions.Hosting;
@@ -43,7 +44,7 @@ public sealed class HandbookPacker(
         HandbookSpan span
     )
     {
-        var branches = await jobs.BranchesBelow(node, HandbookJobs.BranchesMost + 1);
+        var branches = await jobs.BranchesBelow(node, span);
         var outcome = await jobs.Start(by, node, request, span, branches.Count);
         if (outcome.Refusal is not null || await jobs.Of(by, node.Id) is not { } job)
         {
@@ -155,6 +156,17 @@ public sealed class HandbookPacker(
                 entry.LastWriteTime = clock.Now().ToOffset(calendar.Offset);
                 await using var content = await entry.OpenAsync(stopping);
                 await content.WriteAsync(book, stopping);
+            }
+
+            if (await jobs.MovedAway(node, span) is { Count: > 0 } away)
+            {
+                await using var note = new StreamWriter(
+                    await zip.CreateEntry("未收入的组织.txt").OpenAsync(stopping),
+                    Encoding.UTF8
+                );
+                await note.WriteAsync(
+                    $"下列组织已划转，工作手册请向其现在的上级索取：\r\n{string.Join("\r\n", away)}\r\n"
+                );
             }
         }
 

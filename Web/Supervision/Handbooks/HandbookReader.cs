@@ -49,7 +49,7 @@ public sealed class HandbookReader(
     )
     {
         var (branch, by) = place;
-        var (at, parts) = (await people.MomentOf(branch, span), await switches.Recent(cancellation));
+        var (at, parts) = (people.MomentOf(branch, span), await switches.Recent(cancellation));
         var (roster, changes) = (await people.Roster(branch, at), await people.Changes(branch, span));
         // Posts that are over are shown only to those who keep the files.
         var posts = (await people.Posts(branch, span, at)).Where(it =>
@@ -78,7 +78,6 @@ public sealed class HandbookReader(
             calendar.DateOf(at),
             [
                 .. roster
-                    .Where(it => at < span.Ends(calendar) || !(it.JoinedOn > span.To))
                     .Select(it => Shown(it, by, withheld.Contains(it.Member)))
                     .OrderBy(static it => it.Name.Length == 0)
                     .ThenBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal),
@@ -91,6 +90,7 @@ public sealed class HandbookReader(
         {
             Evaluations = parts.IsOn(OptionalPart.Elections) ? await Evaluations(caller, branch, span) : null,
             Hours = parts.IsOn(OptionalPart.Study) ? [] : null,
+            SeenFrom = await people.SeenFrom(branch, span),
             HasDues = parts.IsOn(OptionalPart.Dues),
         };
     }
@@ -103,7 +103,7 @@ public sealed class HandbookReader(
     )
     {
         var book = await Outline(caller, place, span, cancellation);
-        var named = book.Roster.Where(static it => it.Name.Length > 0).ToList();
+        var named = book.Everybody.Where(static it => it.Name.Length > 0).ToList();
         var (meetings, left) = (new List<HandbookMeeting>(), PhotosMost);
         foreach (var meeting in book.Meetings)
         {
@@ -122,7 +122,7 @@ public sealed class HandbookReader(
         return book with
         {
             Meetings = [.. meetings],
-            Namesakes = await namesakes.Among(named.Select(static it => (it.Member, it.Name)), cancellation),
+            Namesakes = await namesakes.Among(named, cancellation),
             Attendance = await Attendance(book, cancellation),
             Hours =
                 book.Hours is null || !BranchHours.ShowsNames(caller, book.Branch.Id)
@@ -166,7 +166,7 @@ public sealed class HandbookReader(
 
     private async Task<Dictionary<string, MarkCounts>> Attendance(Handbook book, CancellationToken cancellation)
     {
-        string[] members = [.. book.Roster.Select(static it => it.Member)];
+        string[] members = [.. book.Everybody.Select(static it => it.Member)];
         var marks = new List<(string Member, MarkedMeeting Mark)>();
         foreach (var year in book.Span.Years)
         {

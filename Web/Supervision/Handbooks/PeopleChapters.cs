@@ -23,18 +23,6 @@ internal sealed class PeopleChapters(WordWriter word, Handbook book, HubCalendar
         Changes();
     }
 
-    private static string Of(EndReason why) =>
-        why switch
-        {
-            EndReason.TransferredOut => "转出",
-            EndReason.Deceased => "去世",
-            EndReason.Resigned => "退党",
-            EndReason.StruckOff => "除名",
-            EndReason.Expelled => "开除党籍",
-            EndReason.Suspended => "停止党籍",
-            _ => "离开",
-        };
-
     private void Committee()
     {
         // A post that came with the roster has no start but the day of the import.
@@ -83,7 +71,7 @@ internal sealed class PeopleChapters(WordWriter word, Handbook book, HubCalendar
                 ),
         ];
         word.TableOr(
-            "没有划分党小组。",
+            "没有登记党小组。",
             [new("党小组", 20), new("组长", 15), new("人数", 9), new("成员", 56, IsText: true)],
             rows
         );
@@ -100,8 +88,8 @@ internal sealed class PeopleChapters(WordWriter word, Handbook book, HubCalendar
         word.Text(
             WordStyle.Note,
             (
-                book.RosterDay > book.Span.To
-                    ? $"据{WordText.Date(book.RosterDay)}的名册，不含{WordText.Date(book.Span.To)}以后入党的"
+                book.SeenFrom is { } seen && seen > book.RosterDay
+                    ? $"{WordText.Date(book.RosterDay)}的名册未记录，据{WordText.Date(seen)}的名册和已登记的入党、转入、离开日期推算"
                     : $"截至{WordText.Date(book.RosterDay)}"
             )
                 + $"，共{book.Roster.Length}人"
@@ -140,17 +128,21 @@ internal sealed class PeopleChapters(WordWriter word, Handbook book, HubCalendar
                     }
                 )
                 .Concat(
-                    book.Changes.Select(it =>
-                        new[]
-                        {
-                            it.Day.InFigures(),
-                            NameOf(book, it.Member, it.Name),
-                            it.Why is { } why ? Of(why) : "录入名册",
-                        }
-                    )
+                    book.Changes.Select(it => new[] { it.Day.InFigures(), NameOf(book, it.Member, it.Name), it.What })
                 )
                 .OrderBy(static it => it[0], StringComparer.Ordinal),
         ];
-        word.TableOr("这段时间没有变动。", [new("日期", 20), new("姓名", 25), new("变动", 55, IsText: true)], rows);
+        var unseen = book.SeenFrom is { } seen
+            ? $"{WordText.Date(seen)}启用系统，此前的变动除已补登的以外未记录。"
+            : null;
+        word.TableOr(
+            unseen ?? "这段时间没有变动。",
+            [new("日期", 20), new("姓名", 25), new("变动", 55, IsText: true)],
+            rows
+        );
+        if (unseen is not null && rows.Length > 0)
+        {
+            word.Text(WordStyle.Note, unseen);
+        }
     }
 }

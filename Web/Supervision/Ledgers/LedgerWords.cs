@@ -20,4 +20,15 @@ internal static class LedgerWords
             DevelopmentStep.SteppedBack => "退回上一阶段",
             _ => "终止",
         };
+
+    public static string Of(DutyState state) =>
+        state switch
+        {
+            DutyState.Done => "已完成",
+            DutyState.ToSign => "待签署",
+            DutyState.Missed => "未完成",
+            DutyState.Unmeasured => "暂不统计",
+            DutyState.Unrecorded => "未记录",
+            _ => "未到期",
+        };
 }

@@ -38,7 +38,7 @@ internal sealed class LedgerWorkbook(YearLedger ledger, HubCalendar calendar)
                     {
                         it.Zh,
                         it.Period,
-                        NameOf(it.State),
+                        LedgerWords.Of(it.State),
                         it.Needs > 0 ? it.Have : "",
                         it.Needs > 0 ? it.Needs : "",
                         it.At is { } at ? Day(at) : "",
@@ -135,16 +135,6 @@ internal sealed class LedgerWorkbook(YearLedger ledger, HubCalendar calendar)
     private string Day(DateTimeOffset at) => Day(calendar.DateOf(at));
 
     private static string Day(DateOnly day) => day.ToString("O", CultureInfo.InvariantCulture);
-
-    private static string NameOf(DutyState state) =>
-        state switch
-        {
-            DutyState.Done => "已完成",
-            DutyState.ToSign => "待签署",
-            DutyState.Missed => "未完成",
-            DutyState.Unmeasured => "暂不统计",
-            _ => "未到期",
-        };
 
     private static string NameOf(MissedReason? reason) =>
         reason switch

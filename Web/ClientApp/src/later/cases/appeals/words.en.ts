@@ -51,6 +51,7 @@ const words: typeof zh = {
       name: 'name',
       phone: 'phone',
       joined: 'day of joining',
+      arrived: 'day of arrival',
       department: 'department',
       staffNumber: 'staff number',
       category: 'category',

@@ -47,6 +47,7 @@ export default {
       name: '姓名',
       phone: '手机号',
       joined: '入党日期',
+      arrived: '转入日期',
       department: '部门',
       staffNumber: '工号',
       category: '身份类别',

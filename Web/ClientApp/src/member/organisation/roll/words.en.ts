@@ -13,6 +13,7 @@ const words: typeof zh = {
     name: 'Name',
     phone: 'Phone',
     joined: 'Day of joining',
+    arrived: 'Day of arrival',
     department: 'Department',
     staffNumber: 'Staff number',
     category: 'Category',

@@ -28,13 +28,14 @@ const valuesOf = (file: MemberFileView) => ({
   name: file.person.name,
   phone: file.phone ?? '',
   joined: file.joinedOn ?? '',
+  arrived: file.arrivedOn ?? '',
   department: file.department ?? '',
   category: file.person.category,
   relation: file.person.relation,
 })
 const edit = useEdit(
   {
-    ...fieldsUnder('roll.kinds', ['name', 'phone', 'joined', 'department']),
+    ...fieldsUnder('roll.kinds', ['name', 'phone', 'joined', 'arrived', 'department']),
     category: ['roll.kinds.category', (it: string) => term('category', it)],
     relation: ['roll.kinds.relation', (it: string) => term('relation', it)],
   },
@@ -89,6 +90,11 @@ const save = () =>
     <label class="field">
       <span>{{ t('roll.kinds.joined') }}</span>
       <input v-model="typed.joined" class="input" type="date" :max="today()" data-testid="edit-joined" />
+    </label>
+    <label class="field">
+      <span>{{ t('roll.kinds.arrived') }}</span>
+      <input v-model="typed.arrived" class="input" type="date" :max="today()" data-testid="edit-arrived" />
+      <small class="small quiet">{{ t('members.edit.arrived') }}</small>
     </label>
     <TextField
       v-model="typed.department"

@@ -87,6 +87,10 @@ async function edited(result?: RosterOutcome) {
           <dt>{{ t('members.joined') }}</dt>
           <dd data-testid="file-joined">{{ file.joinedOn ? date(file.joinedOn) : t('members.unknown') }}</dd>
         </div>
+        <div v-if="file.arrivedOn">
+          <dt>{{ t('roll.kinds.arrived') }}</dt>
+          <dd data-testid="file-arrived">{{ date(file.arrivedOn) }}</dd>
+        </div>
         <div v-if="file.department" data-testid="department">
           <dt>{{ t('members.department') }}</dt>
           <dd>{{ file.department }}</dd>

@@ -24,6 +24,7 @@ const words: typeof zh = {
   edit: {
     open: 'Change',
     title: 'Change {name}’s file',
+    arrived: 'When they came to this branch, if known. Earlier meetings that are entered do not expect them.',
     phoneInUse: 'The account is in use, so the member or a second officer confirms the new number.',
     standing: 'Category and relation',
     votes:
@@ -89,6 +90,7 @@ const words: typeof zh = {
       tookPart: 'has signed in, attended or paid',
       changed: 'changed since',
       needsConfirmation: 'needs confirmation',
+      listedAgain: 'also in a later import',
     },
   },
   changes: {

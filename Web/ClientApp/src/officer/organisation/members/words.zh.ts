@@ -22,6 +22,7 @@ export default {
   edit: {
     open: '修改',
     title: '修改{name}的资料',
+    arrived: '到本支部的那一天，可以不填。补录此前的会议时，不算应到。',
     phoneInUse: '账号在用，新号码要由本人或另一位委员确认。',
     standing: '类别和组织关系',
     votes: '这关系到表决权，可能要由上级确认。正在进行的会议不受影响。',
@@ -81,7 +82,12 @@ export default {
     nodes: '这次导入建立的 {n} 个组织，没有人留下的随之撤销建制。',
     enterprises: '导入的 {n} 家企业保留，请在“企业”里处理。',
     decide: '下面的人先保留。勾选后一并删除，可能要经另一人确认。',
-    stays: { tookPart: '已登录、到会或交过党费', changed: '导入后改过资料', needsConfirmation: '须经确认' },
+    stays: {
+      tookPart: '已登录、到会或交过党费',
+      changed: '导入后改过资料',
+      needsConfirmation: '须经确认',
+      listedAgain: '后来导入的名册里也有',
+    },
   },
   changes: {
     waiting: '等你确认',

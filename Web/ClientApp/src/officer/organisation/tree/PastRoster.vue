@@ -50,7 +50,8 @@ const {
         <li v-for="(it, at) in inRosterOrder(members, !!next)" :key="it.member || at" class="spread">
           <span :class="{ quiet: !it.name }">{{ it.name || t('common.withheld') }}</span>
           <span class="small quiet right"
-            >{{ it.nodeName }} · {{ t('tree.past.since', { t: date(it.since) }) }}</span
+            >{{ it.nodeName }} ·
+            {{ t(it.assumed ? 'tree.past.assumed' : 'tree.past.since', { t: date(it.since) }) }}</span
           >
         </li>
       </ul>

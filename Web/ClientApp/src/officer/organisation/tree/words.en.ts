@@ -110,6 +110,7 @@ const words: typeof zh = {
     show: 'Show',
     none: 'Nobody on that day.',
     since: 'since {t}',
+    assumed: 'inferred from the roster of {t}',
   },
   kindLine: 'Its members, nodes and posts stay, and have to fit the new kind.',
   restore: {

@@ -106,6 +106,7 @@ export default {
     show: '查看',
     none: '当天没有党员。',
     since: '{t} 起',
+    assumed: '据 {t} 的名册推算',
   },
   kindLine: '党员、下级和职务都不变，须适合新的类别。',
   restore: {

@@ -6,7 +6,7 @@ import { useFormat } from '@/shared/format/useFormat'
 
 /** What a handbook would lack, each line with the way to mend it. */
 const props = defineProps<{ view: HandbookView; most?: number }>()
-const { t, term, count } = useFormat()
+const { t, say, term, count } = useFormat()
 const lines = computed(() => props.view.gaps.slice(0, props.most))
 
 /** 2026-06, 2026-Q2, 2026-H1 or 2026. */
@@ -21,12 +21,17 @@ function partsOf(period = '') {
   }
 }
 
-function wordsOf({ kind, period, type, topic, count: people }: HandbookGap): string {
+function wordsOf({ kind, period, type, topic, duty, count: people }: HandbookGap): string {
   const { year, n, months } = partsOf(period)
   return t(`handbook.gaps.${kind}`, {
     period: period ? t(`handbook.period.${months}`, { year, n }) : '',
     type: type ? term('type', type) : '',
     topic,
+    duty: duty && say(duty),
+    state:
+      kind === 'duty' && duty
+        ? t(`handbook.states.${duty.state}`) + (duty.have ? ` ${duty.have}/${duty.needs}` : '')
+        : '',
     n: count(people ?? 0),
   })
 }
@@ -38,6 +43,8 @@ function linkOf({ kind, period, type, gathering }: HandbookGap): string | undefi
     meeting: `/org/late-entry?node=${node}&type=${type}&month=${month}`,
     unsigned: `/minutes/${gathering}`,
     closed: undefined,
+    roster: `/minutes/${gathering}`,
+    duty: `/org/year/${node}?year=${partsOf(period).year}`,
     secretary: `/org/offices?node=${node}`,
     joined: `/org/members?node=${node}`,
     evaluation: `/org/elections?node=${node}`,

@@ -32,6 +32,9 @@ onUnmounted(() => clearTimeout(timer))
   <section class="card stack" data-testid="handbook-pack" :data-state="job?.state">
     <h2>{{ t('handbook.pack.title', { n: count(view.branches ?? 0) }) }}</h2>
     <p class="quiet">{{ t(view.branches ? 'handbook.pack.how' : 'handbook.pack.none') }}</p>
+    <p v-if="view.movedAway?.length">
+      {{ t('handbook.pack.movedAway', { names: view.movedAway.join('、') }) }}
+    </p>
     <template v-if="job">
       <p role="status">
         {{

@@ -22,7 +22,11 @@ const words: typeof zh = {
     joined: 'Members without a day of joining: {n}',
     evaluation: 'No result of an evaluation for {period}',
     dues: 'Overdue for {period}: {n}',
+    duty: '{duty}, {period}: {state}',
+    roster:
+      'The people expected at the {type} “{topic}” differ from that day’s roster by {n}. If the record is wrong, void it and enter it again',
   },
+  states: { open: 'not done yet', missed: 'missed', unrecorded: 'not recorded' },
   mend: {
     meeting: 'Enter',
     unsigned: 'Open',
@@ -30,11 +34,14 @@ const words: typeof zh = {
     joined: 'Fill in',
     evaluation: 'Evaluate',
     dues: 'Collect',
+    duty: 'Open',
+    roster: 'Check',
   },
   pack: {
     title: 'Handbooks of the branches: {n}',
     how: 'One Word file for each branch, in one zip. It holds only what you can read on the pages.',
     none: 'There is no branch below yet.',
+    movedAway: 'These have moved, and their handbooks are with the level now above them: {names}',
     start: 'Pack them',
     again: 'Pack again',
     stop: 'Stop',

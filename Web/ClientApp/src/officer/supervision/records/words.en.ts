@@ -137,6 +137,7 @@ const words: typeof zh = {
       done: 'Done',
       missed: 'Missed',
       unmeasured: 'Not measured',
+      unrecorded: 'Not recorded',
     },
     which: '{state}: {periods}',
     reason: ' ({reason})',

@@ -130,6 +130,7 @@ export default {
       done: '已完成',
       missed: '未完成',
       unmeasured: '暂不统计',
+      unrecorded: '未记录',
     },
     which: '{state}：{periods}',
     reason: '（{reason}）',

@@ -12,7 +12,7 @@ import { usePaged } from '@/shared/reading/usePaged'
 
 /** The branches below, in the order of the tree. No column sorts. */
 const props = defineProps<{ node: string; year: number }>()
-const { t, dayClock } = useFormat()
+const { t, date, dayClock } = useFormat()
 const isPast = String(props.year) < periodOf('year')
 const help = ref(false)
 // Whoever has read on keeps their place when something changes.
@@ -69,6 +69,12 @@ useNotice(['duties'], load)
                   }}</RouterLink>
                   <span v-if="it.missed" class="tag">{{
                     t(`year.branches.${isPast ? 'missedThen' : 'missed'}`, { n: it.missed })
+                  }}</span>
+                  <span v-if="it.unrecorded" class="tag">{{
+                    t('year.branches.unrecorded', { n: it.unrecorded })
+                  }}</span>
+                  <span v-if="it.endedAt" class="tag">{{
+                    t('year.branches.ended', { day: date(it.endedAt) })
                   }}</span>
                   <RouterLink v-for="(to, gap) in gapsOf(it)" :key="gap" class="link small" :to="to!">{{
                     t(`year.branches.${gap}`)

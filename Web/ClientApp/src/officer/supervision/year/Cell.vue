@@ -3,13 +3,18 @@ import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
 import type { DutyCell, DutyRow, DutyYear } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
-import { factOf, pageOf } from './cells'
+import { factOf, lateEntryOf, pageOf } from './cells'
 
 /** One duty in one period. It opens its fact, or the next step where there is none yet. */
 const props = defineProps<{ year: DutyYear; row: DutyRow; cell: DutyCell }>()
 const emit = defineEmits<{ plan: []; explain: [] }>()
 const { t, say, yearMonth, date } = useFormat()
-const counted = computed(() => props.cell.needs > 0 && props.cell.state !== 'notOwed')
+const counted = computed(
+  () =>
+    props.cell.needs > 0 &&
+    props.cell.state !== 'notOwed' &&
+    (props.cell.state !== 'unrecorded' || props.cell.have > 0),
+)
 const word = computed(() => {
   const { state, daysLeft, runs } = props.cell
   // As on the desk, today is not counted.
@@ -19,10 +24,12 @@ const word = computed(() => {
 const action = computed(() => {
   const { year, row, cell } = props
   if (cell.state === 'missed') return { is: 'button', type: 'button', onClick: () => emit('explain') }
-  if (cell.state === 'open' && cell.runs && row.kind && year.keepsFiles)
+  const isToDo = cell.state === 'open' || cell.state === 'unrecorded'
+  if (isToDo && cell.runs && row.kind && year.keepsFiles)
     return { is: 'button', type: 'button', onClick: () => emit('plan') }
-  const isOpen = cell.runs && year.keepsFiles && (cell.state === 'open' || cell.state === 'done')
-  const to = factOf(row, cell) ?? (isOpen ? pageOf(year.node, row.id) : undefined)
+  const isOpen = cell.runs && year.keepsFiles && (isToDo || cell.state === 'done')
+  const entry = cell.state === 'unrecorded' ? lateEntryOf(year, row, cell) : undefined
+  const to = entry ?? factOf(row, cell) ?? (isOpen ? pageOf(year.node, row.id) : undefined)
   return to ? { is: RouterLink, to } : { is: 'div' }
 })
 const backfilled = computed(() => {
@@ -89,6 +96,9 @@ button.cell {
 }
 .planned {
   border-style: dashed;
+}
+.unrecorded {
+  border: 1px dotted var(--edge);
 }
 .missed {
   background: var(--sunken);

@@ -1,20 +1,20 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { DutyCell, DutyRow, DutyYear, MissedReason } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
-import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { useCommand } from '@/shared/forms/useCommand'
-import { serverNow } from '@/shared/live/clock'
 import AmendButton from '@/shared/pages/AmendButton.vue'
+import { lateEntryOf } from './cells'
 
 /** A missed duty stays missed. It takes a reason, or a gathering that was held without the hub. */
 const props = defineProps<{ year: DutyYear; row: DutyRow; cell: DutyCell; reload: () => Promise<void> }>()
 const emit = defineEmits<{ close: [] }>()
 const REASONS: MissedReason[] = ['busy', 'away', 'noOfficer', 'tooFew', 'overlooked']
 const { t, say, date } = useFormat()
+const entry = computed(() => lateEntryOf(props.year, props.row, props.cell))
 const reason = ref<MissedReason>('busy')
 const { refusal, submit } = useCommand(async () => {
   const asked = { duty: props.row.id, period: props.cell.period, reason: reason.value }
@@ -61,15 +61,7 @@ function give(it: MissedReason) {
       />
     </div>
     <RefusalNote :refusal="refusal" />
-    <RouterLink
-      v-if="row.kind && year.acts && year.year >= Number(toField(serverNow()).slice(0, 4)) - 1"
-      class="link"
-      :to="{
-        path: '/org/late-entry',
-        query: { node: year.node, type: row.kind, month: cell.first.slice(0, 7) },
-      }"
-      >{{ t('year.missed.enter') }}</RouterLink
-    >
+    <RouterLink v-if="entry" class="link" :to="entry">{{ t('year.missed.enter') }}</RouterLink>
     <button type="button" class="button wide" @click="emit('close')">{{ t('act.dismiss') }}</button>
   </Sheet>
 </template>

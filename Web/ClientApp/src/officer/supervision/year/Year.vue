@@ -40,6 +40,9 @@ const years = computed(() => {
   const last = new Date(asOf + 8 * 3_600_000).getUTCFullYear()
   return Array.from({ length: last - firstYear + 1 }, (_, back) => last - back)
 })
+const unrecorded = computed(
+  () => data.value?.rows.flatMap((it) => it.cells).filter((it) => it.state === 'unrecorded').length,
+)
 const planning = ref<string>()
 const explaining = ref<[duty: string, period: string]>()
 const planned = computed(() => data.value?.rows.find((it) => it.id === planning.value))
@@ -126,6 +129,9 @@ useEvent('news', load)
           >{{ t(`year.links.${word}`) }}</RouterLink
         >
       </nav>
+      <p v-if="unrecorded" class="small quiet" data-testid="unrecorded">
+        {{ t('year.unrecorded', { n: unrecorded }) }}
+      </p>
       <Duties
         v-if="data.rows.length"
         :year="data"

@@ -9,6 +9,8 @@ export default {
   of: '{n} of {all}',
   backfilled: 'Backfill',
   backfilledBy: 'Backfilled by {name} on {day}',
+  unrecorded:
+    'Not recorded: {n}. Their periods began before Hub had the branch, so they are not missed. Meetings that were held can be entered.',
   lastDay: 'Last day',
   daysLeft: '{n} d left',
   state: {
@@ -19,6 +21,7 @@ export default {
     missed: 'Missed',
     notOwed: 'Not owed',
     unmeasured: 'No data',
+    unrecorded: 'No record',
   },
   every: {
     month: 'monthly',
@@ -71,6 +74,8 @@ export default {
     branch: 'Branch',
     done: 'Done/owed',
     missed: '{n} missed in 3 months',
+    unrecorded: '{n} not recorded',
+    ended: 'Ended on {day}',
     missedThen: '{n} missed that year',
     leaderless: 'No secretary or deputy',
     idle: 'No valid gathering since last quarter',

@@ -14,7 +14,11 @@ public sealed record PastMember(
     string NodeName,
     [property: JsonIgnore] string Path,
     long Since
-);
+)
+{
+    /// <summary>The day lies before Hub had them, and only their branch's first roster says that they were there.</summary>
+    public bool Assumed { get; init; }
+}
 
 /// <summary>One change of a node, or of one that was merged into it. Times are Unix milliseconds.</summary>
 /// <param name="Own">About the node itself.</param>
@@ -56,27 +60,15 @@ public sealed class TreePast(HubDatabase database) : IFeature
     )
     {
         var node = await database.First<string>(
-            $"""
-            select s.node from membership s
-            where s.member = {member} and s.kind = 'Home' and s.since <= {at} and (s.until is null or s.until > {at})
-            order by s.since desc limit 1
-            """,
+            $"select p.node from ({RosterAsItWas.People($"{member}", at)}) p",
             cancellation
         );
         var line = new List<TreeStep>();
-        // The history of a node has no gaps: the first row that ends later is how it was, and where there is none it is as now.
         while (
             node is not null
             && line.Count < StepsMost
             && await database.First<PastNode>(
-                $"""
-                select h.node as id, h.parent, h.kind, h.name from node_history h where h.node = {node}
-                    and h.until > {at} and h.since <= {at}
-                union all
-                select n.id, n.parent, n.kind, n.name from node n
-                where n.id = {node} and n.created_at <= {at} and n.changed_at <= {at} and (n.dissolved_at is null
-                    or n.dissolved_at > {at})
-                """,
+                $"select p.* from ({TreeAsItWas.Nodes(at)}) p where p.id = {node}",
                 cancellation
             )
                 is { } step
@@ -101,35 +93,19 @@ public sealed class TreePast(HubDatabase database) : IFeature
     ) =>
         database.Query<PastMember>(
             $"""
-            {Subtree(node, at)}
-            select m.id as member, m.name, p.id as node, p.name as node_name, n.path, s.since
-            from below b join place p on p.id = b.id join node n on n.id = b.id join membership s on s.node = b.id
-                join member m on m.id = s.member
-            where s.kind = 'Home' and s.since <= {at} and (s.until is null or s.until > {at}) and m.id > {after ?? ""}
-            order by m.id limit {Paging.Clamp(count)}
+            {TreeAsItWas.Subtree(node, at)}
+            select m.id as member, m.name, p.id as node, p.name as node_name, n.path, m.assumed,
+                (select coalesce(max(case when s.since <= {at} then s.since end), min(s.since)) from membership s
+                    where s.member = m.id and s.node = m.node) as since
+            from (select r.* from ({RosterAsItWas.OnRoster(TreeAsItWas.Below, at)}) r where r.id > {after ?? ""}
+                order by r.id limit {Paging.Clamp(count)}) m
+            join node_then p on p.id = m.node join node n on n.id = m.node order by m.id
             """,
             cancellation
         );
 
-    /// <summary>
-    /// Begins a statement with all nodes as they were at that moment (<c>place</c>), and the ids of the node's subtree
-    /// then (<c>below</c>).
-    /// </summary>
-    internal static Sql Subtree(string node, DateTimeOffset at) =>
-        $"""
-            with recursive place (id, parent, name) as (
-                select h.node, h.parent, h.name from node_history h where h.since <= {at} and h.until > {at}
-                union all
-                select n.id, n.parent, n.name from node n
-                where n.created_at <= {at} and n.changed_at <= {at} and (n.dissolved_at is null
-                    or n.dissolved_at > {at})
-            ),
-            below (id) as (
-                select p.id from place p where p.id = {node}
-                union
-                select p.id from below b join place p on p.parent = b.id
-            )
-            """;
+    public Task<DateOnly?> ArrivalOf(string member, CancellationToken cancellation = default) =>
+        database.First<DateOnly?>($"select arrived_on from member where id = {member}", cancellation);
 
     /// <summary>What happened to a node, newest first, including to those that were merged into it.</summary>
     public Task<IReadOnlyList<NodeChange>> Changes(

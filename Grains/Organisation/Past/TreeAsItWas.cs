@@ -5,6 +5,42 @@ namespace Grains.Organisation;
 /// <summary>Parts of statements that place a past fact in the tree of its own time. A merge takes a branch's groups along.</summary>
 public static class TreeAsItWas
 {
+    /// <summary>
+    /// Selects the <c>id</c>, <c>parent</c>, <c>kind</c> and <c>name</c> of all nodes that had not ended. For a time before a
+    /// node was entered, they are those that it had first.
+    /// </summary>
+    public static Sql Nodes(DateTimeOffset at) =>
+        $"""
+            select h.node as id, h.parent, h.kind, h.name from node_history h where h.until > {at} and not exists (
+                select 1 from node_history e where e.node = h.node and e.until > {at} and e.version < h.version)
+            union all
+            select n.id, n.parent, n.kind, n.name from node n
+            where n.changed_at <= {at} and (n.dissolved_at is null or n.dissolved_at > {at})
+            """;
+
+    /// <summary>Begins a statement with <see cref="Nodes"/> as <c>node_then</c>, and the node's subtree then for <see cref="Below"/>.</summary>
+    public static Sql Subtree(string node, DateTimeOffset at) =>
+        $"""
+            with recursive node_then (id, parent, kind, name) as ({Nodes(at)}), below (id) as (
+                select p.id from node_then p where p.id = {node}
+                union
+                select p.id from below b join node_then p on p.parent = b.id)
+            """;
+
+    /// <summary>Selects the ids of a statement's <see cref="Subtree"/>.</summary>
+    public static Sql Below => $"select id from below";
+
+    /// <summary>Selects these branches and the groups that they had: the columns <c>branch</c> and <c>node</c>.</summary>
+    public static Sql PartsAt(string[] branches, DateTimeOffset at) =>
+        $"""
+            select id as branch, id as node from node where id in {branches} and kind <> 'Committee'
+            union all select p.parent, p.id from ({Nodes(at)}) p where p.parent in {branches} and p.kind = 'Group'
+            """;
+
+    /// <summary>Selects only the ids of <see cref="PartsAt"/>.</summary>
+    public static Sql IdsOfPartsAt(string[] branches, DateTimeOffset at) =>
+        $"select node from ({PartsAt(branches, at)}) own";
+
     /// <summary>The parent that a node had at that moment.</summary>
     /// <param name="node">The name under which the statement knows its row of <c>node</c>.</param>
     public static Sql ParentOf(Sql node, Sql at) =>

@@ -1,0 +1,220 @@
+using System.IO.Compression;
+using System.Net;
+using System.Text.Json;
+using Grains.Core;
+using Microsoft.Extensions.DependencyInjection;
+using Web.Supervision;
+using Web.Tests.Support;
+
+namespace Web.Tests.Supervision;
+
+/// <summary>Last year goes in through files, and has to come out as it was.</summary>
+public sealed partial class HandbookTests
+{
+    /// <summary>Three monthly duties, three quarterly and four yearly ones.</summary>
+    private const int DutiesOfAYear = 52;
+
+    private int LastYear => Today.Year - 1;
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task A_year_invented_from_a_seed_and_entered_through_files_stands_exactly_so_in_pages_workbooks_and_book(
+        int seed
+    )
+    {
+        var secretary = await hub.AddSecretaryAsync();
+        var (year, node) = (new InventedYear(seed, LastYear, secretary.Name), $"/api/nodes/{secretary.Node}");
+        var committee = await Found("generalBranch", Tenant.Root, $"第{seed}厂党总支");
+        var successor = await Found("branch", committee, "联合党支部");
+        await hub.DoAsync(
+            Above,
+            $"/api/org/nodes/{secretary.Node}/move",
+            new { requestId = Moves.Request(), parent = committee }
+        );
+        await Enter(year, secretary);
+
+        await hub.DoAsync(
+            Above,
+            $"/api/org/nodes/{secretary.Node}/merge",
+            new { requestId = Moves.Request(), into = successor }
+        );
+
+        await CompareAttendance(year, node);
+        await CompareDuties(year, node, committee);
+        await CompareLedger(year, node);
+        using var book = await OnlyBookBelow(committee);
+        CompareBook(year, book);
+    }
+
+    private async Task Enter(InventedYear year, Person secretary)
+    {
+        var (node, roster) = ($"/api/nodes/{secretary.Node}", year.Roster($"第{secretary.Serial}支部"));
+        var report = await CheckRoster();
+        await Upload(
+            Above,
+            $"/api/imports?requestId={Moves.Request()}&hash={report.GetProperty("hash")}&tree={report.GetProperty("tree")}",
+            roster
+        );
+        var people = await hub.ReadAsync(secretary, $"{node}/attendance");
+        foreach (var leaver in year.People.Where(static it => it.Left is not null))
+        {
+            string[] members = [people.Each("rows", "member")[Array.IndexOf(people.Each("rows", "name"), leaver.Name)]];
+            await hub.DoAsync(
+                Above,
+                "/api/roster/end",
+                new
+                {
+                    requestId = Moves.Request(),
+                    members,
+                    why = "transferredOut",
+                    day = leaver.Left,
+                }
+            );
+        }
+
+        Assert.Equal(0, (await CheckRoster()).GetProperty("counts").GetProperty("members").GetInt32());
+        var entered = (
+            await Upload(secretary, $"{node}/backfills/import?requestId={Moves.Request()}", year.Ledger)
+        ).Json;
+        await hub.DoAsync(secretary, $"/api/backfills/{entered.GetProperty("batch")}/sign", new { });
+
+        async Task<JsonElement> CheckRoster() =>
+            JsonElement
+                .Parse((await Upload(Above, "/api/imports/check", roster)).Text.Split('\n')[^2])
+                .GetProperty("report");
+    }
+
+    private async Task CompareAttendance(InventedYear year, string node)
+    {
+        var page = await hub.ReadAsync(Above, $"{node}/attendance?year={LastYear}");
+        Assert.Equal(year.Meetings.Select(static it => it.Topic), page.Each("meetings", "topic"));
+        Assert.Equal(
+            year.People.Select(it => $"{it.Name} {year.CountsOf(it)}").Order(),
+            page.GetProperty("rows")
+                .EnumerateArray()
+                .Select(static row =>
+                    $"{row.GetProperty("name")} {Counts([.. row.GetProperty("marks").EnumerateObject().Select(static it => $"{it.Value}")])}"
+                )
+                .Order()
+        );
+        Assert.Equal(
+            year.People.Select(it => $"{it.Name} {year.CountsOf(it)}").Order(),
+            (await Sheet($"{node}/attendance.xlsx", "全年出勤"))
+                .Select(static it => $"{it[0].Split('（')[0]} {it[1]}|{it[2]}|{it[3]}|{it.Count("缺席")}")
+                .Order()
+        );
+
+        static string Counts(string[] marks) =>
+            $"{marks.Length}|{marks.Count("present")}|{marks.Count("excused")}|{marks.Count("absent")}";
+    }
+
+    private async Task CompareDuties(InventedYear year, string node, string committee)
+    {
+        var page = await hub.ReadAsync(Above, $"{node}/duties?year={LastYear}");
+        var table = await hub.ReadAsync(Above, $"/api/nodes/{committee}/duties/branches?year={LastYear}");
+        var check = await hub.ReadAsync(Above, $"{node}/handbook?from={LastYear}-01-01");
+        var cells = (
+            from row in page.GetProperty("rows").EnumerateArray()
+            from cell in row.GetProperty("cells").EnumerateArray()
+            select (
+                State: $"{cell.GetProperty("state")}",
+                Duty: $"{row.GetProperty("id")} {cell.GetProperty("period")}"
+            )
+        ).ToLookup(static it => it.State, static it => it.Duty);
+        var gaps = check
+            .GetProperty("gaps")
+            .EnumerateArray()
+            .Where(static it => $"{it.GetProperty("kind")}" != "joined")
+            .Select(static it =>
+                it.TryGetProperty("duty", out var line)
+                    ? $"{line.GetProperty("duty")} {line.GetProperty("period")}"
+                    : $"{it}"
+            );
+
+        Assert.Equal(year.DutiesDone.Order(), cells["done"].Order());
+        Assert.Equal(DutiesOfAYear - year.DutiesDone.Count(), cells["unrecorded"].Count());
+        Assert.Equal(cells["unrecorded"].Order(), gaps.Order());
+        Assert.Equal(DutiesOfAYear, page.GetProperty("done").GetProperty("denominator").GetInt32());
+        Assert.Equal([$"{page.GetProperty("done")}"], table.Each("items", "duties"));
+    }
+
+    private async Task CompareLedger(InventedYear year, string node)
+    {
+        Assert.Equal(
+            year.Meetings.Select(static it => $"{it.Day:O} {it.Kind} {it.Topic} {it.Present}/{it.Expected.Length}"),
+            (await Sheet($"{node}/ledger.xlsx", "组织生活")).Select(static it =>
+                $"{it[0]} {it[1]} {it[2]} {it[4]}/{it[5]}"
+            )
+        );
+        Assert.Equal(
+            DutiesOfAYear - year.DutiesDone.Count(),
+            (await Sheet($"{node}/ledger.xlsx", "任务")).Count(static it => it[2] == "未记录")
+        );
+    }
+
+    private void CompareBook(InventedYear year, WordFile book)
+    {
+        var (rows, leaver, arrival) = (book.Rows, year.People[3], year.People[4]);
+        Assert.Equal(year.Meetings.Count, book.Styled("Heading2").Length);
+        Assert.All(year.Meetings, it =>
+            Assert.Contains(rows, row =>
+                row.Contains($"|{it.Day:O}|{it.Topic}|{it.Expected.Length}|{it.Present}|", StringComparison.Ordinal)
+            )
+        );
+        Assert.Equal(
+            year.People.Where(it => it.IsThere(new DateOnly(LastYear, 12, 31)))
+                .Select(static it => $"{it.Name} {it.Group}")
+                .Order(),
+            rows.Select(static it => it.Split('|'))
+                .Where(static it => it is [_, _, "正式党员", ..])
+                .Select(static it => $"{it[1].Split('（')[0]} {it[4]}")
+                .Order()
+        );
+        Assert.All(year.People, it =>
+            Assert.Contains(rows, row =>
+                row.Contains(it.Name, StringComparison.Ordinal)
+                && row.Contains($"|{year.CountsOf(it)}|", StringComparison.Ordinal)
+            )
+        );
+        Assert.Contains($"{leaver.Left:O}|{leaver.Name}|转出", rows);
+        Assert.Contains($"{arrival.Arrived:O}|{arrival.Name}|转入", rows);
+        Assert.Contains($"组织生活会|0|1|未记录：{LastYear}", rows);
+        Assert.DoesNotContain("没有变动", book.Text, StringComparison.Ordinal);
+    }
+
+    private async Task<WordFile> OnlyBookBelow(string committee)
+    {
+        var path = $"/api/nodes/{committee}/handbooks";
+        var job = (
+            await hub.DoAsync(Above, path, new { requestId = Moves.Request(), from = $"{LastYear}-01-01" })
+        ).Json;
+        await hub.Services.GetRequiredService<HandbookPacker>().Finished($"{job.GetProperty("id")}");
+        await using var zip = new ZipArchive(new MemoryStream((await hub.GetAsync(Above, $"{path}.zip")).Bytes));
+        await using var entry = await Assert.Single(zip.Entries).OpenAsync();
+        using var bytes = new MemoryStream();
+        await entry.CopyToAsync(bytes);
+        return new WordFile(bytes.ToArray());
+    }
+
+    private async Task<string[][]> Sheet(string workbook, string name)
+    {
+        using var file = TableFile.Open(
+            new MemoryStream((await hub.GetAsync(Above, $"{workbook}?year={LastYear}")).Bytes)
+        );
+        return [.. file.Tables.Single(it => it.Sheet == name).Rows.Skip(1).Select(static it => it.Cells)];
+    }
+
+    private async Task<Reply> Upload(Person by, string path, string table)
+    {
+        using var caller = await hub.CallAsync(by);
+        using var form = new MultipartFormDataContent
+        {
+            { new StringContent("{}"), "choices" },
+            { new StringContent(table), "file", "table.csv" },
+        };
+        return (await caller.SendAsync(new HttpRequestMessage(HttpMethod.Post, path) { Content = form })).Expect(
+            HttpStatusCode.OK
+        );
+    }
+}
