@@ -309,6 +309,7 @@ public static class Rehearsals
                 or "POST /api/study/studios/{id}/remove"
                 or "POST /api/leavers/{id}/keep"
                 or "POST /api/leavers/{id}/unkeep"
+                or "POST /api/leavers/{id}/reading"
                 or "POST /api/unseen/{id}/withdraw-leave"
                 or "POST /api/members/{id}/outreach/withdraw"
                 or "POST /api/members/{id}/branch"

@@ -40,3 +40,10 @@ public sealed class AccountsServer : ICollectionFixture<HubServer>
 {
     public const string Name = "accounts";
 }
+
+/// <summary>One hub for classes that add a <see cref="GroupedBranch"/> for each test.</summary>
+[CollectionDefinition(Name)]
+public sealed class BranchesServer : ICollectionFixture<HubServer>
+{
+    public const string Name = "branches";
+}

@@ -530,6 +530,7 @@ public sealed class RightsMatrixTests
         .. Of("one's own; a bot, a leader of its chat", "ApiTokens.Revoke"),
         .. Of("one's own", typeof(WithdrawConsent)),
         .. Of("Personnel", typeof(KeepLeaver)),
+        .. Of("the level above; where there is none, a second officer or an operator", typeof(DecideReading)),
         .. Of("Personnel, above every office of the member", typeof(SetStaffNumber)),
         .. Of("Personnel", typeof(CorrectKeptValue), typeof(CorrectKeptColumn)),
         .. Of("the desk that has the case", typeof(AddressLetter)),

@@ -10,6 +10,20 @@ public static class DirectoryRefusals
         "The directory is being read. Please wait until that is over."
     );
 
+    public static readonly Refusal Decider = new(
+        "directory.decider",
+        "这由上级组织决定；没有上级时，由另一位委员或运维人员决定。",
+        "The level above decides this. Where there is none, another member of the committee or the operator does.",
+        403
+    );
+
+    public static readonly Refusal Reading = new(
+        "directory.reading",
+        "请选择恢复还是继续暂停，并写明理由（200 字以内）。",
+        "Say whether they read again, and give a reason of at most 200 characters.",
+        400
+    );
+
     public static readonly Refusal Decided = new(
         "directory.decided",
         "这次读取已经有人处理，或者已经有了更新的一次。",

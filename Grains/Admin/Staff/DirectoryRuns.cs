@@ -405,10 +405,12 @@ public sealed class DirectoryRuns(
 public static class DirectoryActions
 {
     public const string Ask = "directory.ask";
+    public const string Clear = "directory.clear";
     public const string Decide = "directory.decide";
     public const string Keep = "directory.keep";
     public const string Left = "directory.left";
     public const string Look = "directory.look";
+    public const string Pause = "directory.pause";
     public const string Run = "directory.run";
     public const string Unkeep = "directory.unkeep";
 }

@@ -206,7 +206,9 @@ public sealed class AppealService(
             .ToArray();
         var posts = await database.Query<(string Member, string Node, Role Role, bool IsHeld)>(
             $"""
-            select member, node, role, case when ended_at is null then 1 else 0 end from office
+            select member, node, role,
+                case when ended_at is null and not {LeaverRows.IsPaused($"office.member")} then 1 else 0 end
+            from office
             where node in {line} and (ended_at is null or (since <= {decision.At} and ended_at >= {decision.At}))
                 order by since, member
             """

@@ -120,7 +120,7 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
     }
 
     private static Refusal? SitsAt(Actor actor, string path) =>
-        actor.Offices.Any(it => it.Path == path && Rights.CommitteeRoles.Contains(it.Role))
+        actor.TrustedOffices.Any(it => it.Path == path && Rights.CommitteeRoles.Contains(it.Role))
             ? null
             : RightRefusals.OfficerOnly;
 
@@ -142,7 +142,7 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
                 ? (parsed, last)
                 : (done ? long.MaxValue : 0, "");
         var found = new List<(long At, string Id)>();
-        foreach (var post in officer.Offices.GroupBy(static it => it.Node, static it => it.Role))
+        foreach (var post in officer.TrustedOffices.GroupBy(static it => it.Node, static it => it.Role))
         {
             string[] own =
             [

@@ -98,7 +98,8 @@ public sealed partial class CaseFile
         _lines.At(node).Where(it => Terms.Roles.Contains(it.Role) && MayRead(it));
 
     private bool MayRead(CaseOfficer officer) =>
-        !IsInvolved(officer)
+        !officer.IsPaused
+        && !IsInvolved(officer)
         && (
             Row.Kind == CaseKind.Suggestion
             || _lines.Access.TrustsOfficer(Id, Row.FiledAt, Row.Filer, officer.Member, officer.Node, issuer =>
@@ -114,7 +115,9 @@ public sealed partial class CaseFile
         || _lines.Access.TrustsParty(Id, Row.FiledAt, member, issuer => !Terms.Confides && SitsAt(Row.Node, issuer));
 
     private bool SitsAt(string node, string member) =>
-        _lines.At(node).Any(it => it.Member == member && Terms.Roles.Contains(it.Role) && !IsInvolved(it));
+        _lines
+            .At(node)
+            .Any(it => it.Member == member && Terms.Roles.Contains(it.Role) && !it.IsPaused && !IsInvolved(it));
 
     /// <summary>As <see cref="CaseDesk.Involves"/> says it in SQL.</summary>
     private bool IsInvolved(CaseOfficer officer) =>

@@ -6,7 +6,14 @@ namespace Grains.Cases;
 
 /// <summary>A post that is held now.</summary>
 [method: ExplicitConstructor]
-public sealed record CaseOfficer(string Member, string Name, string Node, Role Role, DateTimeOffset Since);
+public sealed record CaseOfficer(
+    string Member,
+    string Name,
+    string Node,
+    Role Role,
+    DateTimeOffset Since,
+    bool IsPaused
+);
 
 /// <summary>The nodes that some cases lie at, all above them, and who holds a post there now.</summary>
 internal sealed class CaseLines(
@@ -41,7 +48,9 @@ internal sealed class CaseLines(
         );
         var officers = await database.Query<CaseOfficer>(
             $"""
-            select o.member, m.name, o.node, o.role, o.since from office o join member m on m.id = o.member
+            select o.member, m.name, o.node, o.role, o.since,
+                case when {LeaverRows.IsPaused($"o.member")} then 1 else 0 end as is_paused
+            from office o join member m on m.id = o.member
             where o.node in {ids} and o.ended_at is null and (o.until is null or o.until > {now})
                 order by o.since, o.member
             """,

@@ -86,7 +86,11 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
     /// </summary>
     internal async Task<Seating> Check(Disclosure it)
     {
-        var desks = await Desks((await Bar(it.Named)).Barred, await PathOf(it.Desk));
+        var (barred, path) = ((await Bar(it.Named)).Barred, await PathOf(it.Desk));
+        // A pause can end, so it does not cost the report its last key. A paused reader cannot use it meanwhile.
+        var desks = await Desks(barred, path) is [_, ..] staffed
+            ? staffed
+            : await Desks(barred, path, withPaused: true);
         if (desks is not [var first, .. var above])
         {
             return new Seating(it.Desk, [], []);
@@ -233,7 +237,7 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
         ).ToLookup(static it => it.Member);
 
     /// <summary>The readers of each node of the path that has any, from below.</summary>
-    private async Task<ReportReader[][]> Desks(BarredPart barred, string path)
+    private async Task<ReportReader[][]> Desks(BarredPart barred, string path, bool withPaused = false)
     {
         var (line, now) = (Ids(path), clock.Now());
         var inspectors = await database.Query<ReportReader>(
@@ -242,6 +246,7 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
             from office o join node n on n.id = o.node join member m on m.id = o.member join node h on h.id = m.node
                 join disclosure_reader r on r.member = m.id
             where o.node in {line} and {Inspects} and {Runs(now)} and n.dissolved_at is null
+                and ({withPaused} = 1 or not {LeaverRows.IsPaused($"o.member")})
             order by m.id
             """
         );

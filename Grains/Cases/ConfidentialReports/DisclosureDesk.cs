@@ -108,7 +108,9 @@ public sealed class DisclosureDesk(
                 null,
                 await database.Query<CheckedPerson>(
                     $"""
-                    select m.name, n.name as branch, m.category, m.joined_on as joined, m.phone from member m
+                    select m.name, {HomeBranch.PlaceName(
+                        $"n"
+                    )} as branch, m.category, m.joined_on as joined, m.phone from member m
                         join node n on n.id = m.node
                     where m.name = {name} and substr(n.path, 1, length({path})) = {path}
                         order by n.name, m.id limit {NamesakesMost}

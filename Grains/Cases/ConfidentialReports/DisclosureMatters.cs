@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Organisation;
 using Storage;
 
 namespace Grains.Cases;
@@ -49,7 +50,7 @@ public sealed class DisclosureMatters(HubDatabase database, DisclosureRounds rou
         DesksOf(officer) is [] ? 0 : (await Reports(officer, now, cancellation)).Count(static it => it.Unread);
 
     private static string[] DesksOf(Actor officer) =>
-        [.. officer.Offices.Where(static it => Rights.Inspects(it.Role)).Select(static it => it.Node)];
+        [.. officer.TrustedOffices.Where(static it => Rights.Inspects(it.Role)).Select(static it => it.Node)];
 
     private async Task<IReadOnlyList<Row>> Reports(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -65,7 +66,7 @@ public sealed class DisclosureMatters(HubDatabase database, DisclosureRounds rou
                     select 1 from disclosure_key h join office o on o.member = h.member and o.node = h.node
                         join member m on m.id = h.member and m.node = h.home
                     where h.disclosure = d.id and h.node = d.desk and {DeskFinder.Inspects}
-                    and {DeskFinder.Runs(now)}))
+                    and {DeskFinder.Runs(now)} and not {LeaverRows.IsPaused($"o.member")}))
             """,
             cancellation
         );

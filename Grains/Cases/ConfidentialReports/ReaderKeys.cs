@@ -40,7 +40,7 @@ public sealed class ReaderKeys(
     private const string Signs = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
     private const int CodeLength = 20;
 
-    public static bool IsInspector(Actor actor) => actor.Offices.Any(static it => Rights.Inspects(it.Role));
+    public static bool IsInspector(Actor actor) => actor.TrustedOffices.Any(static it => Rights.Inspects(it.Role));
 
     public async Task<bool> Has(string member) => await Find(member) is not null;
 

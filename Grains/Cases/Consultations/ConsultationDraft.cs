@@ -12,7 +12,8 @@ internal sealed class ConsultationDraft(DateTimeOffset at)
     /// <summary>The desk is not told what the asker chooses after waiting.</summary>
     public bool IsForAskerAlone { get; set; }
 
-    public ConsultationRules RulesOf(ConsultationThread thread) => new(thread, Parties!.Officers, AskerHasMoved, at);
+    public ConsultationRules RulesOf(ConsultationThread thread) =>
+        new(thread, Parties!.Officers, AskerHasMoved, at) { IsReleased = Parties!.IsReleased };
 
     public IEnumerable<string> Readers(string asker)
     {

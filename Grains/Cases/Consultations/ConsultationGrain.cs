@@ -102,7 +102,7 @@ internal sealed class ConsultationGrain(
             if (refusal is null && command is ChooseAfterWait choice)
             {
                 draft.IsForAskerAlone = true;
-                refusal = await Choose(thread, choice, draft.At);
+                refusal = await Choose(thread, choice, draft);
             }
 
             return (refusal, seq);
@@ -208,10 +208,11 @@ internal sealed class ConsultationGrain(
     /// <summary>
     /// The question above is opened first. Where this one's commit then fails, the next try finds that question.
     /// </summary>
-    private async Task<Refusal?> Choose(ConsultationThread thread, ChooseAfterWait choice, DateTimeOffset now)
+    private async Task<Refusal?> Choose(ConsultationThread thread, ChooseAfterWait choice, ConsultationDraft draft)
     {
         var it = thread.Row;
-        if (!(it.WaitingSince + options.Value.FirstReplyLimit <= now))
+        var isLate = it.WaitingSince + options.Value.FirstReplyLimit <= draft.At;
+        if (!isLate && !(choice.AsksAbove && await consultations.IsStranded(it, draft.Parties!)))
         {
             return ConsultationRefusals.InTime;
         }
@@ -236,7 +237,7 @@ internal sealed class ConsultationGrain(
             }
         }
 
-        thread.Change(it with { Stage = WaitStage.Chosen, Above = above });
+        thread.Change(it with { Stage = isLate ? WaitStage.Chosen : it.Stage, Above = above });
         return null;
     }
 

@@ -14,7 +14,11 @@ public sealed record DeskOfficer(string Member, string Name, Role Role)
 
 /// <summary>The people of one consultation. Neither list has the member who asked.</summary>
 /// <param name="Newcomers">Officers of the desk who read it only if the member agrees.</param>
-public sealed record ConsultationParties(bool MemberReads, DeskOfficer[] Officers, DeskOfficer[] Newcomers);
+public sealed record ConsultationParties(bool MemberReads, DeskOfficer[] Officers, DeskOfficer[] Newcomers)
+{
+    /// <summary>The officer who has it in hand is paused, so any other may take it.</summary>
+    public bool IsReleased { get; init; }
+}
 
 /// <summary>The node that answers.</summary>
 [method: ExplicitConstructor]
@@ -50,7 +54,7 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
     private static readonly string[] Roles = [.. Rights.DeskRoles.Select(static role => role.ToString())];
 
     /// <summary>
-    /// Who answers a member: the nearest node on the way up from the member's own whose committee has somebody other
+    /// Who answers a member: the nearest node on the way up from the member's branch whose committee has somebody other
     /// than the member. Null where there is none.
     /// </summary>
     public Task<Desk?> Desk(string member, DateTimeOffset now, CancellationToken cancellation = default) =>
@@ -59,6 +63,11 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
     /// <summary>Whom the member can also ask where this one has had no reply in time.</summary>
     public Task<Desk?> DeskAbove(Consultation it, DateTimeOffset now, CancellationToken cancellation = default) =>
         DeskFrom(ParentOf(it.Node), it.Member, now, cancellation);
+
+    /// <summary>Whether its author can pass it on without waiting: it went to a 党小组, or nobody reads it now.</summary>
+    public async Task<bool> IsStranded(Consultation it, ConsultationParties parties) =>
+        (parties.Officers is [] && parties.Newcomers is [])
+        || await database.First<long>($"select count(*) from node where id = {it.Node} and kind = 'Group'") > 0;
 
     /// <summary>The question to the committee above that has come of this one.</summary>
     public Task<string?> AskedAbove(Consultation it) =>
@@ -86,7 +95,8 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
             )
         ).Sum();
 
-    private static Sql HomeOf(string member) => $"select node from member where id = {member}";
+    private static Sql HomeOf(string member) =>
+        $"select {HomeBranch.IdOf($"m.node")} from member m where m.id = {member}";
 
     private static Sql ParentOf(string node) => $"select parent from node where id = {node}";
 
@@ -101,7 +111,7 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
             where d.dissolved_at is null and (
                 select 1 from office o
                 where o.node = d.id and o.member <> {member} and o.role in {Roles} and o.since <= {now}
-                    and (o.until is null or o.until > {now}) limit 1) = 1
+                    and (o.until is null or o.until > {now}) and not {LeaverRows.IsPaused($"o.member")} limit 1) = 1
             order by length(d.path) desc limit 1
             """,
             cancellation
@@ -118,7 +128,7 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
                     select o.member, m.name, o.role
                     from office o join member m on m.id = o.member
                     where o.node = {node} and o.role in {Roles} and o.since <= {now}
-                        and (o.until is null or o.until > {now})
+                        and (o.until is null or o.until > {now}) and not {LeaverRows.IsPaused($"o.member")}
                     """,
                     cancellation
                 )
@@ -205,7 +215,10 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
         var desk = (await Officers(it.Node, now, cancellation))
             .Where(officer => officer.Member != it.Member)
             .ToLookup(officer => readers.Reads(it, officer.Member));
-        return new ConsultationParties(readers.Reads(it, it.Member), [.. desk[true]], [.. desk[false]]);
+        return new ConsultationParties(readers.Reads(it, it.Member), [.. desk[true]], [.. desk[false]])
+        {
+            IsReleased = readers.Released(it).Officer != it.Officer,
+        };
     }
 
     /// <summary>The member's own, newest first.</summary>
@@ -338,7 +351,7 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
         }
 
         var readers = await ConsultationReaders.Read(database, threads, cancellation);
-        return [.. threads.Where(it => readers.Reads(it, reader)).Select(it => it.For(reader))];
+        return [.. threads.Where(it => readers.Reads(it, reader)).Select(it => readers.Released(it).For(reader))];
     }
 
     private async Task<Consultation[]> Read(Sql which, CancellationToken cancellation)

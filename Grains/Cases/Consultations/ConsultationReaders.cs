@@ -25,7 +25,9 @@ internal sealed class ConsultationReaders
         string[] nodes = [.. threads.Select(static it => it.Node).Distinct()];
         var posts = await database.Query<Post>(
             $"""
-            select member, node, since, until, ended_at from office
+            select member, node, since, until, ended_at,
+                case when {LeaverRows.IsPaused($"office.member")} then 1 else 0 end as is_paused
+            from office
             where node in {nodes} and role in {Array.ConvertAll(Rights.DeskRoles, static role => role.ToString())}
             """,
             cancellation
@@ -52,8 +54,20 @@ internal sealed class ConsultationReaders
             && _access.TrustsOfficer(it.Id, it.OpenedAt, it.Member, reader, it.Node, ReadsAnyway);
 
         bool ReadsAnyway(string officer) =>
-            WasAsked(it, officer) && _posts[it.Node].Any(post => post.Member == officer && post.EndedAt is null);
+            WasAsked(it, officer)
+            && _posts[it.Node].Any(post => post.Member == officer && post is { EndedAt: null, IsPaused: false });
     }
+
+    /// <summary>What a paused officer has in hand waits for the others at the desk.</summary>
+    public Consultation Released(Consultation it) =>
+        it.State == ConsultationState.Taken && _posts[it.Node].Any(post => post.Member == it.Officer && post.IsPaused)
+            ? it with
+            {
+                State = ConsultationState.Waiting,
+                Officer = null,
+                OfficerName = null,
+            }
+            : it;
 
     private bool WasAsked(Consultation it, string officer) =>
         _access.Admits(it.Id, officer)
@@ -66,6 +80,7 @@ internal sealed class ConsultationReaders
         string Node,
         DateTimeOffset Since,
         DateTimeOffset? Until,
-        DateTimeOffset? EndedAt
+        DateTimeOffset? EndedAt,
+        bool IsPaused
     );
 }

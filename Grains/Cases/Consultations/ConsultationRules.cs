@@ -11,6 +11,11 @@ internal sealed class ConsultationRules(
     DateTimeOffset now
 )
 {
+    /// <inheritdoc cref="ConsultationParties.IsReleased" />
+    public bool IsReleased { get; init; }
+
+    private string? Holder => IsReleased ? null : It.Officer;
+
     private Consultation It => thread.Row;
 
     private bool IsClosed => It.State == ConsultationState.Closed;
@@ -84,7 +89,7 @@ internal sealed class ConsultationRules(
         var refusal = AskText(say.ClientId, say.Text, say.Picture, say.File)
             ?? (
                 IsClosed ? ConsultationRefusals.Closed
-                : !mine && It.Officer is { } officer && officer != by ? ConsultationRefusals.Hand
+                : !mine && Holder is { } officer && officer != by ? ConsultationRefusals.Hand
                 : thread.Head >= ConsultationLimits.EntriesMost ? ConsultationRefusals.Full
                 : thread.Recent(by, now) >= ConsultationLimits.MessagesAMinute ? PostRefusals.TooFast
                 : null
@@ -95,7 +100,7 @@ internal sealed class ConsultationRules(
         }
 
         // Who answers first has it in hand.
-        if (!mine && It.Officer is null)
+        if (!mine && Holder is null)
         {
             DecideTake(say.By);
         }
@@ -120,7 +125,7 @@ internal sealed class ConsultationRules(
     // Sent again by who has it: done. Two at once: the first has it.
     private (Refusal?, long) DecideTake(Actor by) =>
         IsClosed ? (ConsultationRefusals.Closed, 0)
-        : It.Officer is not null ? (It.Officer == by.Member ? null : ConsultationRefusals.Taken, 0)
+        : Holder is not null ? (It.Officer == by.Member ? null : ConsultationRefusals.Taken, 0)
         : Change(
             by,
             ConsultationEntryKind.Taken,
@@ -163,7 +168,7 @@ internal sealed class ConsultationRules(
 
     private (Refusal?, long) DecideRefer(Actor by) =>
         IsClosed ? (ConsultationRefusals.Closed, 0)
-        : (It.Officer ?? by.Member) != by.Member ? (ConsultationRefusals.Hand, 0)
+        : (Holder ?? by.Member) != by.Member ? (ConsultationRefusals.Hand, 0)
         : thread.EndsWith(ConsultationEntryKind.Referred) is > 0 and var seq ? (null, seq)
         : Change(by, ConsultationEntryKind.Referred, It, null);
 

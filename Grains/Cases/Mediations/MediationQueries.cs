@@ -106,7 +106,7 @@ public sealed class MediationQueries(
         var path = await database.First<string>($"select path from node where id = {file.Row.Node}") ?? "";
         return await database.Query<Namesake>(
             $"""
-            select m.id as member, m.name, n.name as node_name
+            select m.id as member, m.name, {HomeBranch.PlaceName($"n")} as node_name
             from node n join member m on m.node = n.id
                 and replace(m.name, ' ',
                 '') = {string.Concat(file.Party(side)!.Name.Where(static it => !char.IsWhiteSpace(it)))}
@@ -128,7 +128,9 @@ public sealed class MediationQueries(
         );
 
     private static IEnumerable<Office> Posts(Actor by) =>
-        by.Offices.Where(static it => Rights.IsOfficer(it.Role) && it.Path.StartsWith("/b-", StringComparison.Ordinal));
+        by.TrustedOffices.Where(static it =>
+            Rights.IsOfficer(it.Role) && it.Path.StartsWith("/b-", StringComparison.Ordinal)
+        );
 
     private static SideAccess AccessOf(CaseParty side) =>
         side.Member is not null ? SideAccess.Account

@@ -17,7 +17,7 @@ public sealed class JointKind(HubDatabase database) : IFeature, ICaseKind
             $"""
             select node from office where member = {file.Me!.Member} and role = {Role.Secretary}
                 and since <= {file.Row.FiledAt} and (ended_at is null or ended_at >= {file.Row.FiledAt})
-                and substr(node, 1, 2) = 'b-' and node in {file.By.Actor!.Offices.Where(static it =>
+                and substr(node, 1, 2) = 'b-' and node in {file.By.Actor!.TrustedOffices.Where(static it =>
                 it.Role == Role.Secretary
             ).Select(static it => it.Node).ToArray()}
             """

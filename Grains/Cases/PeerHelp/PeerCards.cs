@@ -20,7 +20,7 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
     /// <summary>The highest secretary's post that the member has in the tree.</summary>
     public static Office? PostOf(Actor by) =>
         by
-            .Offices.Where(static it =>
+            .TrustedOffices.Where(static it =>
                 it.Role == Role.Secretary && it.Path.StartsWith("/b-", StringComparison.Ordinal)
             )
             .MinBy(static it => it.Path.Length);

@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Organisation;
 using Storage;
 
 namespace Grains.Cases;
@@ -134,6 +135,7 @@ public sealed class SuggestionQueries(HubDatabase database, CaseService cases, C
                 where f.node in {by.Path.Split('/').Append(place ?? "").ToArray()}
                     and (n.kind <> 'Group' or n.id = {place ?? ""})
                     and f.role in {Roles} and f.ended_at is null and f.member <> {by.Member}
+                    and not {LeaverRows.IsPaused($"f.member")}
                 order by length(n.path) desc, case when f.role = {Role.Secretary} then 0 else 1 end, m.name, m.id
                 """
             )

@@ -4,6 +4,7 @@ namespace Grains.Core;
 /// Who asks: everything the rights function needs to know of a person, read from the database, never from the client.
 /// </summary>
 /// <param name="Member">Internal member id (<c>m-…</c>), never the registration number.</param>
+/// <param name="Node">The node whose roster holds the member. It may be a 党小组: see <see cref="Branch"/>.</param>
 /// <param name="Path">Path of the node whose roster holds the member, such as <c>/b-1/b-7/</c>.</param>
 [GenerateSerializer, Immutable, Alias("actor")]
 public sealed record Actor(
@@ -20,9 +21,24 @@ public sealed record Actor(
     [Id(7)]
     public Membership[] Memberships { get; init; } = [];
 
+    /// <summary>The roster that holds the member is a 党小组's.</summary>
+    [Id(8)]
+    public bool IsInGroup { get; init; }
+
+    /// <summary>Where the member's relation is, and whose committee answers for them.</summary>
+    public HomeBranch Branch => HomeBranch.Of(Node, Path, IsInGroup);
+
+    /// <summary>An officer who has left the company, and whom nobody has cleared since. The posts run on.</summary>
+    [Id(9)]
+    public bool IsPaused { get; init; }
+
+    /// <summary>The posts that open private matters. Every right to one is asked of these, not of all the offices.</summary>
+    public Office[] TrustedOffices => IsPaused ? [] : Offices;
+
     /// <summary>Whether both would be allowed the same.</summary>
     public bool HasRightsOf(Actor other) =>
-        (Category, Relation, Path) == (other.Category, other.Relation, other.Path)
+        (Category, Relation, Path, IsInGroup) == (other.Category, other.Relation, other.Path, other.IsInGroup)
+        && IsPaused == other.IsPaused
         && Offices.SequenceEqual(other.Offices)
         && Memberships.SequenceEqual(other.Memberships);
 }

@@ -52,7 +52,7 @@ public static class DataRights
     {
         var branchPath = kind == NodeKind.Group ? NodePaths.Above(nodePath) ?? nodePath : nodePath;
         var isRoot = branchPath.AsSpan().Count('/') == 2;
-        return actor.Offices.Any(office =>
+        return actor.TrustedOffices.Any(office =>
             roles.Contains(office.Role)
             && (isRoot || office.Path != branchPath)
             && branchPath.StartsWith(office.Path, StringComparison.Ordinal)
@@ -81,7 +81,7 @@ public static class DataRights
     // Whoever leads what members founded themselves keeps nobody's data: those people's files are their branches'.
     private static bool Holds(Actor actor, string nodePath, params ReadOnlySpan<Role> roles)
     {
-        foreach (var office in actor.Offices)
+        foreach (var office in actor.TrustedOffices)
         {
             if (
                 roles.Contains(office.Role)
@@ -99,7 +99,7 @@ public static class DataRights
     private static List<string> PathsOf(Actor actor, params Role[] roles) =>
         [
             .. actor
-                .Offices.Where(office => roles.Contains(office.Role) && !OutsideTree.IsOutside(office.Path))
+                .TrustedOffices.Where(office => roles.Contains(office.Role) && !OutsideTree.IsOutside(office.Path))
                 .Select(static office => office.Path)
                 .Distinct()
                 .Order(StringComparer.Ordinal),

@@ -62,12 +62,19 @@ public static class Privacy
 
         return settings.Audience switch
         {
-            Audience.Members => Rights.Convenes(viewer, subject.Path)
-                || (viewer.Path == subject.Path && viewer.Path != OutsideTree.NoBranchPath),
+            Audience.Members => Rights.Convenes(viewer, subject.Path) || IsFellow(viewer, subject, settings),
             Audience.Officers => Rights.AskOfficer(viewer, subject.Path) is null,
             _ => false,
         };
     }
+
+    // People of one branch see each other, whichever 党小组 they are in.
+    private static bool IsFellow(Actor viewer, Subject subject, PrivacySettings settings) =>
+        viewer.Path != OutsideTree.NoBranchPath
+        && (
+            viewer.Path == subject.Path
+            || viewer.Branch.Path == (settings.IsInGroup ? NodePaths.Above(subject.Path) : subject.Path)
+        );
 
     private static bool IsOfficerOfTheBranch(Actor viewer, string path) =>
         viewer.Offices.Any(o => o.Path == path && Rights.AskOfficer(viewer with { Offices = [o] }, path) is null);

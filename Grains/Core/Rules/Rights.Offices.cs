@@ -103,7 +103,7 @@ public static partial class Rights
     /// and the refusal says that there is nothing. What members founded themselves has no desk.
     /// </summary>
     public static Refusal? AskDesk(Actor actor, string node) =>
-        actor.Offices.Any(o => o.Node == node && DeskRoles.Contains(o.Role) && !OutsideTree.IsOutside(o.Path))
+        actor.TrustedOffices.Any(o => o.Node == node && DeskRoles.Contains(o.Role) && !OutsideTree.IsOutside(o.Path))
             ? null
             : Rulebook.NotFound;
 
@@ -111,14 +111,14 @@ public static partial class Rights
     /// Whether an officer of a desk may hand over what another has in hand: its secretary and deputy.
     /// </summary>
     public static bool LeadsDesk(Actor actor, string node) =>
-        actor.Offices.Any(o => o.Node == node && o.Role is Role.Secretary or Role.Deputy);
+        actor.TrustedOffices.Any(o => o.Node == node && o.Role is Role.Secretary or Role.Deputy);
 
     /// <summary>
     /// Whether an officer keeps the files of the people of a node (development, declarations, named lists): secretary,
     /// deputy or organisation officer of the node or of one above it.
     /// </summary>
     public static Refusal? AskPersonnel(Actor actor, string nodePath) =>
-        actor.Offices.Any(o =>
+        actor.TrustedOffices.Any(o =>
             KeepsFiles(o.Role)
             && !OutsideTree.IsOutside(o.Path)
             && nodePath.StartsWith(o.Path, StringComparison.Ordinal)
@@ -131,7 +131,7 @@ public static partial class Rights
     /// it. Nobody stands above the root of the tree.
     /// </summary>
     public static Refusal? AskSuperior(Actor actor, string nodePath) =>
-        actor.Offices.Any(o =>
+        actor.TrustedOffices.Any(o =>
             KeepsFiles(o.Role)
             && o.Path.Length < nodePath.Length
             && nodePath.StartsWith(o.Path, StringComparison.Ordinal)

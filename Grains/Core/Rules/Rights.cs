@@ -66,7 +66,9 @@ public static partial class Rights
 
     /// <summary>Posts that organise training and services. Virtual branches and life groups have none.</summary>
     public static IEnumerable<Office> OrganisingPosts(Actor by) =>
-        by.Offices.Where(static office => OrganisingRoles.Contains(office.Role) && !OutsideTree.IsOutside(office.Path));
+        by.TrustedOffices.Where(static office =>
+            OrganisingRoles.Contains(office.Role) && !OutsideTree.IsOutside(office.Path)
+        );
 
     private static Refusal? AskHome(Belonging place, Right right)
     {

@@ -122,6 +122,9 @@ public enum MatterKind
 
     /// <summary>Past meetings that a branch has entered, for the level above to agree to.</summary>
     Backfill,
+
+    /// <summary>An officer who has left the company, and reads no private matters until somebody decides.</summary>
+    PausedOfficer,
 }
 
 /// <summary>A matter that waits for an officer.</summary>

@@ -177,7 +177,7 @@ public sealed class BooksDirectory(HubDatabase database, TimeProvider clock) : I
     private BooksMap? _map;
 
     private Sql Running =>
-        $"o.ended_at is null and (o.until is null or o.until > {clock.Now()}) and m.category in ('Full', 'Probationary', 'Disciplined')";
+        $"o.ended_at is null and (o.until is null or o.until > {clock.Now()}) and m.category in ('Full', 'Probationary', 'Disciplined') and not {LeaverRows.IsPaused($"o.member")}";
 
     public async Task<BooksMap> Map()
     {
@@ -222,7 +222,10 @@ public sealed class BooksDirectory(HubDatabase database, TimeProvider clock) : I
                 $"select o.member, o.node, o.role from office o join member m on m.id = o.member where o.role = 'Finance' and {Running}"
             );
         return new(
-            locked ? by with { Offices = [] } : by,
+            by with
+            {
+                Offices = locked ? [] : by.TrustedOffices,
+            },
             map,
             staffed.ToLookup(static it => it.Node, static it => it.Member),
             locked

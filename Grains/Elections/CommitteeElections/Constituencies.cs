@@ -28,7 +28,8 @@ public sealed record Constituency(NodeRow Node, Actor By)
 
     public bool IsMember => IsOnRoster && Rights.IsPartyMember(By.Category);
 
-    public bool IsOnCommittee => By.Offices.Any(office => office.Node == Node.Id && !Rights.IsPostOfWork(office.Role));
+    public bool IsOnCommittee =>
+        By.TrustedOffices.Any(office => office.Node == Node.Id && !Rights.IsPostOfWork(office.Role));
 
     /// <summary>The root's level above is outside the hub, so the root's own officers record what it decides.</summary>
     public bool IsAbove => Rights.AskAppoint(By, Role.Secretary, Node.Kind, Node.Path) is null;

@@ -134,7 +134,7 @@ public sealed class ElectionQueries(
             return null;
         }
 
-        var scope = unit.Organises ? unit : await constituencies.Find(by, by.Node) ?? unit;
+        var scope = unit.Organises ? unit : await constituencies.Find(by, by.Branch.Id) ?? unit;
         var found = await database.Query<PersonRow>(
             $"""
             select m.id, m.name, n.path

@@ -157,7 +157,7 @@ public sealed class EvaluationQueries(
     {
         string[] own =
         [
-            .. officer.Offices.Where(static it => !Rights.IsPostOfWork(it.Role)).Select(static it => it.Node),
+            .. officer.TrustedOffices.Where(static it => !Rights.IsPostOfWork(it.Role)).Select(static it => it.Node),
         ];
         string[] committee = [.. Rights.CommitteeRoles.Select(static it => it.ToString())];
         var waiting = await database.Query<WaitingRow>(

@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 /// <summary>A reply to an invitation.</summary>
 /// <param name="Reason">Of a 请假; absent for 参加.</param>
 [method: ExplicitConstructor]
-public sealed record MeetingReply(string Name, string? Reason);
+public sealed record MeetingReply(string Name, string? Reason, string Member);
 
 /// <summary>How many have answered. The people who have not are neither counted nor listed.</summary>
 /// <param name="Names">The first 500, the excused first. Only the node's own officers get them.</param>
@@ -42,7 +42,7 @@ public sealed class PlanQueries(HubDatabase database) : IFeature
         );
 
     public Task<MeetingReply?> ReplyOf(string id, string member) =>
-        database.First<MeetingReply>($"select m.name, e.reason {Answered(id)} where m.id = {member}");
+        database.First<MeetingReply>($"select m.name, e.reason, m.id as member {Answered(id)} where m.id = {member}");
 
     public async Task<MeetingReplies> Replies(GatheringCharter charter, Actor officer)
     {
@@ -54,7 +54,7 @@ public sealed class PlanQueries(HubDatabase database) : IFeature
             excused,
             RosterScope.ReadsReasons(charter, officer)
                 ? await database.Query<MeetingReply>(
-                    $"select m.name, e.reason {Answered(charter.Id)} order by e.reason is null, m.name, m.id limit {MaxNames}"
+                    $"select m.name, e.reason, m.id as member {Answered(charter.Id)} order by e.reason is null, m.name, m.id limit {MaxNames}"
                 )
                 : []
         );

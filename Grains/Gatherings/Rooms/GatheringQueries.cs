@@ -78,7 +78,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
             $"""
             select distinct case when g.state = 'Open' then 'Live' else 'Planned' end from gathering g
             where g.state in ('Open', 'Planned') and ({MayCover(actor)}
-                or (g.node_path >= {actor.Path} and g.node_path < {Paths.End(actor.Path)})
+                or (g.node_path >= {actor.Branch.Path} and g.node_path < {Paths.End(actor.Branch.Path)})
                 or {actor.Offices.Any(office => office.Path != actor.Path)} = 1)
             union all
             select 'Recent' where {actor.Offices.Length} > 0

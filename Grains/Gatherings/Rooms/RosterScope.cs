@@ -149,5 +149,5 @@ public static class RosterScope
     /// The reasons for 请假 are for officers only, so a 运营官 does not read them even in a gathering of their own.
     /// </summary>
     public static bool ReadsReasons(GatheringCharter charter, Actor actor) =>
-        KeepsAttendance(charter, actor) && Rights.IsOfficerOf(actor, charter.NodePath);
+        !actor.IsPaused && KeepsAttendance(charter, actor) && Rights.IsOfficerOf(actor, charter.NodePath);
 }

@@ -5,6 +5,16 @@ namespace Grains.Organisation;
 /// <summary>Members whom the staff directory no longer lists. Those who have left can link no company account.</summary>
 internal static class LeaverRows
 {
+    /// <summary><see cref="Actor.IsPaused"/> as a condition, for queries that look for the readers of something.</summary>
+    public static Sql IsPaused(Sql member) =>
+        $"exists (select 1 from leaver gone where gone.member = {member} and gone.left_at is not null and gone.cleared = 0)";
+
+    public static Sql Decide(string member, bool isCleared, string reason, DateTimeOffset now) =>
+        $"""
+            update leaver set cleared = {isCleared}, decided_at = {now}, decided_why = {reason}
+            where member = {member} and left_at is not null
+            """;
+
     public static Sql Remove(string[] members) => $"delete from leaver where member in {members}";
 
     public static Sql Add(string[] members, bool isAccepted) =>

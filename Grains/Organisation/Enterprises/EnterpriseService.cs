@@ -286,7 +286,7 @@ public sealed class EnterpriseService(
             }
 
             var (node, head) = (enterprise.Node, await organisation.Actor(member, default));
-            return head is not null && head.Node == node && Rights.IsPartyMember(head.Category)
+            return head is not null && head.Branch.Id == node && Rights.IsPartyMember(head.Category)
                 ? EnterpriseRefusals.SeatMember
                 : TreeService
                     .Touch(node, member)
@@ -442,7 +442,9 @@ public sealed class EnterpriseService(
             .. await database.Query<Standing>(
                 $"""
                 select m.id as member, m.version, m.node, m.category, m.relation from member m
-                where m.node = {enterprise.Node} and m.category in ('Full', 'Probationary', 'Disciplined')
+                where {MemberQueries.OnOwnRoster(
+                    enterprise.Node
+                )} and m.category in ('Full', 'Probationary', 'Disciplined')
                     and m.id in (select d.member from enterprise_member d where d.enterprise = {enterprise.Id}
                         and d.ended_at is null)
                 order by m.id

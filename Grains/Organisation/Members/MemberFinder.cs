@@ -30,9 +30,9 @@ public sealed class MemberFinder(MemberQueries members) : IFeature
             : ByName(among, words, cancellation);
     }
 
-    /// <summary>Among the people of one node, by name alone.</summary>
-    public Task<IReadOnlyList<MemberLine>> InNode(string node, string words, CancellationToken cancellation) =>
-        ByName($"m.node = {node}", words, cancellation);
+    /// <summary>Among the people of one branch and its groups, by name alone.</summary>
+    public Task<IReadOnlyList<MemberLine>> InBranch(HomeBranch branch, string words, CancellationToken cancellation) =>
+        ByName(MemberQueries.OnOwnRoster(branch.Id), words, cancellation);
 
     private async Task<IReadOnlyList<MemberLine>> ByName(Sql among, string words, CancellationToken cancellation)
     {

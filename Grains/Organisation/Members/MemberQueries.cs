@@ -37,6 +37,9 @@ public sealed record MemberLine(
     [property: JsonIgnore] string Path
 )
 {
+    /// <summary>Where the node is a 党小组: the name of its branch.</summary>
+    public string? BranchName { get; init; }
+
     /// <summary>For who keeps the files: the posts that the member holds in the tree.</summary>
     public Role[]? Roles { get; init; }
 
@@ -195,7 +198,8 @@ public sealed class MemberQueries(HubDatabase database, TreeQueries tree) : IFea
             : await database.First<string>($"select name from member where id = {after}", cancellation) ?? "";
         return await database.Query<MemberLine>(
             $"""
-            select m.id as member, m.name, m.category, m.relation, m.node, n.name as node_name, n.path
+            select m.id as member, m.name, m.category, m.relation, m.node, n.name as node_name, n.path,
+                case when n.kind = 'Group' then (select name from node where id = n.parent) end as branch_name
             from member m join node n on n.id = m.node
             where {which} and (m.name > {name} or (m.name = {name} and m.id > {after ?? ""}))
                 and m.name like {Like.Word(search)} escape '!'

@@ -1,3 +1,4 @@
+using Dapper;
 using Storage;
 
 namespace Grains.Organisation;
@@ -8,6 +9,9 @@ namespace Grains.Organisation;
 /// <param name="JoinedIn">The year of joining the Party, if the others' differ.</param>
 public sealed record NamesakeHint(int Number, string? PhoneEnd, int? JoinedIn)
 {
+    /// <summary>Their 党小组 or branch, if the others' differ. Only <c>GET /api/namesakes</c> gives it.</summary>
+    public string? Unit { get; init; }
+
     /// <summary>A name in a file, worded as on the pages.</summary>
     public static string Name(string name, NamesakeHint? hint) =>
         hint switch
@@ -19,7 +23,7 @@ public sealed record NamesakeHint(int Number, string? PhoneEnd, int? JoinedIn)
         };
 }
 
-public sealed class NamesakeHints(HubDatabase database) : IFeature
+public sealed class NamesakeHints(HubDatabase database, PrivacyService privacy) : IFeature
 {
     private const int Digits = 4;
 
@@ -76,6 +80,62 @@ public sealed class NamesakeHints(HubDatabase database) : IFeature
             : hints.ToDictionary(static it => it.Key, static it => it.Value with { PhoneEnd = null });
     }
 
+    /// <summary>
+    /// For any page: those of these members who share a name with another of them or with somebody of their own branch.
+    /// People whose names the reader may not see neither get a hint nor cause one.
+    /// </summary>
+    public async Task<Dictionary<string, NamesakeHint>> Of(
+        Actor reader,
+        string[] members,
+        CancellationToken cancellation
+    )
+    {
+        var found = await database.Query<Placed>(
+            $"""
+            select distinct m.id as member, m.name, n.path, b.id as branch, n.name as unit,
+                {HomeBranch.PlaceName($"n")} as unit_in_full
+            from member asked cross join node b cross join node n cross join member m
+            where asked.id in {members} and b.id = {HomeBranch.IdOf($"asked.node")}
+                and (n.id = b.id or (n.parent = b.id and n.kind = 'Group')) and m.node = n.id and m.name = asked.name
+            """,
+            cancellation
+        );
+        Placed[] alike =
+        [
+            .. found.GroupBy(static it => it.Name).Where(static it => it.Count() > 1).SelectMany(static it => it),
+        ];
+        if (alike is [])
+        {
+            return [];
+        }
+
+        var chosen = await privacy.OfAsync([.. alike.Select(static it => it.Member)], cancellation);
+        var shown = Array.FindAll(alike, it =>
+            Privacy.Shows(
+                reader,
+                new Subject(it.Member, it.Path),
+                chosen.GetValueOrDefault(it.Member, PrivacySettings.Default)
+            )
+        );
+        var hints = await Among(shown.Select(static it => (it.Member, it.Name)), cancellation);
+        return shown
+            .Where(it => members.Contains(it.Member) && hints.ContainsKey(it.Member))
+            .ToDictionary(static it => it.Member, HintOf);
+
+        NamesakeHint HintOf(Placed person)
+        {
+            var (hint, same) = (hints[person.Member], Array.FindAll(shown, it => it.Name == person.Name));
+            return hint with
+            {
+                PhoneEnd = DataRights.AskRolls(reader, person.Path) is null ? hint.PhoneEnd : null,
+                Unit =
+                    same.Count(it => it.UnitInFull == person.UnitInFull) > 1 ? null
+                    : same.All(it => it.Branch == person.Branch) ? person.Unit
+                    : person.UnitInFull,
+            };
+        }
+    }
+
     /// <summary>The same lines, with a hint on each namesake.</summary>
     public async Task<MemberLine[]> Add(IReadOnlyList<MemberLine> lines, CancellationToken cancellation)
     {
@@ -84,4 +144,14 @@ public sealed class NamesakeHints(HubDatabase database) : IFeature
     }
 
     private static string? EndOf(string? phone) => phone is { Length: >= Digits } ? phone[^Digits..] : null;
+
+    [method: ExplicitConstructor]
+    private sealed record Placed(
+        string Member,
+        string Name,
+        string Path,
+        string Branch,
+        string Unit,
+        string UnitInFull
+    );
 }

@@ -18,7 +18,7 @@ public sealed class PrivacyService(CommandRunner commands, HubDatabase database)
         (await OfAsync([member], cancellation)).GetValueOrDefault(member, PrivacySettings.Default);
 
     /// <summary>
-    /// The settings of those who have chosen; the others are as <see cref="PrivacySettings.Default"/> says.
+    /// The settings of those who have chosen or are in a 党小组; the others are as <see cref="PrivacySettings.Default"/> says.
     /// </summary>
     public async Task<IReadOnlyDictionary<string, PrivacySettings>> OfAsync(
         IReadOnlyCollection<string> members,
@@ -33,8 +33,10 @@ public sealed class PrivacyService(CommandRunner commands, HubDatabase database)
         var ids = members.ToArray();
         var audiences = await database.Query<AudienceRow>(
             $"""
-            select p.member, p.audience, case when n.kind = 'Group' then 1 else 0 end as is_in_group
-            from privacy p join member m on m.id = p.member join node n on n.id = m.node where p.member in {ids}
+            select m.id as member, coalesce(p.audience, 'Members') as audience,
+                case when n.kind = 'Group' then 1 else 0 end as is_in_group
+            from member m join node n on n.id = m.node left join privacy p on p.member = m.id
+            where m.id in {ids} and (p.member is not null or n.kind = 'Group')
             """,
             cancellation
         );

@@ -299,7 +299,7 @@ public sealed class OfficeService(
                 $"""
                 select node, member from office
                 where node in {nodes} and role in ('Secretary', 'Deputy', 'Organisation') and since <= {now}
-                    and (until is null or until > {now})
+                    and (until is null or until > {now}) and not {LeaverRows.IsPaused($"office.member")}
                 order by node, member
                 """,
                 cancellation

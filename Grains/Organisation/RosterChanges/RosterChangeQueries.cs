@@ -211,11 +211,10 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
 
         return [.. changes.Select(ViewOf)];
 
-        // The groups of different branches often have the same names.
-        string PlaceName(RosterChange change, NodeRow place) =>
-            change.IsBranchCorrection && place.Kind == NodeKind.Group
-                ? $"{nodes[place.Parent!].Name} · {place.Name}"
-                : place.Name;
+        string InFull(NodeRow place) =>
+            place.Kind == NodeKind.Group ? HomeBranch.PlaceName(nodes[place.Parent!].Name, place.Name) : place.Name;
+
+        string PlaceName(RosterChange change, NodeRow place) => change.IsBranchCorrection ? InFull(place) : place.Name;
 
         (RosterChangeView, Approval) ViewOf(RosterChange it)
         {
@@ -236,7 +235,7 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
                 it.State,
                 it.Member,
                 entry.Person.Name,
-                nodes[it.Node].Name,
+                InFull(nodes[it.Node]),
                 home.Path,
                 it.Kind == RosterChangeKind.Place ? PlaceName(it, nodes[it.Was]) : it.Was,
                 it.Kind == RosterChangeKind.Place ? PlaceName(it, nodes[it.Wanted]) : it.Wanted,

@@ -29,6 +29,9 @@ public sealed record NodeRow(string Id, string? Parent, NodeKind Kind, string Na
 {
     /// <summary>When it was merged or dissolved. Only <see cref="NodeArchive"/> gives out such a node.</summary>
     public DateTimeOffset? EndedAt { get; init; }
+
+    /// <summary>The node itself, or the branch of a 党小组.</summary>
+    public HomeBranch Branch() => HomeBranch.Of(Id, Path, Kind == NodeKind.Group);
 }
 
 /// <summary>
@@ -48,7 +51,7 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
         // Nearly every request comes through here, and most members have neither an office nor a second membership.
         var rows = await database.Query<ActorRow>(
             $"""
-            select m.id, m.name, m.category, m.relation, m.node, n.path,
+            select m.id, m.name, m.category, m.relation, m.node, n.path, n.kind,
                 case when exists (select 1 from office o where o.member = m.id) then 1 else 0 end as has_offices,
                 case when exists (select 1 from membership s where s.member = m.id and s.kind <> 'Home'
                     and s.until is null) then 1 else 0 end as has_memberships
@@ -65,7 +68,8 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
                     $"""
                     select o.member, o.role, o.node, n.path, o.until,
                         case when o.named_by = s.member or (o.role = 'Deputy' and s.member is null) then 1
-                            else 0 end as stands_in, g.path as centre_of
+                            else 0 end as stands_in, g.path as centre_of,
+                        case when {LeaverRows.IsPaused($"o.member")} then 1 else 0 end as is_paused
                     from office o join node n on n.id = o.node
                     left join office s on s.node = o.node and s.role = 'Secretary' and s.ended_at is null
                         and (s.until is null or s.until > {now})
@@ -120,6 +124,8 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
             )
             {
                 Memberships = [.. memberships[row.Id].Select(static m => m.Membership)],
+                IsInGroup = row.Kind == NodeKind.Group,
+                IsPaused = offices[row.Id].Any(static o => o.IsPaused && !OutsideTree.IsOutside(o.Path)),
             },
             StringComparer.Ordinal
         );
@@ -145,6 +151,7 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
         Relation Relation,
         string Node,
         string Path,
+        NodeKind Kind,
         bool HasOffices,
         bool HasMemberships
     );
@@ -157,7 +164,8 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
         string Path,
         DateTimeOffset? Until,
         bool StandsIn,
-        string? CentreOf
+        string? CentreOf,
+        bool IsPaused
     )
     {
         public Office Office =>

@@ -23,7 +23,8 @@ public static class DeskScope
                 union
                 select n.id, case when exists (
                     select 1 from office o where o.node = n.id and o.role in ('Secretary', 'Deputy', 'Organisation')
-                        and o.ended_at is null) then 0 else 1 end
+                        and o.ended_at is null
+                        and not {LeaverRows.IsPaused($"o.member")}) then 0 else 1 end
                 from near join node n on n.parent = near.id
                 where n.dissolved_at is null and (near.vacant = 1 or n.kind = 'Group'))
             select id from near
@@ -40,7 +41,8 @@ public static class DeskScope
                 union
                 select n.id from answered join node n on n.parent = answered.id
                 where n.dissolved_at is null and not exists (select 1 from office o where o.node = n.id
-                    and o.role in ('Secretary', 'Deputy') and o.ended_at is null))
+                    and o.role in ('Secretary', 'Deputy') and o.ended_at is null
+                        and not {LeaverRows.IsPaused($"o.member")}))
             select id from answered
             """;
 

@@ -37,7 +37,7 @@ public enum CardSide
 [method: ExplicitConstructor]
 public sealed record Card(
     string Id,
-    [property: JsonIgnore] string Member,
+    string Member,
     string MemberName,
     string Home,
     string HomeName,
@@ -81,6 +81,8 @@ public sealed record EndCard(string? RequestId, [Optional] string? Why);
 /// </summary>
 public sealed record CardsFollow(string Member, string Node, DateTimeOffset At) : RelationWrite
 {
+    private Sql Branch => HomeBranch.IdOf($"{Node}");
+
     // Whoever leaves the organisation is a guest nowhere in it.
     internal override IEnumerable<RowWrite> Rows() =>
         new Changes()
@@ -94,9 +96,9 @@ public sealed record CardsFollow(string Member, string Node, DateTimeOffset At) 
             )
             .May(
                 $"""
-                update card set home = {Node}, home_name = (select name from node where id = {Node}),
+                update card set home = {Branch}, home_name = (select name from node where id = {Branch}),
                     version = version + 1
-                where member = {Member} and state in ('Requested', 'Running') and home <> {Node}
+                where member = {Member} and state in ('Requested', 'Running') and home <> {Branch}
                 """
             )
             .Rows;
@@ -148,7 +150,7 @@ public sealed class CardService(
             }
 
             var host = await organisation.Node(asked.Host!, default);
-            var home = await organisation.Node(standing.Node, default);
+            var home = await organisation.Node(by.Branch.Id, default);
             var earlier = await OfMember(by.Member);
             var note = PlainText.Clean(asked.Note);
             var until = new DateTimeOffset(
@@ -157,7 +159,8 @@ public sealed class CardService(
             ).ToUniversalTime();
             var refusal =
                 standing.Relation != Relation.Registered ? CardRefusals.Registered
-                : host is null || !TreeRules.TakesMembers(host.Kind) || host.Id == standing.Node ? CardRefusals.Host
+                : host is null || !TreeRules.TakesMembers(host.Kind) || host.Branch().Id == by.Branch.Id
+                    ? CardRefusals.Host
                 : PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? TransferRefusals.Text
                 : earlier.Any(c => c.Host == host.Id && c.State is CardState.Requested or CardState.Running)
                     ? CardRefusals.Running
@@ -172,7 +175,7 @@ public sealed class CardService(
                 id,
                 by.Member,
                 by.Name,
-                standing.Node,
+                by.Branch.Id,
                 home?.Name ?? "",
                 host!.Id,
                 host.Name,
@@ -264,7 +267,7 @@ public sealed class CardService(
                 await database.Query<Card>(
                     Select(
                         $"""
-                        where home in {nodes} or host in {nodes}
+                        where card.home in ({WithGroups(nodes)}) or host in {nodes}
                         order by case state when 'Requested' then 0 when 'Running' then 1 else 2 end, asked_at desc,
                             id limit {Paging.Most}
                         """
@@ -424,10 +427,16 @@ public sealed class CardService(
     internal Task<Card?> Find(string id, CancellationToken cancellation = default) =>
         database.First<Card>(Select($"where id = {id}"), cancellation);
 
+    private static Sql WithGroups(string[] nodes) =>
+        $"select id from node where id in {nodes} or (parent in {nodes} and kind = 'Group')";
+
+    // A stored card may name a 党小组 as its home, where nobody could give it.
     private static Sql Select(Sql which) =>
         $"""
-            select id, member, member_name, home, home_name, host, host_name, note, asked_at, until, state, version,
-                since, given_name, ended_at, why
+            select id, member, member_name, {HomeBranch.IdOf($"card.home")} as home,
+                coalesce((select b.name from node g join node b on b.id = g.parent
+                    where g.id = card.home and g.kind = 'Group'), home_name) as home_name,
+                host, host_name, note, asked_at, until, state, version, since, given_name, ended_at, why
             from card {which}
             """;
 

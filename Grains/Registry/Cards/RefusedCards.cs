@@ -28,7 +28,7 @@ public sealed class RefusedCards(HubDatabase database, CardService cards) : IFea
         var all = await cards.OfMember(member.Member);
         var card = all.Single(it => it.Id == decision.Id);
         return card.Until <= now ? new Changes()
-            : card.Home != member.Node
+            : card.Home != member.Branch.Id
             || all.Any(it => it.Host == card.Host && it.State is CardState.Requested or CardState.Running)
                 ? Rulebook.AppealUndo
             : new Changes()

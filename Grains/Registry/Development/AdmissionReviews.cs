@@ -71,7 +71,7 @@ public sealed class AdmissionReviews(
     public Task<Refusal?> Record(Actor by, string member, RecordReview asked) =>
         Change(by, member, asked.RequestId, DevelopmentActions.Review, async (person, today) =>
         {
-            if (PhonePermissions.AskAbove(by, await organisation.Node(person.Node, default)) is { } refusal)
+            if (PhonePermissions.AskAbove(by, await organisation.Node(person.Branch.Id, default)) is { } refusal)
             {
                 return refusal;
             }

@@ -62,7 +62,7 @@ public sealed class Invitations(
                 return Rulebook.NotFound;
             }
 
-            var target = await organisation.Node(asked.Target ?? it.Node, default);
+            var target = await organisation.Node(asked.Target ?? it.Branch.Id, default);
             return !Rights.IsPartyMember(it.Category) || !PocketService.Relations.Contains(it.Relation)
                     ? TransferRefusals.Pocket
                 : target is null || !TreeRules.TakesMembers(target.Kind) || !TransferRights.Covers(by, target.Path)

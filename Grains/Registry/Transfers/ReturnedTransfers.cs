@@ -35,7 +35,7 @@ public sealed class ReturnedTransfers(HubDatabase database, TransferQueries quer
             $"select state from transfer_step where transfer = {it.Id} and state <> {TransferState.Returned} order by seq desc limit 1"
         );
         return
-            (it.Source ?? member.Node) != member.Node
+            (it.Source is { } source && source != member.Branch.Id && source != member.Node)
             || await database.First<long>(
                 $"select count(*) from transfer_member where member = {member.Member} and running = 1"
             ) > 0

@@ -125,7 +125,6 @@ public sealed record Transfer
     public TransferKind Kind { get; init; }
 
     /// <summary>Who moves; null for a whole unit.</summary>
-    [JsonIgnore]
     public string? Member { get; init; }
     public string MemberName { get; init; } = "";
 

@@ -11,15 +11,15 @@ public static class TransferRights
 
     /// <summary>Whether the actor holds such an office on the very node.</summary>
     public static bool Holds(Actor actor, string? node) =>
-        node is not null && actor.Offices.Any(o => o.Node == node && Holds(o));
+        node is not null && actor.TrustedOffices.Any(o => o.Node == node && Holds(o));
 
     /// <summary>Nodes on which the actor holds such an office.</summary>
     public static string[] NodesOf(Actor actor) =>
-        [.. actor.Offices.Where(Holds).Select(static o => o.Node).Distinct()];
+        [.. actor.TrustedOffices.Where(Holds).Select(static o => o.Node).Distinct()];
 
     /// <summary>Whether the actor holds such an office on the node or on one above it.</summary>
     public static bool Covers(Actor actor, string path) =>
-        actor.Offices.Any(o => Holds(o) && path.StartsWith(o.Path, StringComparison.Ordinal));
+        actor.TrustedOffices.Any(o => Holds(o) && path.StartsWith(o.Path, StringComparison.Ordinal));
 
     /// <summary>
     /// Whether the actor may send a whole unit: an office on the committee that issues for it, or on a node above that.
@@ -49,6 +49,18 @@ internal sealed record TransferMap(
     /// </summary>
     public string? Agreed { get; private init; }
 
+    /// <summary>For a whole unit: who is on its roster now, or on that of one of its groups.</summary>
+    public IReadOnlyList<Standing> Unit { get; init; } = [];
+
+    /// <summary>The 党小组 of the target in which the member takes part already. They stay in it.</summary>
+    public string? OwnGroup { get; init; }
+
+    /// <summary>What a letter calls the first of a line.</summary>
+    public static string NameOf(IReadOnlyList<NodeRow> line) =>
+        line is [{ Kind: NodeKind.Group } group, var branch, ..]
+            ? HomeBranch.PlaceName(branch.Name, group.Name)
+            : line[0].Name;
+
     /// <summary>
     /// The committee that issues and receives for a branch: the nearest above it, else what stands above it, else
     /// itself.
@@ -63,7 +75,7 @@ internal sealed record TransferMap(
             }
         }
 
-        return Math.Min(1, line.Count - 1);
+        return Math.Min(line is [{ Kind: NodeKind.Group }, ..] ? 2 : 1, line.Count - 1);
     }
 
     /// <summary>

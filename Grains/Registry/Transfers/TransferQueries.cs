@@ -201,7 +201,7 @@ public sealed class TransferQueries(HubDatabase database, IOrganisationStore org
     /// <summary>Everyone on the node's own roster, at most one more than may move at once.</summary>
     public Task<IReadOnlyList<Standing>> Roster(string node, CancellationToken cancellation = default) =>
         database.Query<Standing>(
-            $"select id as member, version, node, category, relation from member where node = {node} order by id limit {TransferLimits.UnitMost + 1}",
+            $"select id as member, version, node, category, relation from member m where {MemberQueries.OnOwnRoster(node)} order by id limit {TransferLimits.UnitMost + 1}",
             cancellation
         );
 
@@ -209,7 +209,7 @@ public sealed class TransferQueries(HubDatabase database, IOrganisationStore org
     public async Task<int> Held(string node, CancellationToken cancellation = default) =>
         (int)
             await database.First<long>(
-                $"select count(*) from transfer_member t join member m on m.id = t.member where m.node = {node} and t.running = 1",
+                $"select count(*) from transfer_member t join member m on m.id = t.member where {MemberQueries.OnOwnRoster(node)} and t.running = 1",
                 cancellation
             );
 

@@ -358,7 +358,10 @@ internal sealed partial class TransferRules(
     /// <summary>Roster, rights, dues and filing change here, together with the step itself.</summary>
     private Changes Accept(Transfer next, Actor by, string place)
     {
-        if (standings.Count != it.Count || (it.Kind == TransferKind.Unit && standings.Any(s => s.Node != it.Source)))
+        if (
+            standings.Count != it.Count
+            || (it.Kind == TransferKind.Unit && standings.Any(s => map.Unit.All(there => there.Member != s.Member)))
+        )
         {
             return TransferRefusals.Unit;
         }
@@ -370,7 +373,7 @@ internal sealed partial class TransferRules(
 
         // The month of the acceptance is still the source's.
         var first = calendar.DateOf(now).AddMonths(1).ToString("yyyy-MM", CultureInfo.InvariantCulture);
-        var target = it.Target ?? OutsideFounded.Node;
+        var target = map.OwnGroup ?? it.Target ?? OutsideFounded.Node;
         var changes = Pass(next with { DuesFrom = first }, by, place, TransferState.TargetBranchAccepted);
         if (it.Target is null)
         {

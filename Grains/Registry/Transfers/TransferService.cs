@@ -102,12 +102,15 @@ public sealed class TransferService(
             }
 
             var here = standing.Relation == Relation.Registered;
-            var source = await queries.Line(here ? standing.Node : null);
+            var branch = here ? (await organisation.Node(standing.Node, default))?.Branch().Id : null;
+            var source = await queries.Line(branch);
             var target = await queries.Line(asked.Target);
             if (
                 asked.Target is null
                     ? !here || place.Length == 0
-                    : !TakesIn(target, asked.Target) || (here && asked.Target == standing.Node)
+                    : !TakesIn(target, asked.Target)
+                        || (here && asked.Target == standing.Node)
+                        || asked.Target == branch
             )
             {
                 return TransferRefusals.Target;
@@ -122,11 +125,11 @@ public sealed class TransferService(
                     : TransferKind.In,
                 Member = by.Member,
                 MemberName = by.Name,
-                Source = here ? standing.Node : null,
+                Source = branch,
                 SourceName = here ? source[0].Name : place,
                 SourceOffice = OfficeOf(source),
                 Target = asked.Target,
-                TargetName = asked.Target is null ? place : target[0].Name,
+                TargetName = asked.Target is null ? place : TransferMap.NameOf(target),
                 TargetOffice = OfficeOf(target),
                 Reason = reason,
                 Note = note,
@@ -194,10 +197,10 @@ public sealed class TransferService(
                 Id = asked.Id!,
                 Kind = TransferKind.Unit,
                 Source = asked.Source,
-                SourceName = source[0].Name,
+                SourceName = TransferMap.NameOf(source),
                 SourceOffice = OfficeOf(source),
                 Target = asked.Target,
-                TargetName = target[0].Name,
+                TargetName = TransferMap.NameOf(target),
                 TargetOffice = OfficeOf(target),
                 Reason = TransferReason.Other,
                 Note = note,
@@ -328,7 +331,15 @@ public sealed class TransferService(
         var agreed = await database.First<string>(
             $"select actor from transfer_step where transfer = {it.Id} and action = 'passed' and state = 'SourceBranchOk' order by seq limit 1"
         );
-        var map = new TransferMap(source, target, officers).AgreedBy(agreed);
+        var comer = it is { Kind: TransferKind.In, Member: { } member }
+            ? await organisation.Actor(member, default)
+            : null;
+        var unit = it.Kind == TransferKind.Unit ? await queries.Roster(it.Source!) : [];
+        var map = new TransferMap(source, target, officers)
+        {
+            Unit = unit,
+            OwnGroup = comer is { IsInGroup: true } && comer.Branch.Id == it.Target ? comer.Node : null,
+        }.AgreedBy(agreed);
         return new TransferRules(
             it,
             map,

@@ -88,7 +88,9 @@ public sealed class ActivityPlaces(
                 host,
                 await database.Query<SignedUpPerson>(
                     $"""
-                    select p.member, m.name, n.name as unit, p.choice as "option", p.placed from activity_place p
+                    select p.member, m.name, {HomeBranch.PlaceName(
+                        $"n"
+                    )} as unit, p.choice as "option", p.placed from activity_place p
                         join member m on m.id = p.member join node n on n.id = m.node
                     where p.activity = {id} order by p.choice, p.placed desc, p.nth
                     """

@@ -13,7 +13,7 @@ public sealed class AgencyDirectory(HubDatabase database, Pools pools) : IFeatur
     public static string[] KeptBy(Actor officer) =>
         [
             .. officer
-                .Offices.Where(static it => Rights.CommitteeRoles.Contains(it.Role) && IsInTree(it.Path))
+                .TrustedOffices.Where(static it => Rights.CommitteeRoles.Contains(it.Role) && IsInTree(it.Path))
                 .Select(static it => it.Node)
                 .Distinct(),
         ];

@@ -182,8 +182,8 @@ public sealed class ServiceRequests(
 
     private async Task<string> Home(Actor by) =>
         by.Path.StartsWith("/b-", StringComparison.Ordinal)
-            ? by.Node
+            ? by.Branch.Id
             : await database.First<string>(
                 $"select id from node where parent is null and substr(id, 1, 2) = 'b-' and dissolved_at is null order by created_at, id"
-            ) ?? by.Node;
+            ) ?? by.Branch.Id;
 }

@@ -199,7 +199,7 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
             $"""
             select id, name from node
             where id in (select case when kind = 'Group' then parent else id end from node
-                where id in {Hosts.UnitsOf(by).Append(by.Node).ToArray()})
+                where id in {Hosts.UnitsOf(by).Append(by.Branch.Id).ToArray()})
             order by length(path) desc, id
             """
         );

@@ -192,7 +192,7 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     internal async Task<string[]> Levels(Actor by) => [.. (await readers.Of(by, new OwnStudy([], [], []))).Nodes];
 
     private static string PlaceOf(Actor by) =>
-        by.Memberships.FirstOrDefault(static it => it.Kind == MembershipKind.Card)?.Node ?? by.Node;
+        by.Memberships.FirstOrDefault(static it => it.Kind == MembershipKind.Card)?.Node ?? by.Branch.Id;
 
     private static Sql Branches(string[] nodes) =>
         $"select case when kind = 'Group' then parent else id end from node where id in {nodes}";
@@ -207,7 +207,7 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     {
         string[] places =
         [
-            by.Node == OutsideTree.NoBranch ? "" : by.Node,
+            by.Branch.Id == OutsideTree.NoBranch ? "" : by.Branch.Id,
             .. by
                 .Memberships.Where(static it => it.Kind is MembershipKind.Card or MembershipKind.Seat)
                 .Select(static it => it.Node),

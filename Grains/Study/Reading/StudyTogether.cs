@@ -108,5 +108,6 @@ public sealed class StudyTogether(
         by
             .Memberships.Select(static it => (it.Node, it.Path))
             .Concat(by.Offices.Select(static it => (it.Node, it.Path)))
-            .Append((by.Node, by.Path));
+            .Append((by.Node, by.Path))
+            .Append((by.Branch.Id, by.Branch.Path));
 }

@@ -261,7 +261,7 @@ public sealed class ResultService(
 
     /// <summary>A group's results are its branch's.</summary>
     private async Task<NodeRow?> Unit(Actor by, string? id) =>
-        await organisation.Node(id ?? by.Node, default) switch
+        await organisation.Node(id ?? by.Branch.Id, default) switch
         {
             { } node when id is not null && Rights.AskPersonnel(by, node.Path) is not null => null,
             { Kind: NodeKind.Group, Parent: { } branch } => await organisation.Node(branch, default),

@@ -25,7 +25,18 @@ public sealed class DirectoryRoutes : IRoutes
             static async (string id, DecideRun asked, Operating by, DirectoryRuns runs) =>
                 Answers.Done(await runs.Decide(by.Operator.Id, id, asked.Accept))
         );
+        admin.MapPost(
+            "/directory/officers/{id}",
+            static async (string id, DecideReading asked, Operating by, PausedOfficers officers) =>
+                Answers.Done(await officers.DecideAsOperator(by.Operator.Id, id, asked))
+        );
 
+        api.MapGet("/leavers/officers", Officers);
+        api.MapPost(
+            "/leavers/{id}/reading",
+            static async (string id, DecideReading asked, Acting by, PausedOfficers officers) =>
+                Answers.Done(await officers.Decide(by, id, asked))
+        );
         api.MapGet("/leavers", List);
         api.MapPost(
             "/leavers/{id}/transfer",
@@ -46,6 +57,7 @@ public sealed class DirectoryRoutes : IRoutes
         Identities identities,
         SecondFactors factors,
         DirectoryRuns runs,
+        PausedOfficers officers,
         IOptions<DirectoryOptions> directory,
         IOptions<InboxOptions> hub
     )
@@ -71,8 +83,23 @@ public sealed class DirectoryRoutes : IRoutes
             ended,
             settings.IsOn ? settings.Url?.GetLeftPart(UriPartial.Authority) ?? settings.File : null,
             $"{settings.At:HH:mm}",
-            await runs.Latest()
+            await runs.Latest(),
+            await officers.OfOperators()
         );
+    }
+
+    private static async Task<Answer<DepartedOfficer[]>> Officers(Acting by, PausedOfficers officers, Looks looks)
+    {
+        var found = await officers.Of(by);
+        foreach (var other in found.Where(it => it.Member != by.Actor.Member))
+        {
+            if (await looks.NoteAsync(by.Actor.Member, DirectoryActions.Look, other.Member, "") is { } refusal)
+            {
+                return refusal;
+            }
+        }
+
+        return found;
     }
 
     private static async Task<Answer<IReadOnlyList<Leaver>>> List(
@@ -101,13 +128,15 @@ public sealed class DirectoryRoutes : IRoutes
 /// <param name="PasskeysEnded">Those that were made for another <c>Url</c>.</param>
 /// <param name="Source">The server or the file; absent where there is neither.</param>
 /// <param name="At">The time of the nightly run.</param>
+/// <param name="Officers">Officers who have left the company and have nobody above them.</param>
 public sealed record DirectoryView(
     ConnectedView[] Providers,
     int Passkeys,
     int PasskeysEnded,
     string? Source,
     string At,
-    IReadOnlyList<DirectoryRun> Runs
+    IReadOnlyList<DirectoryRun> Runs,
+    DepartedOfficer[] Officers
 );
 
 /// <param name="Callback">To be registered at the provider.</param>

@@ -131,7 +131,10 @@ public sealed class ConsultationRoutes : IRoutes
             ConsultationEntryView.Of(entries),
             await own.View(above, it.Member, cancellation),
             it.As == ConsultationSide.Member ? parties.Newcomers : null
-        );
+        )
+        {
+            MayPassOn = above is not null && !it.Moved && await consultations.IsStranded(it, parties) ? true : null,
+        };
     }
 
     private static async Task<Answer<ConsultationLogView>> Log(
@@ -362,6 +365,10 @@ public sealed record ConsultationPageView(
     ConsultationEntryView[] Entries,
     DeskView? Above,
     DeskOfficer[]? Newcomers
-);
+)
+{
+    /// <summary>For the member: it went to a 党小组 or has no reader, so <c>above</c> can be asked at once.</summary>
+    public bool? MayPassOn { get; init; }
+}
 
 public sealed record ConsultationLogView(ConsultationEntryView[] Entries, long Head);

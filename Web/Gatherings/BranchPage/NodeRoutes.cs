@@ -139,8 +139,8 @@ public sealed class OwnGatherings(GatheringDoor gatherings, GatheringQueries que
         Reads.Together(async () =>
         {
             var near = queries.ScopesNear(actor, cancellation);
-            var place = await door.OpenAsync(actor.Node, actor, cancellation);
-            if (place is null && actor.Node != OutsideTree.NoBranch)
+            var place = await door.OpenAsync(actor.Branch.Id, actor, cancellation);
+            if (place is null && actor.Branch.Id != OutsideTree.NoBranch)
             {
                 return null;
             }

@@ -29,10 +29,10 @@ public static class AttendanceTable
     /// <summary>
     /// One member's cells: <see cref="string"/> or <see cref="int"/>. Times are of the hub's calendar.
     /// </summary>
-    public static object[] Cells(RosterStatus status, HubCalendar calendar) =>
+    public static object[] Cells(RosterStatus status, HubCalendar calendar, string? branchOfGroup) =>
         [
             status.Line.Name.Length > 0 ? status.Line.Name : RollTable.Withheld,
-            status.Line.Unit,
+            branchOfGroup is null ? status.Line.Unit : HomeBranch.PlaceName(branchOfGroup, status.Line.Unit),
             RosterWords.Of(status.Line.Category),
             RosterWords.InFull(status.Line.Relation),
             status.Line.Expected ? "是" : "否",

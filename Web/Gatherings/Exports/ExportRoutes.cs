@@ -58,6 +58,7 @@ public sealed class ExportRoutes : IRoutes
 public sealed class GatheringExports(
     Looks looks,
     GatheringRosterReader rosters,
+    GroupBranches groups,
     LogQueries log,
     HubCalendar calendar,
     Spool spools
@@ -114,9 +115,10 @@ public sealed class GatheringExports(
     )
     {
         yield return AttendanceTable.Header;
+        var branches = await groups.Of(entrance.Gathering.Charter, cancellation);
         await foreach (var line in rosters.All(entrance, cancellation))
         {
-            yield return AttendanceTable.Cells(line, calendar);
+            yield return AttendanceTable.Cells(line, calendar, branches.GetValueOrDefault(line.Line.Member));
         }
     }
 

@@ -118,7 +118,12 @@ public sealed record HallVote(
             ballots,
             vote.Passed,
             null,
-            [.. vote.Candidates.Select(static it => new HallCandidate(it.Name, null, false))]
+            [
+                .. vote.Candidates.Select(it => new HallCandidate(it.Name, null, false)
+                {
+                    Place = PlaceOf(vote, it.Member, it.Name),
+                }),
+            ]
         );
         return vote.Result is not { } result
             ? open
@@ -131,13 +136,26 @@ public sealed record HallVote(
                 [
                     .. result
                         .Lines.Where(it => !it.WrittenIn || result.Elected.Contains(it.Member))
-                        .Select(it => new HallCandidate(it.Name, it.Ayes, result.Elected.Contains(it.Member))),
+                        .Select(it => new HallCandidate(it.Name, it.Ayes, result.Elected.Contains(it.Member))
+                        {
+                            Place = PlaceOf(vote, it.Member, it.Name),
+                        }),
                 ],
             };
     }
+
+    private static int? PlaceOf(VoteRecord vote, string member, string name) =>
+        vote.Candidates.Count(it => it.Name == name) > 1
+        && Array.FindIndex(vote.Candidates, it => it.Member == member) is >= 0 and var at
+            ? at + 1
+            : null;
 }
 
-public sealed record HallCandidate(string Name, int? Ayes, bool Elected);
+public sealed record HallCandidate(string Name, int? Ayes, bool Elected)
+{
+    /// <summary>For namesakes: their place on the ballot, from 1.</summary>
+    public int? Place { get; init; }
+}
 
 /// <summary>
 /// Builds the picture for the wall from records of its own, so that a field added to the room never reaches it by

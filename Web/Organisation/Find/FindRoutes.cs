@@ -146,7 +146,7 @@ public sealed class FindRoutes : IRoutes
         var below = await tree.Children(id, sector: false, null, null, Paging.Most, cancellation);
         var (joins, here) = (
             Rights.IsPartyMember(actor.Category) && TreeRules.TakesMembers(node.Kind),
-            actor.Node == id
+            actor.Branch.Id == id || (node.Kind == NodeKind.Group && actor.Branch.Id == node.Parent)
         );
         var registered = actor.Relation == Relation.Registered;
         return new FoundCardView(

@@ -56,11 +56,12 @@ public sealed class DeskNameRoutes : IRoutes
                 it.Node,
                 it.Id,
                 it.Name!.Text,
-                it.Name.Detail
+                it.Name.Detail,
+                it.Name.Person
             ));
     }
 }
 
 /// <summary>The person whom the most urgent matter of a line is about.</summary>
 /// <param name="Detail">What they ask for: a phone number, or the subject of a case.</param>
-public sealed record DeskName(MatterKind Kind, string Node, string Id, string Name, string? Detail);
+public sealed record DeskName(MatterKind Kind, string Node, string Id, string Name, string? Detail, string? Member);

@@ -68,7 +68,7 @@ public sealed class PeopleSearch(
         }
 
         var comrades = asked.Node is null
-            ? await Shown(by, await finder.InNode(by.Node, words, cancellation), cancellation)
+            ? await Shown(by, await finder.InBranch(by.Branch, words, cancellation), cancellation)
             : [];
         return (await members.WithStanding(await namesakes.Add(files, cancellation), clock.Now(), cancellation))
             .UnionBy(comrades.Select(static it => it with { Category = null, Relation = null }), static it => it.Member)

@@ -87,19 +87,6 @@ public sealed class PrivacyRoutes : IRoutes
             [.. rows.Select(static row => new Subject(row.Member, row.Path))],
             cancellation
         );
-        if (isFellow)
-        {
-            withheld = await names.AmongAsync(
-                place.Actor with
-                {
-                    Path = place.Node.Path,
-                    Offices = [],
-                },
-                [.. withheld.Select(member => new Subject(member, place.Node.Path))],
-                cancellation
-            );
-        }
-
         MemberLine[] shown = [.. rows.Where(row => !withheld.Contains(row.Member))];
         return new MemberPageView(
             files

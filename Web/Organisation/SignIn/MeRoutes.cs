@@ -52,11 +52,15 @@ public sealed class MeRoutes : IRoutes
         var policy = await policies.Latest(actor.Node, cancellation);
         var granted =
             policy?.HoldsAt(now) == true && actor is { Category: Category.Full, Relation: not Relation.Registered };
-        var names = await tree.Names([actor.Node, .. actor.Memberships.Select(static m => m.Node)], cancellation);
+        var names = await tree.Names([actor.Branch.Id, .. actor.Memberships.Select(static m => m.Node)], cancellation);
         var held = await offices.OfMember(actor.Member, now, cancellation);
         return new OwnRightsView(
             [
-                At(actor.Node, MembershipKind.Home, new Belonging(actor.Category, actor.Relation, Granted: granted)),
+                At(
+                    actor.Branch.Id,
+                    MembershipKind.Home,
+                    new Belonging(actor.Category, actor.Relation, Granted: granted)
+                ),
                 .. actor.Memberships.Select(m =>
                     At(m.Node, m.Kind, new Belonging(actor.Category, actor.Relation, m.Kind))
                 ),
@@ -156,6 +160,7 @@ public sealed class MeReader(
         var granted =
             me is { Category: Category.Full, Relation: not Relation.Registered }
             && (await policy)?.HoldsAt(now) == true;
+        var actor = (await held).Count > 0 ? await organisation.Actor(member, cancellation) : null;
         return new MeView(
             me.Id,
             me.Name,
@@ -170,12 +175,12 @@ public sealed class MeReader(
             RightView.All(new Belonging(me.Category, me.Relation, Granted: granted)),
             await totals,
             me.Locale,
-            (await held).Count > 0
-                && await organisation.Actor(member, cancellation) is { } actor
-                && Rights.AskOperator(actor) is null
+            actor is not null && Rights.AskOperator(actor) is null
         )
         {
             Off = (await states).Off,
+            Branch = me.Line.LastOrDefault(static step => step.Kind != NodeKind.Group)?.Id ?? me.Node,
+            Paused = actor is { IsPaused: true } ? true : null,
         };
     }
 }

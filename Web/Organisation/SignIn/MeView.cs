@@ -21,6 +21,12 @@ public sealed record MeView(
     bool Operator
 )
 {
+    /// <summary>The member's branch. <c>node</c> is the same, or a 党小组 of it.</summary>
+    public string Branch { get; init; } = "";
+
+    /// <summary>True for an officer who has left the company and reads no private matters for now.</summary>
+    public bool? Paused { get; init; }
+
     /// <summary>The optional parts that are switched off.</summary>
     public OptionalPart[] Off { get; init; } = [];
 }

@@ -85,7 +85,7 @@ public sealed class TransferRoutes : IRoutes
             ? Rulebook.Invalid
             : Answers.Ok(
                 text.Length == 0
-                    ? await transfers.Near(by.Actor.Node, TargetsMost, cancellation)
+                    ? await transfers.Near(by.Actor.Branch.Id, TargetsMost, cancellation)
                     : await transfers.Targets(text, TargetsMost, cancellation)
             );
     }
@@ -193,7 +193,7 @@ public sealed class OwnTransfers(
     {
         var now = clock.Now();
         var (moves, stays) = (transfers.OfMember(actor, cancellation), cards.OfMember(actor.Member, cancellation));
-        var home = organisation.Node(actor.Node, cancellation);
+        var home = organisation.Node(actor.Branch.Id, cancellation);
         var invitation = PocketService.Relations.Contains(actor.Relation)
             ? invitations.Open(actor.Member, now, cancellation)
             : null;
@@ -201,13 +201,13 @@ public sealed class OwnTransfers(
         var stay = own.All(static it => TransferPath.IsClosed(it.State))
             ? held.LastOrDefault(c =>
                 c.Since is not null
-                && c.Host != actor.Node
+                && c.Host != actor.Branch.Id
                 && (c.EndedAt ?? now) > now.AddMonths(-1)
                 && CardService.Latest(held, c.Host, now) <= now.AddDays(ProposeDays)
             )
             : null;
         return new OwnTransfersView(
-            actor.Node,
+            actor.Branch.Id,
             (await home)?.Name ?? "",
             actor.Relation == Relation.Registered,
             own,

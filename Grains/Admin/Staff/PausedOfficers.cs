@@ -1,0 +1,188 @@
+using Dapper;
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Admin;
+
+/// <summary>An officer whom the staff directory no longer lists, with their highest post.</summary>
+/// <param name="Name">Absent for operators, who see no names.</param>
+/// <param name="Reads">Somebody has decided that they read private matters again.</param>
+/// <param name="Reason">Of the latest decision; absent for operators.</param>
+public sealed record DepartedOfficer(
+    string Member,
+    string? Name,
+    Role Role,
+    string NodeName,
+    DateTimeOffset LeftAt,
+    bool Reads,
+    DateTimeOffset? DecidedAt,
+    string? Reason,
+    bool MayDecide
+);
+
+/// <summary>Ends the pause or upholds it. A later decision replaces it.</summary>
+public sealed record DecideReading(string? RequestId, bool? Reads, string? Reason);
+
+/// <summary>
+/// Decides on officers who have left the company (<see cref="Actor.IsPaused"/>). The level above does. Where nobody is
+/// there, another member of the committee or an operator does.
+/// </summary>
+public sealed class PausedOfficers(
+    HubDatabase database,
+    CommandRunner commands,
+    IOrganisationStore organisation,
+    TimeProvider clock
+) : IFeature, IDesk, IWatch
+{
+    /// <summary>The reader's own pause, those on their committees, and those that they decide.</summary>
+    public async Task<DepartedOfficer[]> Of(Actor reader) =>
+        [.. (await Near(reader)).Where(it => it.Concerns(reader)).Select(it => it.View(it.IsDecidedBy(reader)))];
+
+    /// <summary>Those with nobody above them.</summary>
+    public async Task<DepartedOfficer[]> OfOperators() =>
+        [
+            .. (await Read($"1 = 1"))
+                .Where(static it => it.Above is [])
+                .Select(static it => it.View(mayDecide: true) with { Name = null, Reason = null }),
+        ];
+
+    public Task<Refusal?> Decide(Actor by, string member, DecideReading asked) =>
+        commands.Run(by.Member, asked.RequestId, $"reading {member}", async now => await Read($"l.member = {member}")
+                is not [var it]
+            || !it.Concerns(by)
+                ? Rulebook.NotFound
+            : !it.IsDecidedBy(by) ? DirectoryRefusals.Decider
+            : Store(it, asked, now));
+
+    public Task<Refusal?> DecideAsOperator(string by, string member, DecideReading asked) =>
+        commands.Run(by, asked.RequestId, $"reading {member}", async now => await Read($"l.member = {member}")
+                is not [var it]
+                ? Rulebook.NotFound
+            : it.Above is not [] ? DirectoryRefusals.Decider
+            : Store(it, asked, now));
+
+    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+        (await Near(officer))
+            .Where(it => it.Row.DecidedAt is null && it.WaitsFor(officer))
+            .Select(static it => new Matter(MatterKind.PausedOfficer, it.Row.Member, null, it.Row.LeftAt, null)
+            {
+                Name = new MatterName(it.Officer.Name, it.Row.Member),
+            });
+
+    public async Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation) =>
+        (await Read($"l.decided_at is null"))
+            .Where(static it => it.Above is [])
+            .Select(static it => new Trouble(
+                $"paused/{it.Row.Member}",
+                $"{it.Row.NodeName}的一位干部已离职，查看私密事项的权限已暂停。没有上级可以决定，请你或另一位委员处理。",
+                $"An officer of {it.Row.NodeName} has left the company and reads no private matters for now. Nobody is above them, so you or another member of the committee decide.",
+                "/admin/directory"
+            ));
+
+    private static Changes Store(Pause it, DecideReading asked, DateTimeOffset now) =>
+        asked.Reads is not { } reads || GiveReason.Clean(asked.Reason) is not { } reason
+            ? DirectoryRefusals.Reading
+            : new Changes()
+                .Must(LeaverRows.Decide(it.Row.Member, reads, reason, now))
+                .Audit(reads ? DirectoryActions.Clear : DirectoryActions.Pause, it.Row.Member)
+                .Tell(it.Row.Member, NoticeKinds.Offices, it.Row.Node)
+                .TellDesk(it.Row.Node);
+
+    private async Task<Pause[]> Near(Actor reader) =>
+        reader.Offices is []
+            ? []
+            : await Read(
+                Sql.AnyOf(
+                    reader.Offices.Select(static it => (Sql)$"(n.path >= {it.Path} and n.path < {Paths.End(it.Path)})")
+                )
+            );
+
+    private async Task<Pause[]> Read(Sql which)
+    {
+        var posts = await database.Query<PostRow>(
+            $"""
+            select l.member, o.role, o.node, n.name as node_name, n.path, l.left_at, l.cleared, l.decided_at, l.decided_why
+            from leaver l cross join office o cross join node n
+            where o.member = l.member and n.id = o.node and l.left_at is not null and o.ended_at is null
+                and (o.until is null or o.until > {clock.Now()}) and n.dissolved_at is null
+                and substr(n.path, 1, 3) = '/b-' and ({which})
+            order by l.left_at, l.member, length(n.path), o.role
+            """
+        );
+        if (posts.Count == 0)
+        {
+            return [];
+        }
+
+        string[] lines = [.. posts.SelectMany(static it => NodePaths.Upwards(it.Path)).Distinct()];
+        var officers = await organisation.Actors(
+            [
+                .. await database.Query<string>(
+                    $"select distinct member from office where node in {lines} and ended_at is null"
+                ),
+            ],
+            default
+        );
+        return
+        [
+            .. posts
+                .DistinctBy(static it => it.Member)
+                .Where(it => officers.ContainsKey(it.Member))
+                .Select(it => new Pause(it, officers[it.Member], officers.Values)),
+        ];
+    }
+
+    [method: ExplicitConstructor]
+    private sealed record PostRow(
+        string Member,
+        Role Role,
+        string Node,
+        string NodeName,
+        string Path,
+        DateTimeOffset LeftAt,
+        bool Cleared,
+        DateTimeOffset? DecidedAt,
+        string? DecidedWhy
+    );
+
+    /// <param name="Around">Everybody with a post at the officer's nodes or above them.</param>
+    private sealed record Pause(PostRow Row, Actor Officer, IEnumerable<Actor> Around)
+    {
+        public Actor[] Above => [.. Around.Where(IsAbove)];
+
+        private IEnumerable<Office> Posts => Officer.Offices.Where(static it => !OutsideTree.IsOutside(it.Path));
+
+        public bool IsDecidedBy(Actor by) =>
+            IsAbove(by) || (Above is [] && !Approval.Bars(by, Row.Member) && Posts.All(post => SitsOver(by, post)));
+
+        public bool Concerns(Actor by) =>
+            by.Member == Row.Member || IsAbove(by) || Posts.Any(post => SitsOver(by, post));
+
+        /// <summary>Only the nearest level that can decide has it under 待办.</summary>
+        public bool WaitsFor(Actor by) => IsDecidedBy(by) && Above.All(other => Nearness(other) <= Nearness(by));
+
+        public DepartedOfficer View(bool mayDecide) =>
+            new(
+                Row.Member,
+                Officer.Name,
+                Row.Role,
+                Row.NodeName,
+                Row.LeftAt,
+                Row.Cleared,
+                Row.DecidedAt,
+                Row.DecidedWhy,
+                mayDecide
+            );
+
+        private static bool SitsOver(Actor by, Office post) =>
+            by.TrustedOffices.Any(it =>
+                Rights.CommitteeRoles.Contains(it.Role) && TreeRules.IsWithin(post.Path, it.Path)
+            );
+
+        private bool IsAbove(Actor by) =>
+            !Approval.Bars(by, Row.Member) && Posts.All(post => Rights.AskSuperior(by, post.Path) is null);
+
+        private int Nearness(Actor by) =>
+            by.Offices.Max(it => IsAbove(by with { Offices = [it] }) ? it.Path.Length : 0);
+    }
+}

@@ -1,0 +1,25 @@
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>A line of a gathering's roster keeps the name of a 党小组, which says little without its branch.</summary>
+public sealed class GroupBranches(HubDatabase database) : IFeature
+{
+    /// <summary>By member, for those who were in a 党小组 at the opening: the name of its branch.</summary>
+    public async Task<Dictionary<string, string>> Of(GatheringCharter charter, CancellationToken cancellation)
+    {
+        var at = charter.OpensAt;
+        var rows = await database.Query<(string Member, string Branch)>(
+            $"""
+            select r.member, b.name from roster_line r
+            join membership s on s.member = r.member and s.kind = 'Home' and (s.until is null or s.until > {at})
+            join node home on home.id = s.node and home.kind = 'Group' and home.name = r.unit
+            join node b on b.id = {TreeAsItWas.ParentOf($"home", $"{at}")}
+            where r.gathering = {charter.Id} order by s.since
+            """,
+            cancellation
+        );
+        return rows.DistinctBy(static it => it.Member).ToDictionary();
+    }
+}

@@ -1,0 +1,32 @@
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Organisation;
+
+/// <summary>Tells apart the people whom a page shows, whichever route it has them from.</summary>
+[Tags("Search")]
+public sealed class NamesakeRoutes : IRoutes
+{
+    private const int MembersMost = 100;
+
+    public void Map(IEndpointRouteBuilder api) => api.MapGet("/namesakes", Read);
+
+    private static async Task<Answer<NamesakeHintsView>> Read(
+        string? members,
+        Acting by,
+        NamesakeHints namesakes,
+        CancellationToken cancellation
+    )
+    {
+        var ids = (members ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries);
+        return ids.Length > MembersMost || !ids.All(static id => Shape.Id(id))
+            ? Rulebook.Invalid
+            : new NamesakeHintsView(await namesakes.Of(by, ids, cancellation));
+    }
+}
+
+/// <param name="Hints">By member, for those who have a namesake.</param>
+public sealed record NamesakeHintsView(Dictionary<string, NamesakeHint> Hints);
