@@ -1,4 +1,5 @@
 using Grains.Core;
+using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
 using Web.Core;
 using Web.Organisation;
@@ -33,7 +34,10 @@ internal sealed class DemoDoor(IReadOnlyList<DemoSignIn> signIns, DemoMeetings? 
     private async Task<Answer<DemoEntrance>> EnterAsync(HttpContext context)
     {
         var role = Roles.GetValueOrDefault((string)context.Request.RouteValues["role"]!);
-        if (signIns.FirstOrDefault(it => it.Role == role) is not { } signIn)
+        if (
+            signIns.FirstOrDefault(it => it.Role == role) is not { } signIn
+            || !await context.RequestServices.GetRequiredService<PrintedAccounts>().AreOpen()
+        )
         {
             return Rulebook.NotFound;
         }

@@ -61,6 +61,7 @@ internal static class DemoRoster
                     ? FirstProbation.AddDays(random.Next(ProbationDays))
                     : FirstJoined.AddDays(random.Next(LastJoined.DayNumber - FirstJoined.DayNumber));
                 var name = Once(seen, random, path, joined);
+                name = branch == DemoHistory.BranchNumber && person is 11 or 12 ? DemoHistory.SharedName : name;
                 var category =
                     probationary ? "预备党员"
                     : !here && random.Next(DisciplinedEvery) == 0 ? "留党察看"

@@ -36,13 +36,12 @@ internal static class DemoTenant
         var book = await new RosterBookReader(database, clock).ReadAsync(cancellation);
         if (book.Numbers.Count > 0 || book.Nodes.Count > 0)
         {
-            var kept = DemoSignIns.Read(folder);
-            if (!await BelongAsync(database, kept))
+            var kept = await RecogniseAsync(database, folder);
+            if (kept.Count == 0)
             {
                 await Console.Error.WriteLineAsync(
                     "hub: the database holds an organisation already; no demo was added"
                 );
-                return [];
             }
             return kept;
         }
@@ -52,7 +51,9 @@ internal static class DemoTenant
         var registered = plan.Members.First(member => member.Number == signIns[1].Number);
         // The file first: people without a password are of no use, a file without people is written anew.
         DemoSignIns.Write(folder, signIns);
-        await DemoYear.ImportAsync(database, Arm(plan, signIns), clock, cancellation);
+        var history = new DemoHistory(database, plan, clock);
+        await DemoYear.ImportAsync(database, Arm(plan, signIns), history, clock, cancellation);
+        await history.RecordAsync();
         var enterprises = DemoEnterprises.Plan(plan, registered.Node);
         await new RosterWriter(database, clock).ImportAsync(enterprises, null, cancellation);
         await DemoGrid.RecordAsync(database, plan, clock);
@@ -96,8 +97,23 @@ internal static class DemoTenant
             clock.GetUtcNow()
         ).RecordAsync(database);
         await new DemoBookings(plan, registered, clock.GetUtcNow()).RecordAsync(database);
+        await history.FormGroupsAsync();
         await GivePhonesAsync(database, clock);
+        await new PrintedAccounts(database).Mark([.. signIns.Select(static it => it.Number)]);
         return signIns;
+    }
+
+    /// <summary>The folder's sign-ins, if they still open this database. A demo of an earlier release is marked as one here.</summary>
+    public static async Task<IReadOnlyList<DemoSignIn>> RecogniseAsync(HubDatabase database, string folder)
+    {
+        var kept = DemoSignIns.Read(folder);
+        if (!await BelongAsync(database, kept))
+        {
+            return [];
+        }
+
+        await new PrintedAccounts(database).Mark([.. kept.Select(static it => it.Number)]);
+        return kept;
     }
 
     /// <summary>The file may be left over from a demo whose database a real one has replaced. Then its passwords are nobody's.</summary>
@@ -109,7 +125,7 @@ internal static class DemoTenant
             var hash = await database.First<string>(
                 $"select c.hash from credential c join member m on m.id = c.member where m.number = {number}"
             );
-            if (hash is not null && passwords.Check(hash, password).Right)
+            if (hash is { Length: > 0 } && passwords.Check(hash, password).Right)
             {
                 return true;
             }
@@ -134,7 +150,7 @@ internal static class DemoTenant
                         insert into contact (channel, address, member)
                         select 'WeCom', case when nth = 1 then name else name || nth end, id
                         from (select id, name, row_number() over (partition by name order by number) as nth
-                            from member) named
+                            from member where node <> {OutsideTree.NoBranch}) named
                         """
                     )
                     .Must($"insert into quiet_hours (member, starts, ends) select id, 0, 0 from member")
@@ -149,7 +165,7 @@ internal static class DemoTenant
                         $"""
                         insert into directory_run (id, at, state, allowed, entries, people)
                         select 'dr-demo', cast({clock.GetUtcNow()} as bigint), 'Done', 0, count(*),
-                            count(*) from member
+                            count(*) from member where node <> {OutsideTree.NoBranch}
                         """
                     )
                     .Writes,

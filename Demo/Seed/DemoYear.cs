@@ -40,6 +40,7 @@ internal static class DemoYear
     public static async Task ImportAsync(
         HubDatabase database,
         RosterPlan plan,
+        DemoHistory history,
         TimeProvider clock,
         CancellationToken cancellation
     )
@@ -66,17 +67,20 @@ internal static class DemoYear
 
         await WriteAsync(
             Months.Length + 1,
-            plan with
-            {
-                Members =
-                [
-                    .. plan
-                        .Members.Where(member => !later.Contains(member))
-                        .Select(member =>
-                            before.TryGetValue(member.Id, out var from) ? member with { Node = from } : member
-                        ),
-                ],
-            }
+            history.Before(
+                plan with
+                {
+                    Members =
+                    [
+                        .. plan
+                            .Members.Where(member => !later.Contains(member))
+                            .Select(member =>
+                                before.TryGetValue(member.Id, out var from) ? member with { Node = from } : member
+                            ),
+                    ],
+                },
+                untouched: member => !before.ContainsKey(member.Id)
+            )
         );
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         foreach (var (nth, (came, moved)) in months.Index())

@@ -1,10 +1,12 @@
 using System.Diagnostics;
 using System.Globalization;
+using Demo.Seed;
 using Grains.Admin;
 using Grains.Core;
 using Grains.Organisation;
 using Silo.Commands;
 using Storage;
+using Web.Organisation;
 
 namespace Silo.Import;
 
@@ -35,6 +37,7 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
             DataOptions.Storage(DataOptions.Writable(request.Data), request.Database),
             cancellation
         );
+        await DemoTenant.RecogniseAsync(database, database.Folder);
         return await ImportAsync(file, database, clock, cancellation);
     }
 
@@ -64,6 +67,15 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         {
             throw new CommandException(ExitCode.BadOption, $"--keep: {request.File} has no column {heading}");
         }
+        var ending = await DemoEnding.OfAsync(new PrintedAccounts(database), plan, importer: null, session: null);
+        if (ending is not null)
+        {
+            error.WriteLine(
+                request.Chinese
+                    ? "hub: 注意：这是演示数据。导入名册后，一键登录和打印出的演示账号将永久关闭，只有最高一级的书记会得到新密码"
+                    : "hub: warning: this is a demo. Importing people switches its one-tap sign-in and printed accounts off for good; only the highest secretary gets a new password"
+            );
+        }
         if (request.DryRun)
         {
             output.WriteLine($"checked ({file.Form}), nothing changed: {Counts(plan, verdict)}");
@@ -79,6 +91,10 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         {
             await new RosterWriter(database, ProcessClock.Current).ImportAsync(
                 codes.Issue(plan, share => progress.Report("codes", share)),
+                RosterAct.Hub with
+                {
+                    Alongside = ending?.Statements ?? [],
+                },
                 progress,
                 cancellation
             );
@@ -91,6 +107,10 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
                 )
             );
             output.WriteLine($"first sign-in codes: {codes.Path}");
+            if (ending?.SignIn is { } signIn)
+            {
+                output.WriteLine($"the demo's accounts are off; sign in as {signIn.Number} with {signIn.Password}");
+            }
             await InChargeWarning.ShowAsync(database, plan, error, request.Chinese);
         }
         return ExitCode.Done;

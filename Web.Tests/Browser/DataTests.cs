@@ -10,13 +10,14 @@ namespace Web.Tests.Browser;
 /// </summary>
 [Trait("Category", "Browser")]
 [Collection(MembersHub.Name)]
-public sealed class DataTests(DemoHub hub)
+public sealed class DataTests(DemoHub hub, ImportingDemoHub own) : IClassFixture<ImportingDemoHub>
 {
     [Fact]
     public async Task An_officer_imports_a_workbook_after_mending_what_the_check_found()
     {
-        await using var desk = await hub.VisitAsync("data", phone: false);
-        await desk.ReturnAsync(hub.SignIns[6]);
+        // A roster ends a demo, so this one is not shared.
+        await using var desk = await own.VisitAsync("data", phone: false);
+        await desk.ReturnAsync(own.SignIns[6]);
         await desk.GoAsync("/org");
         await desk.OpenPlaceAsync("members", "to-import");
         var root = await RootAsync(desk);
@@ -33,9 +34,11 @@ public sealed class DataTests(DemoHub hub)
         await Expect(desk.At("import-note-posts")).ToContainTextAsync("新党员：新设党支部书记");
         await desk.At("import-column-4").SelectOptionAsync("");
         await Expect(desk.At("import-unread")).ToContainTextAsync("入党日期");
+        await Expect(desk.At("import-ends-demo")).ToBeVisibleAsync();
         await desk.ShootAsync("import-clean");
         await desk.At("import-confirm").ClickAsync();
         await Expect(desk.At("import-done")).ToBeVisibleAsync();
+        await Expect(desk.At("import-sign-in")).ToContainTextAsync(own.SignIns[6].Number);
         await desk.ShootAsync("import-done");
         var codes = await desk.Page.RunAndWaitForDownloadAsync(() => desk.At("import-codes").ClickAsync());
         Assert.Contains("新党员", await File.ReadAllTextAsync(await codes.PathAsync()), StringComparison.Ordinal);
@@ -131,3 +134,5 @@ public sealed class DataTests(DemoHub hub)
         };
     }
 }
+
+public sealed class ImportingDemoHub : DemoHub;

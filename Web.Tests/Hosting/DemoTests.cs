@@ -83,7 +83,8 @@ public sealed class DemoTests : IDisposable
             File.GetUnixFileMode(_folder["demo-sign-ins.txt"])
         );
         var book = await new RosterBookReader(database, TestDate.Clock).ReadAsync();
-        Assert.Equal(DemoTenant.Plan().Members.Count, book.Numbers.Count);
+        // One has left since.
+        Assert.Equal(DemoTenant.Plan().Members.Count + 1, book.Numbers.Count);
         Assert.Subset(book.Numbers.ToHashSet(), made.Select(signIn => signIn.Number).ToHashSet());
 
         // People have come and changed their branch in each of the last twelve months, and most were there before.
@@ -99,6 +100,46 @@ public sealed class DemoTests : IDisposable
                 && months.Skip(1).All(static month => month.Came is > 5 and < 200),
             string.Join(", ", months)
         );
+        await HasWhatARealBranchHasAsync(database);
+    }
+
+    // The browser stories start from a copy of the same data.
+    private static async Task HasWhatARealBranchHasAsync(HubDatabase database)
+    {
+        var branch = Assert.Single(
+            await database.Query<string>(
+                $"""
+                select s.successor from node n join node_successor s on s.node = n.id join gathering g on g.node = n.id
+                where g.state = 'Signed' and g.opens_at < n.dissolved_at
+                """
+            )
+        );
+        Assert.Equal(
+            ["第一党小组", "第二党小组"],
+            await database.Query<string>(
+                $"""
+                select n.name from member m join node n on n.id = m.node
+                where n.parent = {branch} and n.kind = 'Group' and m.name = {DemoHistory.SharedName} order by n.id
+                """
+            )
+        );
+        Assert.Single(
+            await database.Query<string>(
+                $"""
+                select m.id from member m join membership s on s.member = m.id
+                where m.node = {OutsideTree.NoBranch} and s.node = {branch} and s.until is not null
+                """
+            )
+        );
+        var now = TestDate.Clock.Now();
+        Assert.NotEmpty(
+            await database.Query<string>(
+                $"""
+                select m.id from member m where {MemberQueries.OnOwnRoster(branch)}
+                    and m.created_at > {now.AddMonths(-7)} and m.created_at < {now.AddMonths(-5)}
+                """
+            )
+        );
     }
 
     [Fact]
@@ -110,7 +151,7 @@ public sealed class DemoTests : IDisposable
         var running = await new DemoMeetings(database, signIns, TestDate.Clock).EnsureAsync(now);
         Assert.Equal(running, await new DemoMeetings(database, signIns, TestDate.Clock).EnsureAsync(now.AddMinutes(5)));
         Assert.Equal(
-            ["Open", "Planned", "Planned", "Signed", "Signed", "Signed"],
+            ["Open", "Planned", "Planned", "Signed", "Signed", "Signed", "Signed"],
             await database.Query<string>($"select state from gathering where epoch <> 'demo' order by state")
         );
 

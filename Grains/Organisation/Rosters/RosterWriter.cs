@@ -23,6 +23,9 @@ public sealed record RosterAct(string Actor, CommandFact? Command = null)
     public static RosterAct Hub { get; } = new("hub");
 
     public string? FileName { get; init; }
+
+    /// <summary>What has to be committed with the import, or not at all.</summary>
+    public IReadOnlyList<Sql> Alongside { get; init; } = [];
 }
 
 /// <summary>
@@ -183,6 +186,11 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                     await Write("enterprises", Declared, declared, one =>
                         [Ids.New("d-"), one.Enterprise, one.Member.Name, Names.Of(one.Member.Category), now]
                     );
+                    foreach (var statement in act.Alongside)
+                    {
+                        await transaction.Execute(statement);
+                    }
+
                     await NoteAsync(plan, act, version, transaction, cancellation);
                     return written;
                 },

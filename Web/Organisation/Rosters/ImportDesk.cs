@@ -12,6 +12,7 @@ namespace Web.Organisation;
 public sealed class ImportDesk(
     RosterBookReader books,
     RosterWriter writer,
+    PrintedAccounts printed,
     CommandStore commands,
     IGrainFactory grains,
     TimeProvider clock
@@ -37,7 +38,7 @@ public sealed class ImportDesk(
                 await lines.WriteAsync(
                     new ImportLine("report")
                     {
-                        Report = Report(order, file, await JudgeAsync(order, file, lines, cancellation)),
+                        Report = await ReportAsync(order, file, await JudgeAsync(order, file, lines, cancellation)),
                     }
                 ),
             cancellation
@@ -72,7 +73,9 @@ public sealed class ImportDesk(
                 var verdict = await JudgeAsync(order, file, lines, cancellation);
                 if (verdict.Plan is null)
                 {
-                    await lines.WriteAsync(new ImportLine("report") { Report = Report(order, file, verdict) });
+                    await lines.WriteAsync(
+                        new ImportLine("report") { Report = await ReportAsync(order, file, verdict) }
+                    );
                 }
                 else if (verdict.Plan.Footprint() != tree)
                 {
@@ -102,9 +105,19 @@ public sealed class ImportDesk(
             using var codes = new CodeLines(lines);
             var plan = FirstCodes.Issue(checkedPlan, codes, share => lines.Tell("codes", share));
             codes.Flush();
+            var ending = await DemoEnding.OfAsync(printed, plan, order.Actor?.Member, order.Session);
+            if (ending?.SignIn is { } signIn)
+            {
+                await lines.WriteAsync(new ImportLine("codes") { Codes = "", SignIn = signIn });
+            }
+
             await lines.FlushAsync();
             var command = CommandFact.Sent(order.Who, requestId, clock.Now(), "import", Result(counts));
-            var act = new RosterAct(order.Who, command) { FileName = order.Choices.FileName };
+            var act = new RosterAct(order.Who, command)
+            {
+                FileName = order.Choices.FileName,
+                Alongside = ending?.Statements ?? [],
+            };
             await writer.ImportAsync(plan, act, new Progress(lines), cancellation);
             Tell(plan);
             await lines.WriteAsync(new ImportLine("done") { Counts = counts });
@@ -205,7 +218,7 @@ public sealed class ImportDesk(
         });
     }
 
-    private static ImportReport Report(ImportOrder order, TableFile file, RosterVerdict verdict) =>
+    private async Task<ImportReport> ReportAsync(ImportOrder order, TableFile file, RosterVerdict verdict) =>
         new(
             Hash(order.File),
             file.Form,
@@ -215,6 +228,7 @@ public sealed class ImportDesk(
             verdict.Preview
         )
         {
+            EndsDemo = await printed.AreClosedBy(verdict.Plan) ? true : null,
             Tree = verdict.Plan?.Footprint(),
             Namesakes = verdict.Namesakes.Count > 0 ? [.. verdict.Namesakes.Take(ProblemsMost)] : null,
         };
@@ -262,6 +276,9 @@ public sealed class ImportDesk(
 /// <param name="File">Seekable; stays the caller's.</param>
 public sealed record ImportOrder(Actor? Actor, Stream File, int Region, TableChoices Choices)
 {
+    /// <summary>The session that sent it.</summary>
+    public string? Session { get; init; }
+
     /// <summary>For the record.</summary>
     public string Who => Actor?.Member ?? RosterAct.Hub.Actor;
 }

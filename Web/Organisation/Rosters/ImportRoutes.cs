@@ -102,7 +102,11 @@ public sealed class ImportRoutes : IRoutes
                 {
                     Under = by.Under ?? choices.Under,
                 }
-            );
+            )
+            {
+                Session =
+                    by.Officer is null || context.Features.Get<ApiToken>() is not null ? null : context.User.Session(),
+            };
             await work!(context.RequestServices.GetRequiredService<ImportDesk>(), order, lines);
         }
         catch (Exception fault) when (fault is System.Data.Common.DbException or TimeoutException)

@@ -19,6 +19,9 @@ public sealed record ImportLine(string Kind)
     /// <summary>Of <c>codes</c>: some lines of the CSV file with the first sign-in codes; void unless <c>done</c> follows.</summary>
     public string? Codes { get; init; }
 
+    /// <summary>Of <c>codes</c>, where the import ends a demo: how the importer signs in from then on.</summary>
+    public KeptSignIn? SignIn { get; init; }
+
     public ImportReport? Report { get; init; }
 
     public ImportCounts? Counts { get; init; }
@@ -39,6 +42,9 @@ public sealed record ImportReport(
     TablePreview Preview
 )
 {
+    /// <summary>True where the import will switch off the demo's one-tap sign-in and printed accounts.</summary>
+    public bool? EndsDemo { get; init; }
+
     /// <summary>What of the tree the plan touches: goes back with the import. Null where there are problems.</summary>
     public string? Tree { get; init; }
 

@@ -33,13 +33,18 @@ public sealed class SetupRoutes : IRoutes
     public static RouteGroupBuilder MapLinked(IEndpointRouteBuilder api) =>
         api.MapGroup("/setup").AllowAnonymous().AddEndpointFilter(Guard);
 
-    private static async Task<Answer<SetupNeededView>> Needed(SetupLinks links, PartSwitches parts, WebSettings web) =>
+    private static async Task<Answer<SetupNeededView>> Needed(
+        SetupLinks links,
+        PartSwitches parts,
+        WebSettings web,
+        PrintedAccounts printed
+    ) =>
         await links.IsOpen()
             ? new SetupNeededView(true)
             : new SetupNeededView(
                 false,
                 (await parts.Read()).Off is [_, ..] off ? off : null,
-                web.IsDemo ? true : null
+                web.IsDemo && await printed.AreOpen() ? true : null
             );
 
     private static async ValueTask<object?> Guard(EndpointFilterInvocationContext call, EndpointFilterDelegate next) =>
