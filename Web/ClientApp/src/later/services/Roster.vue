@@ -6,6 +6,8 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import StintSheet from './volunteering/StintSheet.vue'
 
 /** Who has signed up for an activity or a project, for its hosts. They confirm voluntary work here. */
@@ -43,7 +45,7 @@ async function confirm(facts: StintFacts) {
     <ul class="list">
       <li v-for="it in data?.people" :key="it.member" class="spread">
         <span
-          >{{ it.name }}
+          >{{ nameOf(it) }}
           <span class="small quiet">{{
             [it.unit, options?.[it.option]].filter(Boolean).join(' · ')
           }}</span></span
@@ -71,8 +73,8 @@ async function confirm(facts: StintFacts) {
             v-for="it in data?.people.filter((it) => it.placed && it.member !== me?.member)"
             :key="it.member"
             class="choice"
-            ><input v-model="members" type="checkbox" :value="it.member" /><span>{{ it.name }}</span></label
-          >
+            ><input v-model="members" type="checkbox" :value="it.member" /><span><PersonName :of="it" /></span
+          ></label>
         </div>
       </fieldset>
     </StintSheet>

@@ -15,7 +15,7 @@ import { useFigures } from './useFigures'
 
 /** 党费公开: a year of each source, without names. Printed, it is the A4 report. */
 const { t, date, accountName } = useMoney()
-const id = String(useRoute().query.node ?? useSession().me?.nodePath.at(-1)?.id)
+const id = String(useRoute().query.node ?? useSession().me?.branch)
 const year = ref<number>()
 const report = useFigures(() => get('/api/nodes/{id}/funds/report', { id, year: year.value }), {
   key: () => year.value,

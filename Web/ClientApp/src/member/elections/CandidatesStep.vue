@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { Nominee, Race } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 import NameChoices from './NameChoices.vue'
 import OrderedNames from './OrderedNames.vue'
 import PeopleField from './PeopleField.vue'
@@ -61,7 +62,7 @@ async function send() {
     <template v-if="view.suggested.length">
       <h2>{{ t('elections.suggested') }}</h2>
       <ul class="row" data-testid="suggested">
-        <li v-for="it in view.suggested" :key="it.member" class="tag">{{ it.name }} · {{ it.times }}</li>
+        <li v-for="it in view.suggested" :key="it.member" class="tag">{{ nameOf(it) }} · {{ it.times }}</li>
       </ul>
     </template>
     <p v-if="elected.length">{{ t('elections.proposeAgain') }}</p>

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 import NoteField from './NoteField.vue'
 import StepForm from './StepForm.vue'
 import type { StepProps } from './step'
@@ -31,7 +32,7 @@ function confirm() {
     <ul class="list">
       <li v-for="it in outgoing" :key="it.member + it.role" class="spread">
         <span
-          >{{ it.name }} · {{ term('role', it.role) }}
+          >{{ nameOf(it) }} · {{ term('role', it.role) }}
           <span class="tag">{{ t(it.stays ? 'elections.stays' : 'elections.ends') }}</span></span
         >
         <label v-if="it.mayStay" class="choice"

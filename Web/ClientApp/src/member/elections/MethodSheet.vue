@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
+import { nameOf } from '@/shared/pages/people'
 import ChoiceField from './ChoiceField.vue'
 import PeopleField from './PeopleField.vue'
 import { idsOf, type StepProps } from './step'
@@ -12,7 +13,7 @@ const emit = defineEmits<{ close: [] }>()
 const { id, method, races } = props.view.election
 const edit = useEdit({
   onPhones: 'elections.phones',
-  scrutineers: ['elections.pickScrutineers', (ids: string[]) => ids.map(nameOf)],
+  scrutineers: ['elections.pickScrutineers', (ids: string[]) => ids.map(nameById)],
 })
 const onPhones = ref(props.view.phonesAllowed && !!method?.onPhones)
 const scrutineers = ref(method?.scrutineers ?? [])
@@ -20,9 +21,9 @@ const candidates = races.flatMap((it) => [...it.candidates, ...it.elected, ...it
 
 edit.begin({ onPhones: method?.onPhones, scrutineers: idsOf(scrutineers.value) })
 
-function nameOf(member: string): string {
+function nameById(member: string): string {
   const known = [...scrutineers.value, ...(props.view.election.method?.scrutineers ?? [])]
-  return known.find((it) => it.member === member)?.name ?? '…'
+  return nameOf(known.find((it) => it.member === member)) || '…'
 }
 
 async function save() {

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { Nominee } from '@/shared/api/schema'
+import { nameOf } from '@/shared/pages/people'
 
 /** Names in ballot order. Those that are `movable` have buttons to move them. */
 const props = defineProps<{ people: Nominee[]; movable?: (person: Nominee) => boolean }>()
@@ -14,7 +15,7 @@ function move(from: number, by: number) {
 <template>
   <ol class="list">
     <li v-for="(it, n) in people" :key="it.member" class="spread">
-      <span>{{ n + 1 }}. {{ it.name }}</span>
+      <span>{{ n + 1 }}. {{ nameOf(it) }}</span>
       <span v-if="movable?.(it)" class="row">
         <button v-if="n > 0" type="button" class="button slim" @click="move(n, -1)">
           {{ $t('elections.up') }}

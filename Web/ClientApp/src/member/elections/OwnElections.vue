@@ -9,6 +9,6 @@ const session = useSession()
 <template>
   <div class="page narrow stack">
     <PageTitle />
-    <Overview v-if="session.me" :node="session.me.node" />
+    <Overview v-if="session.me" :node="session.me.branch" />
   </div>
 </template>

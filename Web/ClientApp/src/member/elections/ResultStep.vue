@@ -5,6 +5,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import SelectField from '@/member/dues/SelectField.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
+import { nameOf } from '@/shared/pages/people'
 import type { StepProps } from './step'
 
 /** The posts that the election gives, and how the new committee shares out its portfolios. */
@@ -15,17 +16,17 @@ const election = computed(() => props.view.election)
 const committee = computed(
   () => election.value.races.find((it) => it.role === 'committeeMember')?.elected ?? [],
 )
-const nameOf = (member: string) =>
-  election.value.races.flatMap((it) => it.elected).find((it) => it.member === member)?.name
+const nameById = (member: string) =>
+  nameOf(election.value.races.flatMap((it) => it.elected).find((it) => it.member === member))
 const options = computed(() => [
   ['', t('elections.nobody')] as const,
-  ...committee.value.map((it) => [it.member, it.name] as const),
+  ...committee.value.map((it) => [it.member, nameOf(it)] as const),
 ])
 const shares = ref<typeof election.value.portfolios>()
 const edit = useEdit({
   portfolios: [
     'elections.share',
-    (all: typeof election.value.portfolios) => all.map((it) => [term('role', it.role), nameOf(it.member)]),
+    (all: typeof election.value.portfolios) => all.map((it) => [term('role', it.role), nameById(it.member)]),
   ],
 })
 function open() {
@@ -48,7 +49,7 @@ async function save() {
 <template>
   <ul class="list" data-testid="election-posts">
     <li v-for="it in view.incoming" :key="it.member + it.role" class="spread">
-      <b>{{ nameOf(it.member) }}</b><span class="tag">{{ term('role', it.role) }}</span>
+      <b>{{ nameById(it.member) }}</b><span class="tag">{{ term('role', it.role) }}</span>
     </li>
   </ul>
   <button

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import Avatar from '@/shared/components/Avatar.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import PageRows from '@/shared/pages/PageRows.vue'
@@ -8,6 +9,13 @@ import { useSession } from '@/shared/stores/session'
 const { t, term } = useFormat()
 const session = useSession()
 const questions = useConsultations()
+/** The branch, and after it the member's 党小组 if there is one. */
+const home = computed(() =>
+  session.me?.nodePath
+    .filter((it) => it.id === session.me?.branch || it.kind === 'group')
+    .map((it) => it.name)
+    .join(' · '),
+)
 </script>
 
 <template>
@@ -16,9 +24,7 @@ const questions = useConsultations()
       <Avatar :id="session.me.member" :name="session.me.name" you />
       <div>
         <h1>{{ session.me.name }}</h1>
-        <p class="small quiet">
-          {{ term('category', session.me.category) }} · {{ session.me.nodePath.at(-1)?.name }}
-        </p>
+        <p class="small quiet">{{ term('category', session.me.category) }} · {{ home }}</p>
       </div>
     </header>
     <PageRows v-slot="{ to }">

@@ -8,6 +8,8 @@ import { useFormat } from '@/shared/format/useFormat'
 import { isTopic } from '@/shared/live/ids'
 import { useSession } from '@/shared/stores/session'
 import { LinkedText } from '@/member/gatherings/room/LinkedText'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import ReflectionForm from './ReflectionForm.vue'
 import { whyOf, type Thread } from './useReflections'
 
@@ -79,7 +81,7 @@ const run = (text: string) =>
     <p v-if="it.text" :id="it.gone ? undefined : `r-${it.seq}-text`" class="text">
       <LinkedText :text="it.text" />
     </p>
-    <ClipPlayer v-if="it.clip" :clip="it.clip" :by="it.name" />
+    <ClipPlayer v-if="it.clip" :clip="it.clip" :by="nameOf(it)" />
     <p v-if="why && !it.gone" class="small quiet" data-testid="reflection-why">{{ t(why) }}</p>
     <p v-if="appeal && appeal !== 'may'" class="small quiet">{{ t(appeal) }}</p>
     <div class="acts small">
@@ -104,7 +106,7 @@ const run = (text: string) =>
           {{ t('study.thread.takeBack') }}
         </button>
         <button v-else type="button" class="link" data-testid="reflection-flag" @click="asking = 'flag'">
-          {{ t('room.flag.flag') }}<span class="sr-only">{{ it.name }}</span>
+          {{ t('room.flag.flag') }}<span class="sr-only"><PersonName :of="it" /></span>
         </button>
         <button
           v-if="thread.officer.value && !mine"
@@ -114,7 +116,7 @@ const run = (text: string) =>
           @click="asking = 'hide'"
           @vue:before-unmount="handOn"
         >
-          {{ t('room.hide') }}<span class="sr-only">{{ it.name }}</span>
+          {{ t('room.hide') }}<span class="sr-only"><PersonName :of="it" /></span>
         </button>
       </template>
       <button

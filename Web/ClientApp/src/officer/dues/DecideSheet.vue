@@ -6,6 +6,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import FactList from '@/member/dues/FactList.vue'
 import { topicOf, useMoney } from '@/member/dues/money'
 import TextField from '@/shared/pages/TextField.vue'
+import { nameOf } from '@/shared/pages/people'
 
 const props = defineProps<{ request: DuesRequest; base?: string }>()
 const emit = defineEmits<{ close: [] }>()
@@ -32,7 +33,7 @@ async function decide() {
   >
     <FactList
       :rows="[
-        [t('dues.name'), request.name],
+        [t('dues.name'), nameOf(request)],
         [
           t(request.until || kind === 'dispute' ? 'dues.months' : 'dues.since'),
           kind !== 'identity' && span(request.since, request.until),

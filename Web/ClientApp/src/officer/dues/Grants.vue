@@ -7,13 +7,14 @@ import TextField from '@/shared/pages/TextField.vue'
 import { monthFromNow, useMoney } from '@/member/dues/money'
 import MonthField from '@/member/dues/MonthField.vue'
 import ConcernRow from '@/member/now/ConcernRow.vue'
+import { nameOf } from '@/shared/pages/people'
 
 /** Relief, quarterly payment and stays abroad that this desk has granted, and the way to end each. */
 defineProps<{ grants: DuesRequest[] }>()
 const emit = defineEmits<{ ended: [] }>()
 const { t, span } = useMoney()
 const form = ref<{ grant: DuesRequest; whole: boolean; from: string; reason: string }>()
-const titleOf = (it: DuesRequest) => `${it.name} · ${t(`dues.requests.${it.kind}`)}`
+const titleOf = (it: DuesRequest) => `${nameOf(it)} · ${t(`dues.requests.${it.kind}`)}`
 
 async function end() {
   const { grant, whole, from, reason } = form.value!

@@ -6,6 +6,7 @@ import type { DuesRequest } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { usePaged } from '@/shared/reading/usePaged'
+import { nameOf } from '@/shared/pages/people'
 import ConfirmMany from './ConfirmMany.vue'
 import DecideSheet from './DecideSheet.vue'
 
@@ -25,7 +26,7 @@ function close() {
     <template #default="{ items }">
       <ConfirmMany :requests="items" @done="list.load()" />
       <ul class="card list">
-        <ConcernRow v-for="it in items" :key="it.id" :what="it.name ?? ''" :line="date(it.at)">
+        <ConcernRow v-for="it in items" :key="it.id" :what="nameOf(it)" :line="date(it.at)">
           <button type="button" class="button slim" @click="chosen = it">{{ t('funds.handle') }}</button>
         </ConcernRow>
       </ul>

@@ -10,6 +10,7 @@ import { useFigures } from '@/member/dues/useFigures'
 import ConcernRow from '@/member/now/ConcernRow.vue'
 import type { Draft } from '@/officer/dues/funds/entries'
 import EntrySheet from '@/officer/dues/funds/EntrySheet.vue'
+import { nameOf } from '@/shared/pages/people'
 import ConfirmMany from './ConfirmMany.vue'
 import DecideSheet from './DecideSheet.vue'
 import Grants from './Grants.vue'
@@ -42,7 +43,7 @@ const paymentLine = (it: { channel: string; id: string }, at: number | string) =
       <ConcernRow
         v-for="it in data.requests"
         :key="it.id"
-        :what="`${it.name} · ${t(`dues.requests.${topicOf(it)}`)}`"
+        :what="`${nameOf(it)} · ${t(`dues.requests.${topicOf(it)}`)}`"
         :line="date(it.at)"
       >
         <button type="button" class="button slim" @click="request = it">{{ t('funds.handle') }}</button>
@@ -50,7 +51,7 @@ const paymentLine = (it: { channel: string; id: string }, at: number | string) =
       <ConcernRow
         v-for="it in data.wrongReceipts"
         :key="receiptNumber(it)"
-        :what="t('funds.wrongReceipt', { name: it.name, number: receiptNumber(it) })"
+        :what="t('funds.wrongReceipt', { name: nameOf(it), number: receiptNumber(it) })"
         :line="date(it.since)"
       >
         <button v-if="desk.finance" type="button" class="button slim" @click="wrong = it">
@@ -60,7 +61,7 @@ const paymentLine = (it: { channel: string; id: string }, at: number | string) =
       <ConcernRow
         v-for="it in data.wrongPaidUntil"
         :key="it.id"
-        :what="t('funds.wrongPaidUntil', { name: it.name })"
+        :what="t('funds.wrongPaidUntil', { name: nameOf(it) })"
         :line="it.answer"
         :to="desk.finance ? `/org/dues-sheet?node=${desk.id}` : undefined"
         :act="t('funds.handle')"
@@ -132,11 +133,11 @@ const paymentLine = (it: { channel: string; id: string }, at: number | string) =
   <PayerSheet
     v-if="request?.kind === 'base'"
     :member="request.member"
-    :name="request.name!"
+    :name="nameOf(request)"
     @close="request = undefined"
   />
   <DecideSheet v-else-if="request" :request="request" @close="request = undefined" />
-  <PayerSheet v-if="wrong" :member="wrong.member" :name="wrong.name" @close="wrong = undefined" />
+  <PayerSheet v-if="wrong" :member="wrong.member" :name="nameOf(wrong)" @close="wrong = undefined" />
   <EntrySheet v-if="draft" :draft="draft" @close="draft = undefined" />
 </template>
 

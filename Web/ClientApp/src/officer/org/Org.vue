@@ -58,6 +58,12 @@ onMounted(() => {
       <h1 :class="{ 'sr-only': !desk.waiting }">
         {{ desk.waiting ? t('org.waits', { n: atLeast(desk.waiting) }) : t('nav.desk') }}
       </h1>
+      <p v-if="session.me?.paused" class="card" role="status" data-testid="org-paused">
+        {{ t('org.paused') }}
+        <RouterLink v-if="session.isOfficer" class="link" to="/org/leavers">{{
+          t('org.pausedMore')
+        }}</RouterLink>
+      </p>
       <div v-if="filters.length > 1" class="choices" role="radiogroup" :aria-label="t('org.filter')">
         <label v-for="it in ['', ...filters]" :key="it" class="choice">
           <input

@@ -1,5 +1,6 @@
 import type { DeskName, MatterView } from '@/shared/api/schema'
 import { useI18n } from '@/shared/i18n'
+import { nameOf } from '@/shared/pages/people'
 import { atLeast } from './matters'
 
 /** What a line of the inbox says: the words of its variant where it has some, else those of its kind. */
@@ -9,7 +10,7 @@ export function useLineWords() {
     const special = `org.${kind}.${variant}.${key}`
     return t(te(special) ? special : `org.${kind}.${key}`, {
       ...who,
-      name: who?.name || t('org.somebody'),
+      name: nameOf(who) || t('org.somebody'),
       title,
       n: atLeast(count),
     })

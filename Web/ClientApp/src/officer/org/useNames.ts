@@ -16,8 +16,9 @@ export function useNames(lines: () => MatterView[]) {
   )
   return (line: MatterView): DeskName | undefined => {
     // Whoever answers consultations has their list already.
-    const asker = line.kind === 'consultation' && questions.desk?.find((it) => it.id === line.id)?.memberName
-    if (asker) return { kind: line.kind, node: line.node, id: line.id, name: asker }
+    const asker = line.kind === 'consultation' && questions.desk?.find((it) => it.id === line.id)
+    if (asker)
+      return { kind: line.kind, node: line.node, id: line.id, name: asker.memberName, member: asker.member }
     return names.value?.find((it) => it.kind === line.kind && it.node === line.node && it.id === line.id)
   }
 }

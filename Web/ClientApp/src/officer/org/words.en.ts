@@ -2,6 +2,9 @@ import { joinWords, type Words } from '@/shared/i18n/translate'
 import type { own as zh } from './words.zh'
 
 const own: typeof zh = {
+  paused:
+    'The staff directory says that you have left, so you read no private matters for now. The level above decides, or else another member of the committee or the operator.',
+  pausedMore: 'See where it stands',
   somebody: 'Somebody',
   andMore: '{first}, and {n} more',
   filter: 'Show one kind',

@@ -1,6 +1,9 @@
 import { joinWords, type Words } from '@/shared/i18n/translate'
 
 export const own = {
+  paused:
+    '员工目录显示你已离职，你暂时不能查看私密事项。是否恢复由上级决定；没有上级的，由另一位委员或运维人员决定。',
+  pausedMore: '查看进展',
   somebody: '有人',
   andMore: '{first}，另有 {n} 件',
   filter: '只看一类',

@@ -28,6 +28,9 @@ export function refuse(status: number, body: unknown, retryAfter?: string | null
   return error
 }
 
+/** Called after each request that may have changed something. */
+export const afterWriting = new Set<() => void>()
+
 const ATTEMPTS_WHEN_BUSY = 4
 export const isFile = (body: unknown) => body instanceof Blob || body instanceof FormData
 
@@ -74,6 +77,7 @@ export async function exchange(
   }
   if (!response.ok || /^\s*</.test(text))
     throw refuse(response.status, answer, response.headers.get('Retry-After'))
+  if (method !== 'GET') afterWriting.forEach((it) => it())
   return { answer, repeat: response.headers.get('X-Hub-Repeat') }
 }
 

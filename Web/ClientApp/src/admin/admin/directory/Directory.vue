@@ -2,6 +2,7 @@
 import { computed, onUnmounted, ref, watch } from 'vue'
 import AdminPage from '@/admin/admin/AdminPage.vue'
 import TablePreview from '@/member/core/tables/TablePreview.vue'
+import DepartedOfficers from '@/officer/admin/leavers/DepartedOfficers.vue'
 import { post } from '@/shared/api/http'
 import type { DirectoryRun } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
@@ -47,6 +48,12 @@ onUnmounted(() => clearTimeout(timer))
 <template>
   <AdminPage :lead="t('directory.lead')" :data="data" :refusal="refusal" @reload="load">
     <template v-if="data">
+      <DepartedOfficers
+        v-if="data.officers.length"
+        :officers="data.officers"
+        :decide="(id, asked) => post('/api/admin/directory/officers/{id}', asked, { id })"
+        @changed="load()"
+      />
       <section v-if="latest?.state === 'doubtful'" class="card stack" data-testid="run-doubtful">
         <h2 class="late">{{ t('directory.doubt', figures(latest)) }}</h2>
         <p>{{ t('directory.doubtLine') }}</p>

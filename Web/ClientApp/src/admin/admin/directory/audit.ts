@@ -7,6 +7,8 @@ export const kinds: AuditKinds = {
 export const zh = {
   actions: {
     'directory.unkeep': '撤回保留组织关系',
+    'directory.clear': '恢复离职干部查看私密事项',
+    'directory.pause': '暂停离职干部查看私密事项',
     'directory.ask': '要求读取员工目录',
     'directory.decide': '处理存疑的目录读取',
     'directory.keep': '确认离职党员的组织关系不转',
@@ -19,6 +21,8 @@ export const zh = {
 export const en: typeof zh = {
   actions: {
     'directory.unkeep': 'took back that a leaver stays',
+    'directory.clear': 'let an officer who has left read private matters again',
+    'directory.pause': 'paused the reading of an officer who has left',
     'directory.ask': 'asked for the staff directory to be read',
     'directory.decide': 'decided a doubtful reading of the directory',
     'directory.keep': 'confirmed that a leaver stays in the branch',

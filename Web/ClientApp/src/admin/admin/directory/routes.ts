@@ -6,7 +6,7 @@ export default [
     component: () => import('./Directory.vue'),
     meta: {
       admin: { order: 30, zh: '登录与目录', en: 'Sign-in and directory', duty: 'system' },
-      words: ['tables'],
+      words: ['leavers', 'tables'],
     },
   },
 ] satisfies RouteRecordRaw[]

@@ -7,6 +7,7 @@ import type { CaseView, TakeMediationStep } from '@/shared/api/schema'
 import CopyField from '@/shared/components/CopyField.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useGet } from '@/shared/reading/useGet'
+import { nameOf } from '@/shared/pages/people'
 
 /** Lets a side in: by the account of a member with that name, or by a code that only this device has seen. */
 const props = defineProps<{
@@ -48,7 +49,7 @@ async function send() {
       <select v-model="member" class="input" data-testid="invite-member">
         <option value="">{{ $t('mediations.access.code') }}</option>
         <option v-for="it in data.items" :key="it.member" :value="it.member">
-          {{ $t('mediations.accountOf', { name: it.name, node: it.nodeName }) }}
+          {{ $t('mediations.accountOf', { name: nameOf(it), node: it.nodeName }) }}
         </option>
       </select>
     </label>

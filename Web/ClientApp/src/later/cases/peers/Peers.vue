@@ -8,6 +8,8 @@ import type { Peer, PeersView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { usePaged } from '@/shared/reading/usePaged'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import CardSheet from './CardSheet.vue'
 import CardText from './CardText.vue'
 
@@ -58,7 +60,7 @@ async function ask() {
         <li v-for="it in items" :key="it.member" class="stack" data-testid="peer">
           <div class="spread">
             <div>
-              <b>{{ it.name }}</b>
+              <b><PersonName :of="it" /></b>
               <p class="small quiet">
                 {{ it.nodeName }}{{ it.inCluster ? ` · ${$t('peers.inCluster')}` : '' }}
               </p>
@@ -80,7 +82,7 @@ async function ask() {
       <CardSheet v-if="editing" :view="view!" @saved="list.load" @close="editing = false" />
       <FormSheet
         v-if="asking"
-        :title="$t('peers.askWho', { name: asking.name })"
+        :title="$t('peers.askWho', { name: nameOf(asking) })"
         :confirm="$t('cases.send')"
         testid="peer-send"
         :run="ask"

@@ -4,6 +4,7 @@ import { mediaPath, thumbPath } from '@/shared/api/media'
 import type { ConsultationEntry } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
 import { LinkedText } from '@/member/gatherings/room/LinkedText'
+import { nameOf } from '@/shared/pages/people'
 
 const props = defineProps<{ item: ConsultationEntry; own: boolean; read: boolean }>()
 const emit = defineEmits<{ view: [] }>()
@@ -16,7 +17,7 @@ const note = computed(() => {
 
 <template>
   <article v-if="item.k === 'message'" class="said" :class="{ own }" data-testid="consultation-message">
-    <p class="small quiet">{{ own ? t('room.me') : item.name }} <time>{{ dayClock(item.at) }}</time></p>
+    <p class="small quiet">{{ own ? t('room.me') : nameOf(item) }} <time>{{ dayClock(item.at) }}</time></p>
     <div class="bubble">
       <button v-if="item.pic" type="button" class="picture" @click="emit('view')">
         <img

@@ -2,6 +2,7 @@
 import type { DeskOfficer } from '@/shared/api/wire'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 
 /** Whom an officer passes a question to; who is online now stands first. */
 defineProps<{ officers: DeskOfficer[] }>()
@@ -20,7 +21,7 @@ const { t, term } = useFormat()
       data-testid="hand-over-to"
       @click="emit('choose', it.member)"
     >
-      <span>{{ it.name }} <span class="quiet small">{{ term('role', it.role) }}</span></span>
+      <span>{{ nameOf(it) }} <span class="quiet small">{{ term('role', it.role) }}</span></span>
       <span class="tag" :class="{ pine: it.online }">{{ t(it.online ? 'ask.online' : 'ask.offline') }}</span>
     </button>
     <button type="button" class="button wide" @click="emit('close')">{{ t('act.cancel') }}</button>

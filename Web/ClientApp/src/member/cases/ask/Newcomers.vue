@@ -4,6 +4,7 @@ import { post } from '@/shared/api/http'
 import type { DeskOfficer } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 
 /** Officers of the desk who read this thread only if the member agrees. */
 const props = defineProps<{ id: string; officers: DeskOfficer[] }>()
@@ -20,7 +21,7 @@ async function share() {
 
 <template>
   <p v-for="it in officers" :key="it.member" class="spread small" data-testid="consultation-newcomer">
-    <span class="quiet">{{ t('ask.newcomer.line', { name: it.name, role: term('role', it.role) }) }}</span>
+    <span class="quiet">{{ t('ask.newcomer.line', { name: nameOf(it), role: term('role', it.role) }) }}</span>
     <button type="button" class="button slim" data-testid="consultation-share" @click="chosen = it">
       {{ t('ask.newcomer.allow') }}
     </button>
@@ -33,6 +34,6 @@ async function share() {
     :run="share"
     @close="chosen = undefined"
   >
-    <p>{{ t('ask.newcomer.warning', { name: chosen.name }) }}</p>
+    <p>{{ t('ask.newcomer.warning', { name: nameOf(chosen) }) }}</p>
   </FormSheet>
 </template>

@@ -1,17 +1,21 @@
 <script setup lang="ts">
-import { reactive, ref } from 'vue'
+import { computed, reactive, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { ChooseAfterWait } from '@/shared/api/schema'
 import { LIMITS, type Consultation } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 import type { ThreadView } from './useThread'
 
-/** The limit has passed without a reply. Nothing goes up by itself: the member chooses. */
+/** The limit has passed without a reply, or no committee reads it. Nothing goes up by itself: the member chooses. */
 const props = defineProps<{ thread: ThreadView; item: Consultation }>()
 const { t } = useFormat()
-const { act, load, above, entries, limitSeconds } = props.thread
+const { act, load, above, entries, limitSeconds, mayPassOn } = props.thread
+const passOn = computed(() =>
+  mayPassOn.value ? t('ask.unanswered.passOn', { node: above.value?.nodeName }) : t('ask.unanswered.above'),
+)
 const asking = ref(false)
 const first = entries.value.find((it) => it.by === props.item.member && it.text)
 const question = reactive({ subject: props.item.subject, text: first?.text ?? '' })
@@ -32,6 +36,11 @@ async function askAbove() {
         t('ask.unanswered.asked')
       }}</RouterLink>
     </p>
+    <p v-else-if="mayPassOn" class="small quiet" role="status">
+      {{
+        t(`ask.unanswered.${thread.officers.value.length ? 'atGroup' : 'noReader'}`, { node: item.nodeName })
+      }}
+    </p>
     <p v-else class="small quiet" role="status">
       {{
         t(item.hasChosen ? 'ask.unanswered.waiting' : 'ask.unanswered.lead', {
@@ -41,7 +50,7 @@ async function askAbove() {
     </p>
     <div class="row">
       <button
-        v-if="!item.hasChosen"
+        v-if="item.hasChosen === false"
         type="button"
         class="button slim"
         data-testid="overdue-wait"
@@ -56,13 +65,13 @@ async function askAbove() {
         data-testid="overdue-above"
         @click="asking = true"
       >
-        {{ t('ask.unanswered.above') }}
+        {{ passOn }}
       </button>
     </div>
   </div>
   <FormSheet
     v-if="asking && above"
-    :title="t('ask.unanswered.above')"
+    :title="passOn"
     :confirm="t('ask.submit')"
     testid="above-send"
     :run="askAbove"
@@ -72,7 +81,7 @@ async function askAbove() {
       {{
         t('ask.unanswered.readers', {
           node: above.nodeName,
-          names: above.officers.map((it) => it.name).join(t('waiting.comma')),
+          names: above.officers.map(nameOf).join(t('waiting.comma')),
         })
       }}
     </p>

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import type { Consultation } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import StateTag from './StateTag.vue'
 
 /** A thread on a list, for either side. */
@@ -21,13 +23,17 @@ const { t, dayClock } = useFormat()
     </span>
     <span class="row small quiet">
       <span>{{ t(`ask.topics.${item.topic}`) }}</span>
-      <span v-if="item.as === 'officer'">{{ item.memberName }}</span>
+      <span v-if="item.as === 'officer'"
+        ><PersonName :of="{ member: item.member, name: item.memberName }"
+      /></span>
       <span>{{ dayClock(item.openedAt) }}</span>
     </span>
     <span class="row small">
       <StateTag :item="item" :limit-seconds="limitSeconds" />
       <span class="quiet">{{
-        item.officerName ? t('ask.officer', { name: item.officerName }) : t('ask.nobody')
+        item.officerName
+          ? t('ask.officer', { name: nameOf({ member: item.officer, name: item.officerName }) })
+          : t('ask.nobody')
       }}</span>
     </span>
   </RouterLink>

@@ -7,6 +7,7 @@ import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import { useConsultations } from '@/shared/stores/consultations'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useSession } from '@/shared/stores/session'
+import { nameOf } from '@/shared/pages/people'
 import AskForm from './AskForm.vue'
 import Centre from './Centre.vue'
 import QuestionRow from './QuestionRow.vue'
@@ -51,7 +52,7 @@ const session = useSession()
           <h2>{{ t('ask.who') }}</h2>
           <ul class="row people" data-testid="ask-desk">
             <li v-for="it in own.desk.officers" :key="it.member">
-              {{ it.name }} <span class="quiet small">{{ term('role', it.role) }}</span>
+              {{ nameOf(it) }} <span class="quiet small">{{ term('role', it.role) }}</span>
             </li>
           </ul>
         </section>
@@ -67,7 +68,12 @@ const session = useSession()
             :since="it.waitingSince!"
             :due="it.waitingSince! + own.limitSeconds * 1000"
             :what="it.subject"
-            :limit="t('ask.limit', { who: it.officerName ?? it.nodeName, h: hours })"
+            :limit="
+              t('ask.limit', {
+                who: nameOf({ member: it.officer, name: it.officerName }) || it.nodeName,
+                h: hours,
+              })
+            "
             data-testid="consultation-row"
           >
             <RouterLink class="button soft slim" :to="`/ask/${it.id}`"

@@ -12,6 +12,7 @@ import OutboxRow from '@/member/gatherings/room/OutboxRow.vue'
 import PictureView from '@/member/gatherings/room/PictureView.vue'
 import UnsentDraft from '@/member/gatherings/room/UnsentDraft.vue'
 import { useSession } from '@/shared/stores/session'
+import { nameOf } from '@/shared/pages/people'
 import EntryRow from './EntryRow.vue'
 import Newcomers from './Newcomers.vue'
 import StateTag from './StateTag.vue'
@@ -58,9 +59,13 @@ watch(
     <BarHeader :back="back" :title="item?.subject ?? t('ask.title')" testid="thread-back">
       <p v-if="item" class="row small quiet">
         <StateTag :item="item" :limit-seconds="limitSeconds" />
-        <span>{{ item.as === 'officer' ? item.memberName : item.nodeName }}</span>
+        <span>{{
+          item.as === 'officer' ? nameOf({ member: item.member, name: item.memberName }) : item.nodeName
+        }}</span>
         <span data-testid="consultation-officer">{{
-          item.officerName ? t('ask.officer', { name: item.officerName }) : t('ask.nobody')
+          item.officerName
+            ? t('ask.officer', { name: nameOf({ member: item.officer, name: item.officerName }) })
+            : t('ask.nobody')
         }}</span>
       </p>
     </BarHeader>
@@ -89,7 +94,7 @@ watch(
             :item="it"
             :own="it.by === me"
             :read="it.s === lastRead"
-            @view="viewing = { picture: it.pic!, by: it.name }"
+            @view="viewing = { picture: it.pic!, by: nameOf(it) }"
           />
           <OutboxRow v-for="it in outgoing" :key="it.clientId" :item="it" class="pending" />
           <Newcomers v-if="!item.moved" :id="id" :officers="newcomers" @shared="thread.load" />

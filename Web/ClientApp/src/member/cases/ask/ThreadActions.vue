@@ -6,6 +6,7 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
+import { nameOf } from '@/shared/pages/people'
 import HandOverSheet from './HandOverSheet.vue'
 import Overdue from './Overdue.vue'
 import type { ThreadView } from './useThread'
@@ -51,13 +52,13 @@ async function settle() {
   </p>
   <template v-else>
     <p v-if="officer && open && item.officer && !mine" class="notice small">
-      {{ t('ask.inHand', { name: item.officerName ?? '' }) }}
+      {{ t('ask.inHand', { name: nameOf({ member: item.officer, name: item.officerName }) }) }}
     </p>
     <p v-if="!officer && !open && item.helped == null" class="notice">{{ t('ask.helped') }}</p>
     <p v-if="officer && !open && item.helped != null" class="notice small" data-testid="consultation-helped">
       {{ t(item.helped ? 'ask.saidYes' : 'ask.saidNo') }}
     </p>
-    <Overdue v-if="item.hasChosen != null" :thread="thread" :item="item" />
+    <Overdue v-if="item.hasChosen != null || thread.mayPassOn.value" :thread="thread" :item="item" />
     <div class="row actions">
       <template v-if="officer && open">
         <button

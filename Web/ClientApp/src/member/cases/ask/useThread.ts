@@ -18,6 +18,7 @@ export function useThread(id: string) {
   const officers = shallowRef<DeskOfficer[]>([])
   const newcomers = shallowRef<DeskOfficer[]>([])
   const above = shallowRef<DeskView>()
+  const mayPassOn = ref(false)
   const limitSeconds = ref(0)
   const refusal = ref<Refusal>()
   const log = shallowRef(new ThreadLog())
@@ -35,6 +36,7 @@ export function useThread(id: string) {
       officers.value = page.officers
       newcomers.value = page.newcomers ?? []
       above.value = page.above
+      mayPassOn.value = !!page.mayPassOn
       limitSeconds.value = page.limitSeconds
       log.value.reset(page.entries)
       refusal.value = undefined
@@ -129,6 +131,7 @@ export function useThread(id: string) {
     officers,
     newcomers,
     above,
+    mayPassOn,
     limitSeconds,
     refusal,
     acting,

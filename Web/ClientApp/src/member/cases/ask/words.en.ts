@@ -92,6 +92,9 @@ const words: typeof zh = {
   convert: 'Make it a request',
   lateBelow: 'Overdue questions below you: {n}',
   unanswered: {
+    atGroup: 'This question went to {node} only. The committee of the branch does not read it.',
+    noReader: 'Nobody at {node} can read this question at present.',
+    passOn: 'Pass on to {node}',
     lead: '{h} hours have passed without a reply. You can wait, or also ask the committee above.',
     waiting: 'You chose to wait. You can still ask the committee above.',
     wait: 'Wait',

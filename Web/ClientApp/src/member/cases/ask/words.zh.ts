@@ -84,6 +84,9 @@ export default {
   convert: '转为办事',
   lateBelow: '下级有 {n} 个提问超时未答复。',
   unanswered: {
+    atGroup: '这条咨询只发给了{node}，支部班子看不到。',
+    noReader: '{node}目前没有人能看到这条咨询。',
+    passOn: '转给{node}',
     lead: '{h} 小时了，还没有答复。你可以再等等，也可以再问上级。',
     waiting: '你选择了再等等，随时还可以问上级。',
     wait: '再等等',

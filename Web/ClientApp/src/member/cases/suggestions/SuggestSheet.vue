@@ -12,6 +12,7 @@ import Sheet from '@/shared/components/Sheet.vue'
 import { useWords } from '@/shared/i18n'
 import { keepFields } from '@/shared/pages/useKeptText'
 import { usePaged } from '@/shared/reading/usePaged'
+import { nameOf } from '@/shared/pages/people'
 import Similar from './Similar.vue'
 
 /** Makes a suggestion: typed in, or from one of the member's chat messages. Similar ones are shown before it is sent. */
@@ -84,7 +85,7 @@ const { refusal: notFollowed, submit: follow } = useCommand(async (id: string) =
         <span>{{ $t('suggestions.owner') }}</span>
         <select v-model="owner" class="input" required data-testid="suggestion-owner">
           <option v-for="it in draft.owners" :key="it.member" :value="it.member">
-            {{ it.name }} · {{ it.readership.nodeName }}
+            {{ nameOf(it) }} · {{ it.readership.nodeName }}
           </option>
         </select>
       </label>

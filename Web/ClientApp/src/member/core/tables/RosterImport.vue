@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { idOfPress } from '@/shared/api/commands/press'
-import type { ImportCounts, ImportLine } from '@/shared/api/schema'
+import type { ImportCounts, ImportLine, KeptSignIn } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import KeepColumns from './KeepColumns.vue'
 import Namesakes from './Namesakes.vue'
@@ -24,7 +24,7 @@ const props = withDefaults(
   { base: '/api/imports', under: undefined, headers: undefined, fate: undefined },
 )
 /** `codes`: the CSV of first sign-in codes; empty where an earlier answer had them. */
-const emit = defineEmits<{ done: [counts: ImportCounts, codes: string] }>()
+const emit = defineEmits<{ done: [counts: ImportCounts, codes: string]; signIn: [kept: KeptSignIn] }>()
 const { t, count } = useFormat()
 const progress = ref<{ stage: string; share: number }>()
 let codes: string[] = []
@@ -34,6 +34,7 @@ async function send(path: string, body: FormData): Promise<ImportLine> {
     return await sendRoster(path, body, props.headers, (line) => {
       if (line.kind === 'progress' && line.share! < 1)
         progress.value = { stage: line.stage!, share: line.share! }
+      if (line.signIn) emit('signIn', line.signIn)
       if (line.codes) codes.push(line.codes)
     })
   } finally {
@@ -95,6 +96,7 @@ async function write() {
     names
   >
     <template #above>
+      <p v-if="report?.endsDemo" data-testid="import-ends-demo"><b>{{ t('tables.roster.endsDemo') }}</b></p>
       <p v-if="report?.counts?.enterprises">
         {{ t('tables.roster.enterprises', { n: count(report.counts.enterprises) }) }}
       </p>

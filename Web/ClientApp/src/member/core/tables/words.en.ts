@@ -70,6 +70,8 @@ export default {
     take: 'Add {n} question | Add {n} questions',
   },
   roster: {
+    endsDemo:
+      'This is a demo. Importing people switches its one-tap sign-in and printed accounts off for good, and signs out the others who use them. You stay signed in, and get a new password if yours is a printed one.',
     read: '{n} person was read. Please check | {n} people were read. Please check',
     readOther: 'Please check what was read',
     confirm: 'Import {n} person | Import {n} people',

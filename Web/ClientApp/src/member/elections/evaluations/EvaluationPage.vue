@@ -12,6 +12,7 @@ import { get, post } from '@/shared/api/http'
 import type { GiveReason, Grade, Proceed } from '@/shared/api/schema'
 import AppealLink from '@/shared/pages/AppealLink.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 import EarlierGrades from './EarlierGrades.vue'
 import GradeList from './GradeList.vue'
 import PaperCount from './PaperCount.vue'
@@ -69,7 +70,7 @@ const cancel = ({}: Proceed) =>
             :key="it.member"
             v-model="grades[it.member]"
             class="rating"
-            :label="it.name"
+            :label="nameOf(it)"
             :options="gradeOptions()"
           />
         </StepForm>

@@ -6,8 +6,9 @@ import { post } from '@/shared/api/http'
 import type { EvaluationView, Grade, GradeLine } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { inNameOrder } from '@/shared/pages/people'
+import { inNameOrder, nameOf } from '@/shared/pages/people'
 import { useEdit } from '@/shared/forms/edits/useEdit'
+import PersonName from '@/shared/pages/PersonName.vue'
 import EarlierGrades from './EarlierGrades.vue'
 import PaperCount from './PaperCount.vue'
 import { GRADES, MIN_FORMS, gradeOptions, wordOf } from './grades'
@@ -75,7 +76,11 @@ async function save() {
     <ul class="list">
       <li v-for="it in inNameOrder(view.lines)" :key="it.member" data-testid="grade-line">
         <p class="spread">
-          <span><b>{{ it.name }}</b> <span v-if="it.grade" class="tag">{{ wordOf(it.grade) }}</span></span>
+          <span
+            ><b><PersonName :of="it" /></b> <span v-if="it.grade" class="tag">{{
+              wordOf(it.grade)
+            }}</span></span
+          >
           <button v-if="it.mayGrade" type="button" class="button slim" @click="open(it)">
             {{ t(it.dispute ? 'evaluations.answer' : 'evaluations.set') }}
           </button>
@@ -103,7 +108,7 @@ async function save() {
     </ul>
     <FormSheet
       v-if="form"
-      :title="form.line.name"
+      :title="nameOf(form.line)"
       :confirm="t('act.save')"
       testid="grade-save"
       :run="save"

@@ -12,6 +12,8 @@ import type { GiveReason } from '@/shared/api/schema'
 import Bar from '@/shared/components/Bar.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 
 /** The election to one post, from self-nomination to the winner's answer. */
 const { id } = defineProps<{ id: string }>()
@@ -35,7 +37,7 @@ watch(
 )
 
 function optionsOf(round: number): string[] {
-  const names = data.value!.candidates.filter((it) => it.round >= round).map((it) => it.name)
+  const names = data.value!.candidates.filter((it) => it.round >= round).map(nameOf)
   return [
     ...(names.length > 1 ? names : [t('posts.aye', { name: names[0] }), t('posts.no')]),
     t('posts.abstain'),
@@ -70,7 +72,7 @@ const cancel = (asked: GiveReason) => post('/api/post-elections/{id}/cancel', as
         :steps="STAGES.slice(0, 3).map((it) => t(`posts.steps.${it}`))"
         :current="STAGES.indexOf(stage)"
       />
-      <h2 v-if="winner">{{ t('posts.winner', { name: winner.name }) }}</h2>
+      <h2 v-if="winner">{{ t('posts.winner', { name: nameOf(winner) }) }}</h2>
       <p>
         <b>{{ t(`posts.stage.${stage}`) }}</b>
         <template v-if="view.election.endsAt">
@@ -134,7 +136,7 @@ const cancel = (asked: GiveReason) => post('/api/post-elections/{id}/cancel', as
       <p v-if="!view.candidates.length" class="quiet">{{ t('posts.nobody') }}</p>
       <ul v-else class="list">
         <li v-for="it in view.candidates" :key="it.member">
-          <b>{{ it.name }}</b>
+          <b><PersonName :of="it" /></b>
           <p class="quiet">{{ it.statement }}</p>
         </li>
       </ul>

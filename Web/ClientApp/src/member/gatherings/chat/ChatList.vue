@@ -4,6 +4,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import { useReader } from '@/shared/reading/useReader'
 import { useOwn } from '@/shared/stores/own'
+import { nameOf } from '@/shared/pages/people'
 import { readChats, saying } from './api'
 
 /** The chats of the member's branch and groups, each with its last words. A dot says that somebody has spoken since. */
@@ -27,7 +28,7 @@ useNotice(['own'], () => void load())
           <span class="said small quiet">
             <i v-if="it.fresh && !own.muted.has(it.id)" :aria-label="t('chat.fresh')" role="img" />
             <template v-if="it.last.length">
-              {{ it.last.at(-1)!.name }}：{{ saying(it.last.at(-1)!, t) }}
+              {{ nameOf(it.last.at(-1)!) }}：{{ saying(it.last.at(-1)!, t) }}
             </template>
             <template v-else>{{ t('chat.silent') }}</template>
           </span>

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'
+import { nameOf } from '@/shared/pages/people'
 
 /** What stays on top until its date. Who has read it says so with one tap; nobody sees who has not. */
 const props = defineProps<{ room: RoomView }>()
@@ -21,7 +22,7 @@ const countOf = (seq: number) =>
   <ul v-if="shown.length" :aria-label="t('chat.notice')">
     <li v-for="it in shown" :key="it.seq" data-testid="chat-notice">
       <div>
-        <p class="tiny quiet">{{ t('chat.noticeBy', { name: it.name, d: day(it.until!) }) }}</p>
+        <p class="tiny quiet">{{ t('chat.noticeBy', { name: nameOf(it), d: day(it.until!) }) }}</p>
         <p class="text">{{ it.text || it.file?.name || t('room.picture') }}</p>
       </div>
       <button

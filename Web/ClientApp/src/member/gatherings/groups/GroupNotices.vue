@@ -4,6 +4,7 @@ import type { RoomView } from '@/member/gatherings/room/useRoom'
 import { readLog } from '@/shared/api/gatherings'
 import type { NamedPerson } from '@/shared/api/schema'
 import { toMessage, type RoomMessage } from '@/shared/live/roomItem'
+import { nameOf } from '@/shared/pages/people'
 
 /** What comes into a group from outside: a visitor, the chair's word to all groups, and the end of the time. */
 const props = defineProps<{ hall: RoomView; visitors: NamedPerson[]; endsSoon: boolean }>()
@@ -32,10 +33,10 @@ watch(
 <template>
   <div class="small" role="status">
     <p v-for="it in visitors" :key="it.member" data-testid="group-visitor">
-      {{ it.member === me ? $t('groups.visiting') : $t('groups.visitor', { name: it.name }) }}
+      {{ it.member === me ? $t('groups.visiting') : $t('groups.visitor', { name: nameOf(it) }) }}
     </p>
     <p v-if="notice?.text" class="spread" data-testid="group-notice">
-      <span tabindex="0"><b>{{ $t('groups.toAll', { name: notice.name }) }}</b>{{ notice.text }}</span>
+      <span tabindex="0"><b>{{ $t('groups.toAll', { name: nameOf(notice) }) }}</b>{{ notice.text }}</span>
       <button type="button" class="link" @click="dismissed = seq">{{ $t('act.dismiss') }}</button>
     </p>
     <p v-if="endsSoon" data-testid="group-warning">{{ $t('groups.endsSoon') }}</p>

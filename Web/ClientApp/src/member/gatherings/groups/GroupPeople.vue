@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import type { NamedPerson } from '@/shared/api/schema'
 import Avatar from '@/shared/components/Avatar.vue'
+import { nameOf } from '@/shared/pages/people'
 
 /** Who is in the group, with a ring around those who make sound. A long list is folded, but never hides a speaker. */
 const props = defineProps<{
@@ -31,7 +32,7 @@ const shown = computed(() => {
       :data-testid="speaks(it) ? 'group-speaker' : 'group-person'"
     >
       <Avatar :id="it.member" :name="it.name" class="face" />
-      {{ it.member === me ? $t('room.me') : it.name }}
+      {{ it.member === me ? $t('room.me') : nameOf(it) }}
       <span v-if="speaks(it)" class="sr-only">{{ $t('voice.isSounding') }}</span>
     </li>
   </ul>

@@ -27,7 +27,7 @@ const session = useSession()
       <RouterLink class="topic" :to="`/meeting/${brief.id}`">{{ brief.topic }}</RouterLink>
       <p class="small quiet">
         {{ term('type', brief.trial ? 'trial' : brief.type)
-        }}<template v-if="brief.node !== session.me?.node"> · {{ brief.nodeName }}</template>
+        }}<template v-if="brief.node !== session.me?.branch"> · {{ brief.nodeName }}</template>
       </p>
     </div>
     <RouterLink v-if="isOpen" class="button slim" :to="`/room/${brief.id}`">{{ t('now.enter') }}</RouterLink>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { MeetingReplies } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 
 /** The answers so far. People who have not answered are not listed. */
 defineProps<{ replies: MeetingReplies }>()
@@ -15,7 +16,7 @@ const { t, count } = useFormat()
     </p>
     <ul class="list">
       <li v-for="(it, index) in replies.names" :key="index" class="spread">
-        <span>{{ it.name }} <span class="small quiet">{{ it.reason }}</span></span>
+        <span>{{ nameOf(it) }} <span class="small quiet">{{ it.reason }}</span></span>
         <span class="tag" :class="{ pine: !it.reason }">{{
           t(it.reason ? 'now.excused' : 'plans.replies.coming')
         }}</span>

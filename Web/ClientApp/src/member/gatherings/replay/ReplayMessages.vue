@@ -6,6 +6,7 @@ import PictureView from '@/member/gatherings/room/PictureView.vue'
 import { mediaPath } from '@/shared/api/media'
 import { useFormat } from '@/shared/format/useFormat'
 import type { RoomMessage } from '@/shared/live/roomItem'
+import { nameOf } from '@/shared/pages/people'
 
 /** What had been written by this point of the replay, with the newest in sight. */
 const props = defineProps<{ messages: RoomMessage[] }>()
@@ -25,7 +26,7 @@ watch(
     <p v-if="!messages.length" class="quiet">{{ t('replay.noMessages') }}</p>
     <ol v-else ref="list" class="stack" tabindex="0" :aria-label="t('replay.messages')">
       <li v-for="it in messages" :key="it.seq" data-testid="replay-message">
-        <p class="tiny quiet">{{ it.name }} {{ clock(it.at) }}</p>
+        <p class="tiny quiet">{{ nameOf(it) }} {{ clock(it.at) }}</p>
         <p v-if="it.hidden" class="quiet">{{ t('room.hidden') }}</p>
         <template v-else>
           <button v-if="it.picture" type="button" class="link" @click="viewed = it">
@@ -34,7 +35,7 @@ watch(
           <a v-if="it.file" class="link" :href="mediaPath(it.file.media)" :download="it.file.name">{{
             it.file.name
           }}</a>
-          <ClipPlayer v-if="it.clip" :clip="it.clip" :by="it.name" />
+          <ClipPlayer v-if="it.clip" :clip="it.clip" :by="nameOf(it)" />
           <p class="text"><LinkedText :text="it.text" /></p>
         </template>
       </li>
@@ -42,7 +43,7 @@ watch(
     <PictureView
       v-if="viewed?.picture"
       :picture="viewed.picture"
-      :by="viewed.name"
+      :by="nameOf(viewed)"
       @close="viewed = undefined"
     />
   </section>

@@ -12,6 +12,7 @@ import { useCommand } from '@/shared/forms/useCommand'
 import { serverNow } from '@/shared/live/clock'
 import { hallOf, isChat } from '@/shared/live/ids'
 import type { RoomMessage } from '@/shared/live/roomItem'
+import { nameOf } from '@/shared/pages/people'
 import type { RoomView } from './useRoom'
 
 /** What one may do about a message: react, answer, and for officers hide it or mute its author. */
@@ -79,7 +80,7 @@ const { refusal, submit: attempt } = useCommand(async (work: () => Promise<unkno
   <VersionsSheet v-else-if="looking" :gathering="room.id" :seq="message.seq" @close="emit('close')" />
   <Sheet v-else :title="$t('room.actions')" @close="emit('close')">
     <p class="said quiet">
-      {{ message.name }}：{{
+      {{ nameOf(message) }}：{{
         message.text || message.file?.name || $t(message.clip ? `room.${message.clip.kind}` : 'room.picture')
       }}
     </p>

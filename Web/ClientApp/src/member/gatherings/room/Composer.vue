@@ -13,6 +13,7 @@ import { groupPlace, hallOf, isConsultation } from '@/shared/live/ids'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import type { Draft } from '@/shared/live/outbox'
 import { useLive } from '@/shared/stores/live'
+import { nameOf } from '@/shared/pages/people'
 import { Attachments, canAttach, fetchAttachments } from './lazyAttachments'
 import { PICTURE_TYPES, faultOf } from './picture'
 import { canRecord } from './recorder'
@@ -123,7 +124,7 @@ function chosen(event: Event) {
     <p v-if="replyTo" class="above small">
       <Icon name="reply" />
       <span class="cut"
-        ><b>{{ t('room.replyTo', { name: replyTo.name }) }}</b>
+        ><b>{{ t('room.replyTo', { name: nameOf(replyTo) }) }}</b>
         {{ replyTo.text || replyTo.file?.name || t('room.picture') }}</span
       >
       <button type="button" :aria-label="t('room.cancelReply')" @click="emit('cancelReply')">

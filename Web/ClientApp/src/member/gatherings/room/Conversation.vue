@@ -5,6 +5,7 @@ import { LIMITS, type Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { isChat } from '@/shared/live/ids'
 import type { RoomMessage } from '@/shared/live/roomItem'
+import { nameOf } from '@/shared/pages/people'
 import MessageList from './MessageList.vue'
 import type { RoomView } from './useRoom'
 
@@ -62,7 +63,7 @@ function reply() {
   <PictureView
     v-if="viewing?.picture"
     :picture="viewing.picture"
-    :by="viewing.name"
+    :by="nameOf(viewing)"
     @close="viewing = undefined"
   />
 </template>

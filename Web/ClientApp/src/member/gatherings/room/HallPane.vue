@@ -8,6 +8,7 @@ import { wholeMinutes } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useNow } from '@/shared/live/clock'
+import PersonName from '@/shared/pages/PersonName.vue'
 import SpeakerRow from './SpeakerRow.vue'
 import type { RoomView } from './useRoom'
 
@@ -69,7 +70,7 @@ const { refusal, submit: run } = useCommand(async (method: string, argument: unk
               {{ t('room.floor.lowerHand') }}
             </button>
           </template>
-          <span v-else>{{ it.hand.name }}</span>
+          <span v-else><PersonName :of="it.hand" /></span>
         </li>
       </ol>
       <p v-if="queue.length > shown.length" class="small quiet">

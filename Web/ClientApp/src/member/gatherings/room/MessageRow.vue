@@ -11,6 +11,8 @@ import Avatar from '@/shared/components/Avatar.vue'
 import Icon from '@/shared/components/Icon.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import type { RoomMessage } from '@/shared/live/roomItem'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import { LinkedText } from './LinkedText'
 
 const props = defineProps<{
@@ -63,7 +65,7 @@ const wordless = (it: RoomMessage) => it.file?.name ?? t(it.clip ? `room.${it.cl
     <span class="face"><Avatar v-if="lead" :id="item.by" :name="item.name" /></span>
     <div class="body">
       <p v-if="lead" class="who tiny quiet">
-        <b>{{ own ? t('room.me') : item.name }}</b>
+        <b>{{ own ? t('room.me') : nameOf(item) }}</b>
         <time>{{ dated ? dayClock(item.at) : clock(item.at) }}</time>
       </p>
       <div class="line">
@@ -76,7 +78,7 @@ const wordless = (it: RoomMessage) => it.file?.name ?? t(it.clip ? `room.${it.cl
         >
           <p v-if="item.to" class="quote small">
             <template v-if="quoted">
-              <b>{{ quoted.name }}</b>
+              <b><PersonName :of="quoted" /></b>
               {{ quoted.hidden ? t('room.hidden') : quoted.text || wordless(quoted) }}
             </template>
             <template v-else-if="item.quote">
@@ -107,7 +109,7 @@ const wordless = (it: RoomMessage) => it.file?.name ?? t(it.clip ? `room.${it.cl
               data-testid="message-file"
               >{{ item.file.name }}</a
             >
-            <ClipPlayer v-if="item.clip" :clip="item.clip" :by="item.name" />
+            <ClipPlayer v-if="item.clip" :clip="item.clip" :by="nameOf(item)" />
             <p v-if="item.text" class="text"><LinkedText :text="item.text" /></p>
             <p v-if="item.editedAt" class="small quiet" data-testid="message-edited">
               {{ t('room.edited', { t: clock(item.editedAt) }) }}
@@ -122,7 +124,7 @@ const wordless = (it: RoomMessage) => it.file?.name ?? t(it.clip ? `room.${it.cl
           v-if="!item.hidden"
           type="button"
           class="act"
-          :aria-label="`${t('room.actions')} ${item.name} ${clock(item.at)}`"
+          :aria-label="`${t('room.actions')} ${nameOf(item)} ${clock(item.at)}`"
           data-testid="message-actions"
           @click="emit('act')"
         >

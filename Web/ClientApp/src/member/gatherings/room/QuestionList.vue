@@ -10,6 +10,7 @@ import { mergedInto, standing, UP_VOTE } from '@/shared/live/questions'
 import type { RoomView } from './useRoom'
 import TooLong from '@/shared/components/TooLong.vue'
 import { useKeptText } from '@/shared/pages/useKeptText'
+import { nameOf } from '@/shared/pages/people'
 
 /** The questions of the room, those that most want answered first. */
 const props = defineProps<{ room: RoomView; mayAsk: boolean }>()
@@ -44,7 +45,7 @@ function ask() {
         <div class="body">
           <p>{{ it.text }}</p>
           <p class="small quiet">
-            {{ it.name }}
+            {{ nameOf(it) }}
             <span v-if="mergedInto(room.questions.value, it.s)">{{
               t('room.question.mergedCount', { n: mergedInto(room.questions.value, it.s) })
             }}</span>

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import Avatar from '@/shared/components/Avatar.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'
+import { nameOf } from '@/shared/pages/people'
 import SpeakerTime from './SpeakerTime.vue'
 import type { RoomView } from './useRoom'
 
@@ -21,7 +22,7 @@ const next = computed(() => {
   const first = queue.value[0]
   if (!props.alone || !first) return ''
   if (place.value === 1) return t('room.floor.youNext')
-  const name = t('room.floor.nextIs', { name: first.name })
+  const name = t('room.floor.nextIs', { name: nameOf(first) })
   return place.value ? `${name} · ${t('room.floor.yourPlace', { n: place.value })}` : name
 })
 </script>
@@ -36,8 +37,8 @@ const next = computed(() => {
         speaking
           ? t('room.floor.mine')
           : alone
-            ? t('room.floor.speaking', { name: speaker.name })
-            : speaker.name
+            ? t('room.floor.speaking', { name: nameOf(speaker) })
+            : nameOf(speaker)
       }}</b>
       <span v-if="next" class="small quiet">{{ next }}</span>
     </p>

@@ -2,7 +2,7 @@
 import { useFormat } from '@/shared/format/useFormat'
 import { useHere } from '@/shared/shell/sitemap'
 import type { Brief } from '@/shared/api/wire'
-import { inNameOrder, nameOf } from '@/shared/pages/people'
+import { inNameOrder, nameOf, placeOf } from '@/shared/pages/people'
 import type { FoundPage } from './findPages'
 import type { Records } from './useDirect'
 
@@ -51,7 +51,7 @@ const { words } = useHere()
           :to="`/org/members?node=${it.node}&member=${it.member}`"
           data-testid="search-person"
         >
-          <b>{{ nameOf(it) }}</b><span class="small quiet">{{ it.nodeName }}</span>
+          <b>{{ nameOf(it) }}</b><span class="small quiet">{{ placeOf(it) }}</span>
         </RouterLink>
       </li>
     </ul>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import type { Microphone } from '@/shared/api/schema'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import Waves from './Waves.vue'
 
 /** The others' open microphones. Those that make sound stand out. */
@@ -21,12 +23,12 @@ const emit = defineEmits<{ close: [number: number] }>()
         role="img"
         :aria-label="$t(it.sounding ? 'voice.isSounding' : 'voice.isOpen')"
       />
-      <b>{{ it.name }}</b>
+      <b><PersonName :of="it" /></b>
       <button
         v-if="mayClose"
         type="button"
         class="link"
-        :aria-label="$t('voice.closeOf', { name: it.name })"
+        :aria-label="$t('voice.closeOf', { name: nameOf(it) })"
         data-testid="voice-close-other"
         @click="emit('close', it.number)"
       >

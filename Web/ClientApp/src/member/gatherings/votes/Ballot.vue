@@ -5,6 +5,7 @@ import { refusalOf } from '@/shared/api/refusal'
 import type { Candidate, Choice, VoteRecord } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useCommand } from '@/shared/forms/useCommand'
+import { nameOf } from '@/shared/pages/people'
 import ChoiceRow from './ChoiceRow.vue'
 import WriteInField from './WriteInField.vue'
 import { CHOICES } from './useVotes'
@@ -19,8 +20,10 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ done: [how: 'counted' | 'earlier'] }>()
 const election = props.vote.candidates.length > 0
-const labels = election ? props.vote.candidates.map((it) => it.name) : [props.vote.title]
-const lines = ref(labels.map((label) => ({ label, choice: undefined as Choice | undefined, writeIn: '' })))
+const subjects = election ? props.vote.candidates : [{ name: props.vote.title }]
+const lines = ref(
+  subjects.map((subject) => ({ subject, choice: undefined as Choice | undefined, writeIn: '' })),
+)
 const writeIns = computed(() =>
   lines.value.filter((it) => it.choice === 'no' && it.writeIn).map((it) => it.writeIn),
 )
@@ -45,7 +48,7 @@ const undelivered = computed(() => /^(client|hub)\./.test(refusal.value?.rule ??
 <template>
   <form class="stack" data-testid="vote-ballot" @submit.prevent="submit">
     <fieldset v-for="(line, at) in lines" :key="at" class="stack" :disabled="busy">
-      <ChoiceRow v-model="line.choice" :label="line.label" :candidate="election" />
+      <ChoiceRow v-model="line.choice" :label="nameOf(line.subject)" :candidate="election" />
       <WriteInField v-if="electable && line.choice === 'no'" v-model="line.writeIn" :people="electable" />
     </fieldset>
     <p v-if="election" class="small" :class="{ fault: chosen > vote.seats }" role="status">

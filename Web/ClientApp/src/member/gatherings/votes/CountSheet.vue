@@ -6,6 +6,7 @@ import type { Marks, PaperSums, VoteRecord } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 import NumberFields from './NumberFields.vue'
 import WriteInField from './WriteInField.vue'
 import { MARKS, SUMS, type Votes } from './useVotes'
@@ -17,9 +18,11 @@ const { t, say } = useFormat()
 const { id, mine, load } = props.votes
 const before = mine.value?.entered?.count
 const election = props.vote.candidates.length > 0
-const labels = election ? props.vote.candidates.map((it) => it.name) : [props.vote.title]
+const subjects = election ? props.vote.candidates : [{ name: props.vote.title }]
 const sums = ref<Partial<PaperSums>>({ ...before?.sums })
-const lines = ref(labels.map((label, at) => ({ label, marks: { ...before?.lines[at] } as Partial<Marks> })))
+const lines = ref(
+  subjects.map((subject, at) => ({ subject, marks: { ...before?.lines[at] } as Partial<Marks> })),
+)
 const writeIns = ref((before?.writeIns ?? []).map((it) => ({ ...it })))
 const voids = computed(() => (sums.value.returned ?? 0) > (sums.value.issued ?? Infinity))
 const wrong = ref<Refusal['fields']>()
@@ -72,7 +75,7 @@ async function save() {
         v-for="(line, at) in lines"
         :key="at"
         v-model="line.marks"
-        :legend="line.label"
+        :legend="nameOf(line.subject)"
         :names="MARKS"
         :candidate="election"
         :testid="`count-${at}`"

@@ -6,6 +6,8 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useSession } from '@/shared/stores/session'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import CountSheet from './CountSheet.vue'
 import { MARKS, SUMS, type Votes } from './useVotes'
 
@@ -17,7 +19,8 @@ const me = useSession().me?.member ?? ''
 const counting = ref(false)
 const entered = computed(() => mine.value?.entered)
 const mayCount = computed(() => mine.value?.chair || props.vote.scrutineers.some((it) => it.member === me))
-const nameOf = (person: string) => mine.value?.electable?.find((it) => it.member === person)?.name ?? person
+const writtenIn = (person: string) =>
+  nameOf(mine.value?.electable?.find((it) => it.member === person)) || person
 const figures = <Name extends string>(names: readonly Name[], of: Record<Name, number>) =>
   names.map((it) => `${t(`votes.${it}`)} ${of[it]}`).join(' · ')
 const { busy, refusal, submit } = useCommand(() =>
@@ -30,7 +33,7 @@ const { busy, refusal, submit } = useCommand(() =>
 </script>
 
 <template>
-  <p v-if="vote.candidates.length">{{ vote.candidates.map((it) => it.name).join(t('votes.comma')) }}</p>
+  <p v-if="vote.candidates.length">{{ vote.candidates.map(nameOf).join(t('votes.comma')) }}</p>
   <p role="status">{{ t(vote.confirmed ? 'votes.count.waiting' : 'votes.count.onPaper') }}</p>
   <p class="row small">
     {{ t('votes.scrutineers') }}
@@ -40,17 +43,17 @@ const { busy, refusal, submit } = useCommand(() =>
       class="tag"
       :class="{ pine: vote.confirmed?.includes(it.member) }"
     >
-      {{ it.name }} {{ vote.confirmed?.includes(it.member) ? t('votes.count.confirmed') : '' }}
+      {{ nameOf(it) }} {{ vote.confirmed?.includes(it.member) ? t('votes.count.confirmed') : '' }}
     </span>
   </p>
   <template v-if="entered">
     <ul class="small" data-testid="count-entered">
       <li>{{ figures(SUMS, entered.count.sums) }}</li>
       <li v-for="(line, at) in entered.count.lines" :key="at">
-        <b>{{ vote.candidates[at]?.name }}</b> {{ figures(MARKS, line) }}
+        <b><PersonName :of="vote.candidates[at]" /></b> {{ figures(MARKS, line) }}
       </li>
       <li v-for="it in entered.count.writeIns" :key="it.person">
-        <b>{{ nameOf(it.person) }}</b> {{ t('votes.writeIn') }} {{ it.ayes }}
+        <b>{{ writtenIn(it.person) }}</b> {{ t('votes.writeIn') }} {{ it.ayes }}
       </li>
     </ul>
     <RefusalNote :refusal="refusal" />

@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { computed, ref, useId } from 'vue'
+import { computed, ref, useId, watchEffect } from 'vue'
 import type { VoteRecord } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import { lookUp } from '@/shared/pages/namesakes'
 import Ballot from './Ballot.vue'
 import { deliver } from './deliver'
 import PaperVote from './PaperVote.vue'
@@ -19,6 +20,7 @@ const needs = computed(() => {
   return t(candidates.length ? `votes.${needed > 1 ? 'toWin' : 'mostWin'}` : 'votes.toPass', { n: needed })
 })
 const send = (...ballot: unknown[]) => deliver(() => room!.run('Cast', props.vote.id, ...ballot))
+watchEffect(() => lookUp(props.vote.candidates))
 </script>
 
 <template>

@@ -3,6 +3,8 @@ import { computed } from 'vue'
 import type { VoteRecord } from '@/shared/api/schema'
 import Bar from '@/shared/components/Bar.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import { MARKS, SUMS } from './useVotes'
 
 /** How a vote ended. */
@@ -39,7 +41,7 @@ const notes = computed(() => {
       .filter((part) => it[part])
       .map((part) => t(`votes.includes.${part}`, { n: it[part] })),
     ...(scrutineers.length
-      ? [`${t('votes.scrutineers')} ${scrutineers.map((one) => one.name).join(t('votes.comma'))}`]
+      ? [`${t('votes.scrutineers')} ${scrutineers.map(nameOf).join(t('votes.comma'))}`]
       : []),
   ]
 })
@@ -59,7 +61,7 @@ const notes = computed(() => {
       <p class="small">{{ figures.join(' · ') }}</p>
       <ul v-if="result.lines.length">
         <li v-for="it in result.lines" :key="it.member" class="row" data-testid="vote-line">
-          <b>{{ it.name }}</b>
+          <b><PersonName :of="it" /></b>
           <span v-if="result.elected.includes(it.member)" class="tag pine">{{ t('votes.elected') }}</span>
           <span v-else-if="result.tied.includes(it.member)" class="tag">{{ t('votes.tied') }}</span>
           <span class="small">

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Candidate } from '@/shared/api/schema'
-import { inNameOrder } from '@/shared/pages/people'
+import { inNameOrder, nameOf } from '@/shared/pages/people'
 
 /** Picks a person to write in. A very large meeting has no list, so the name is typed. */
 defineProps<{ people: Candidate[] }>()
@@ -12,7 +12,7 @@ const model = defineModel<string>({ default: '' })
     <span>{{ $t('votes.writeIn') }}</span>
     <select v-if="people.length" v-model="model" class="input" data-testid="vote-write-in">
       <option value="">{{ $t('votes.nobody') }}</option>
-      <option v-for="it in inNameOrder(people)" :key="it.member" :value="it.member">{{ it.name }}</option>
+      <option v-for="it in inNameOrder(people)" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
     </select>
     <input
       v-else

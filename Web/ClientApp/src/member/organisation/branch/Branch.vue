@@ -60,7 +60,7 @@ useEvent('news', (news) => {
           </div>
           <Stars v-if="session.has('assessment')" :id="node.id" />
         </header>
-        <ChatList v-if="session.me?.node === node.id" />
+        <ChatList v-if="session.me?.branch === node.id || session.me?.nodePath.at(-1)?.id === node.id" />
         <Schedule :node="node" @changed="load" />
         <ThisMonth v-if="['branch', 'jointBranch', 'group'].includes(node.kind)" :id="id" :key="id" />
       </template>

@@ -8,13 +8,17 @@ import { useBranchWatch } from './useBranchWatch'
 
 /** Who belongs to a node of the tree, a virtual branch or a life group, who leads it and who is there now. */
 const props = defineProps<{ node: NodeView }>()
+/** The people of a branch's 党小组 are its own. */
+const members = computed(() =>
+  props.node.children.some((it) => it.kind === 'group') ? props.node.subtreeMembers : props.node.members,
+)
 const { t, term, count } = useFormat()
 const online = useBranchWatch(() => props.node)
 const figures = computed(() => [
-  { key: 'members', value: props.node.members },
+  { key: 'members', value: members.value },
   // While a gathering runs its seats say who is there.
   ...(props.node.live.length ? [] : [{ key: 'online', value: online.value }]),
-  ...(props.node.subtreeMembers === props.node.members
+  ...(props.node.subtreeMembers === members.value
     ? []
     : [{ key: 'subtree', value: props.node.subtreeMembers }]),
 ])

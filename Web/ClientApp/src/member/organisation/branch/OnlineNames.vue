@@ -2,7 +2,7 @@
 import { readOnline } from '@/shared/api/gatherings'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { inNameOrder } from '@/shared/pages/people'
+import { inNameOrder, nameOf } from '@/shared/pages/people'
 import { useReader } from '@/shared/reading/useReader'
 
 /** Names of those online, for officers, only when asked for: each look is on record. */
@@ -29,7 +29,7 @@ const {
       <p v-if="!list.members.length" class="quiet">{{ t('branch.nobodyOnline') }}</p>
       <ul class="row names">
         <li v-for="it in inNameOrder(list.members)" :key="it.member" data-testid="online-name">
-          {{ it.name }}
+          {{ nameOf(it) }}
         </li>
       </ul>
       <p v-if="list.online > list.members.length" class="small quiet">

@@ -16,7 +16,7 @@ export default [
     path: '/branch',
     component: Loading,
     beforeEnter() {
-      const node = useSession().me?.node
+      const node = useSession().me?.branch
       return node ? `/branch/${node}` : '/find'
     },
   },

@@ -82,7 +82,7 @@ const cover = computed(() => (enterprise.value ? place.value?.line.at(-1) : unde
           </li>
         </ul>
       </section>
-      <p v-if="session.me?.node === place.id" class="small quiet">{{ t('find.place.yours') }}</p>
+      <p v-if="session.me?.branch === place.id" class="small quiet">{{ t('find.place.yours') }}</p>
     </template>
   </div>
 </template>

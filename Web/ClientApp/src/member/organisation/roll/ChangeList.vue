@@ -6,6 +6,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import ActButton from '@/shared/pages/ActButton.vue'
 import HistoryEntry from '@/shared/pages/HistoryEntry.vue'
 import TextField from '@/shared/pages/TextField.vue'
+import { nameOf } from '@/shared/pages/people'
 import { useChangeWords } from './useChangeWords'
 
 /** Changes of the roster, each with what the reader may do about it. */
@@ -23,7 +24,7 @@ const decide = (id: string, confirm: boolean) => () =>
   post('/api/roster/changes/{id}/decide', { confirm, reason: reason.value }, { id })
 const undo = (id: string) => () => post('/api/roster/changes/{id}/undo', { reason: reason.value }, { id })
 const whole = (it: RosterChangeView) =>
-  t('roll.whole', { name: `${it.nodeName} · ${it.name || t('roll.withheld')}`, what: what(it) })
+  t('roll.whole', { name: `${it.nodeName} · ${nameOf(it) || t('roll.withheld')}`, what: what(it) })
 </script>
 
 <template>

@@ -3,6 +3,8 @@ import { ref } from 'vue'
 import type { Election, Run } from './api'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import SignSheet from './SignSheet.vue'
 
 /** Members elect who leads: stand oneself, one secret vote each, most votes win. */
@@ -23,7 +25,7 @@ const choice = ref<{ member: string; name: string }>()
     <p v-if="!election.candidates.length" class="quiet">{{ t('virtual.noCandidates') }}</p>
     <ul class="list">
       <li v-for="it in election.candidates" :key="it.member" class="spread">
-        <span>{{ it.name }}</span>
+        <span><PersonName :of="it" /></span>
         <button
           v-if="!election.voted"
           type="button"
@@ -50,7 +52,7 @@ const choice = ref<{ member: string; name: string }>()
     <ConfirmSheet
       v-if="choice"
       :title="t('virtual.vote')"
-      :text="t('virtual.voteAsk', { name: choice.name })"
+      :text="t('virtual.voteAsk', { name: nameOf(choice) })"
       :confirm="t('virtual.vote')"
       :run="() => run('vote', { candidate: choice!.member })"
       @close="choice = undefined"

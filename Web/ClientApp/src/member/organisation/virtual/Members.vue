@@ -2,6 +2,7 @@
 import ListPage from '@/shared/pages/ListPage.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { usePaged } from '@/shared/reading/usePaged'
+import { nameOf } from '@/shared/pages/people'
 import { readMembers } from './api'
 
 /** The roster by pages, for who leads and the officers in charge; each look is on record. */
@@ -32,7 +33,7 @@ const list = usePaged(
     <template #default="{ items }">
       <ul class="card list">
         <li v-for="(it, at) in items" :key="it.member || at" class="member" data-testid="virtual-member">
-          <strong>{{ it.name || t('common.withheld') }}</strong>
+          <strong>{{ nameOf(it) || t('common.withheld') }}</strong>
           <span class="small quiet">{{ term('category', it.category) }} · {{ it.unit }}</span>
           <span class="small quiet">{{ t('virtual.since', { d: date(it.since) }) }}</span>
         </li>

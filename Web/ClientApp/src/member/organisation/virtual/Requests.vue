@@ -5,6 +5,7 @@ import { useReader } from '@/shared/reading/useReader'
 import { readRequests, type Run } from './api'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import PersonName from '@/shared/pages/PersonName.vue'
 
 /** Who asks to join, for who leads; read again as soon as the hub says that one more has asked. */
 const props = defineProps<{
@@ -29,7 +30,7 @@ watch(() => props.waiting, load)
     <ul class="list">
       <li v-for="it in list" :key="it.member" class="request">
         <span>
-          <strong>{{ it.name }}</strong>
+          <strong><PersonName :of="it" /></strong>
           <span class="small quiet">{{ term('category', it.category) }} · {{ dayClock(it.at) }}</span>
         </span>
         <span class="row">

@@ -6,7 +6,7 @@ import { readMembers, type Run, type VirtualMember, type VirtualView } from './a
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
-import { inNameOrder } from '@/shared/pages/people'
+import { inNameOrder, nameOf } from '@/shared/pages/people'
 import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 import CountyPicker from './CountyPicker.vue'
 
@@ -125,7 +125,7 @@ const offer = (member?: string) =>
       <p v-if="found && !found.length" class="quiet">{{ t('virtual.nobody') }}</p>
       <ul v-if="found" class="list">
         <li v-for="it in inNameOrder(found)" :key="it.member" class="spread">
-          <span>{{ it.name }} <span class="small quiet">{{ it.unit }}</span></span>
+          <span>{{ nameOf(it) }} <span class="small quiet">{{ it.unit }}</span></span>
           <button
             type="button"
             class="button slim"

@@ -37,6 +37,7 @@ const own: typeof zh = {
     done: 'Imported',
     doneCounts:
       '{members} people, {nodes} organisations, {enterprises} enterprises and {offices} posts were added.',
+    kept: 'The printed accounts are off. Write down your number {number} and your new password {password} now: only this page shows them.',
     doneUpdated: '{n} person was updated. | {n} people were updated.',
     save: 'Save the first sign-in codes',
     codesFile: 'first-sign-in-codes',

@@ -34,6 +34,7 @@ export const own = {
     again: '再导入一份',
     done: '导入完成',
     doneCounts: '新增党员 {members} 人、组织 {nodes} 个、企业 {enterprises} 家、职务 {offices} 个。',
+    kept: '演示账号已关闭。请现在记下你的登录号 {number} 和新密码 {password}，离开本页后不再显示。',
     doneUpdated: '更新了 {n} 人的资料。',
     save: '保存首次登录码',
     codesFile: '首次登录码',

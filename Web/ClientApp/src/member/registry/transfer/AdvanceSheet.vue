@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { advance, type Transfer, type TransferPage } from './api'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 import { yesOf } from './stages'
 
 /** The officer's yes: what it means, and the letter where one is on paper. */
@@ -35,7 +36,11 @@ async function submit() {
     @close="emit('close')"
   >
     <p>
-      {{ item.kind === 'unit' ? t('transfer.unitTitle', { n: item.count }) : item.memberName }}<br />
+      {{
+        item.kind === 'unit'
+          ? t('transfer.unitTitle', { n: item.count })
+          : nameOf({ member: item.member, name: item.memberName })
+      }}<br />
       {{ item.sourceName || t('transfer.outside') }} → {{ item.targetName }}
     </p>
     <p class="quiet small">{{ t(`transfer.yesMeans.${yesOf(item)}`) }}</p>

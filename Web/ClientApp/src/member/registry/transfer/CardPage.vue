@@ -10,6 +10,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
+import { nameOf } from '@/shared/pages/people'
 import CardDues from './CardDues.vue'
 
 /** One card: what the host's records say, month by month. Nobody stamps anything. */
@@ -33,7 +34,7 @@ useNotice(['card', 'transfer'], load)
         <RouterLink class="link" :to="page.card.as === 'member' ? '/transfer' : '/org/cards'">{{
           t(page.card.as === 'member' ? 'transfer.title' : 'transfer.cardsDesk')
         }}</RouterLink>
-        <h1>{{ page.card.memberName }}</h1>
+        <h1>{{ nameOf({ member: page.card.member, name: page.card.memberName }) }}</h1>
         <p>{{ page.card.homeName }} → {{ page.card.hostName }}</p>
         <p class="row">
           <span

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { Card } from './api'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 
 /** An activity card on a list. */
 defineProps<{ item: Card }>()
@@ -10,7 +11,9 @@ const { t, date } = useFormat()
 <template>
   <RouterLink class="row-link" :to="`/card/${item.id}`" data-testid="card-row" :data-id="item.id">
     <span class="spread">
-      <strong>{{ item.as === 'member' ? item.hostName : item.memberName }}</strong>
+      <strong>{{
+        item.as === 'member' ? item.hostName : nameOf({ member: item.member, name: item.memberName })
+      }}</strong>
       <span class="tag" :class="{ pine: item.state === 'running', ink: item.state === 'requested' }">{{
         t(`transfer.card.${item.state}`)
       }}</span>

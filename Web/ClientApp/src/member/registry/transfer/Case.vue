@@ -11,6 +11,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import PictureView from '@/member/gatherings/room/PictureView.vue'
 import { useSession } from '@/shared/stores/session'
+import { nameOf } from '@/shared/pages/people'
 import Actions from './Actions.vue'
 import Moved from './Moved.vue'
 import PaperSlot from './PaperSlot.vue'
@@ -59,7 +60,11 @@ useNotice(['transfer'], load, () => props.id)
           }}</RouterLink>
         </p>
         <h1>
-          {{ it.kind === 'unit' ? t('transfer.unitTitle', { n: it.count }) : it.memberName }}
+          {{
+            it.kind === 'unit'
+              ? t('transfer.unitTitle', { n: it.count })
+              : nameOf({ member: it.member, name: it.memberName })
+          }}
         </h1>
         <p class="ways">
           <b>{{ it.sourceName || t('transfer.outside') }}</b>
@@ -176,7 +181,7 @@ useNotice(['transfer'], load, () => props.id)
     <PictureView
       v-if="viewing && it"
       :picture="{ media: viewing.media, w: 0, h: 0 }"
-      :by="it.memberName"
+      :by="nameOf({ member: it.member, name: it.memberName })"
       @close="viewing = undefined"
     />
   </div>

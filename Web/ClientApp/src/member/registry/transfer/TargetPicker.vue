@@ -9,7 +9,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 
 /** Finds a branch by its name; the ones beside the member's own are there without a word. */
-/** `except`: a branch that is not offered. `forOthers`: only branches, and only by name. */
+/** `except`: a branch that is not offered. `forOthers`: only by name. */
 const props = defineProps<{ except?: string; forOthers?: boolean }>()
 const emit = defineEmits<{ chosen: [target: Target] }>()
 const { t, term } = useFormat()
@@ -22,9 +22,7 @@ const {
 } = useReader(async () => (props.forOthers && !text.value.trim() ? [] : findTargets(text.value.trim())), {
   typed: text,
 })
-const found = computed(() =>
-  data.value?.filter((it) => it.id !== props.except && !(props.forOthers && it.kind === 'group')),
-)
+const found = computed(() => data.value?.filter((it) => it.id !== props.except && it.kind !== 'group'))
 </script>
 
 <template>

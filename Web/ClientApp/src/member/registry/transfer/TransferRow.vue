@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { Transfer } from './api'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 import StateTag from './StateTag.vue'
 
 /** A case on a list: who, from where to where, who has it and until when. */
@@ -16,7 +17,7 @@ const { t, day } = useFormat()
           ? t('transfer.unitTitle', { n: item.count })
           : own
             ? item.targetName
-            : item.memberName
+            : nameOf({ member: item.member, name: item.memberName })
       }}</strong>
       <StateTag :item="item" />
     </span>

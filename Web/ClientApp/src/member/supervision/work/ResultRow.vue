@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { ResultLine } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 
 /** One result, with what can be done about it in the slot. */
 defineProps<{ result: ResultLine }>()
@@ -11,7 +12,7 @@ const { t, date, day } = useFormat()
   <li data-testid="result-line">
     <h3>{{ result.title }}</h3>
     <p class="small quiet">
-      {{ [date(result.day), result.nodeName, ...result.people.map((it) => it.name)].join(' · ') }}
+      {{ [date(result.day), result.nodeName, ...result.people.map(nameOf)].join(' · ') }}
     </p>
     <p class="small">
       <span class="tag" :class="{ pine: result.state === 'confirmed' }">{{

@@ -6,6 +6,7 @@ import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
+import PersonName from '@/shared/pages/PersonName.vue'
 
 /** Enters a result: the member's own, or that of the unit `node`. */
 const props = defineProps<{ node?: string }>()
@@ -66,7 +67,7 @@ async function enter() {
     </label>
     <div class="choices" role="group" :aria-label="t('work.people')">
       <label v-for="it in offered" :key="it.member" class="choice">
-        <input v-model="chosen" type="checkbox" :value="it" /><span>{{ it.name }}</span>
+        <input v-model="chosen" type="checkbox" :value="it" /><span><PersonName :of="it" /></span>
       </label>
     </div>
     <label class="field">

@@ -11,6 +11,7 @@ import { useReader } from '@/shared/reading/useReader'
 import { useConsultations } from '@/shared/stores/consultations'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import QuestionRow from '@/member/cases/ask/QuestionRow.vue'
+import { nameOf } from '@/shared/pages/people'
 import LateBelow from './LateBelow.vue'
 
 /** The waiting list of an officer: live, longest wait first. */
@@ -23,7 +24,7 @@ const waiting = computed(() => shown.value?.filter(waits) ?? [])
 const others = computed(() => shown.value?.filter((it) => !waits(it)) ?? [])
 const about = (it: Consultation) =>
   [
-    it.memberName,
+    nameOf({ member: it.member, name: it.memberName }),
     t(`ask.topics.${it.topic}`),
     it.officerName ? t('ask.officer', { name: it.officerName }) : t('ask.nobody'),
   ].join(t('waiting.comma'))

@@ -9,6 +9,8 @@ import { useFormat } from '@/shared/format/useFormat'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useGet } from '@/shared/reading/useGet'
 import { useEdit } from '@/shared/forms/edits/useEdit'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 
 /** When the whole desk is alerted of a question, and who is outside those hours. */
 const { t, date } = useFormat()
@@ -17,7 +19,7 @@ const rota = ref<{ desk: DeskRota; officers: string[] }>()
 const edit = useEdit({
   officers: [
     'ask.duty.rota',
-    (ids: string[]) => ids.map((id) => rota.value?.desk.officers.find((it) => it.member === id)?.name),
+    (ids: string[]) => ids.map((id) => nameOf(rota.value?.desk.officers.find((it) => it.member === id))),
   ],
 })
 const hours = ref<DeskHours & { starts: string; source: string }>()
@@ -56,11 +58,11 @@ async function save() {
             {{ t('ask.duty.rota') }}
           </button>
         </div>
-        <p v-if="!desk.weeks.length">{{ t('ask.duty.noRota', { name: desk.officers[0]?.name ?? '' }) }}</p>
+        <p v-if="!desk.weeks.length">{{ t('ask.duty.noRota', { name: nameOf(desk.officers[0]) }) }}</p>
         <ol v-else class="list">
           <li v-for="it in desk.weeks" :key="it.monday" class="spread">
             <span class="quiet">{{ t('ask.duty.week', { day: date(it.monday) }) }}</span>
-            <b>{{ it.name }}</b>
+            <b><PersonName :of="it" /></b>
           </li>
         </ol>
       </section>
@@ -102,7 +104,7 @@ async function save() {
       <div class="choices">
         <label v-for="it in rota.desk.officers" :key="it.member" class="choice">
           <input v-model="rota.officers" type="checkbox" :value="it.member" />
-          <span>{{ rota.officers.indexOf(it.member) + 1 || '' }} {{ it.name }}</span>
+          <span>{{ rota.officers.indexOf(it.member) + 1 || '' }} {{ nameOf(it) }}</span>
         </label>
       </div>
     </FormSheet>

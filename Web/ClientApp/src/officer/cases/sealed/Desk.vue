@@ -9,6 +9,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useCommand } from '@/shared/forms/useCommand'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useReader } from '@/shared/reading/useReader'
+import { nameOf } from '@/shared/pages/people'
 import Register from './Register.vue'
 import Report from './Report.vue'
 import type { Ask } from './useKey'
@@ -46,7 +47,7 @@ const taking = useCommand(() => props.ask('take-over', { id: id.value }).then(lo
       <Loading v-else-if="!data" :rows="3" />
       <template v-if="data">
         <div v-for="it in data.newReaders" :key="it.member" class="card spread">
-          <p>{{ t('sealed.newReader', { name: it.name, n: it.reports }) }}</p>
+          <p>{{ t('sealed.newReader', { name: nameOf(it), n: it.reports }) }}</p>
           <button type="button" class="button slim" @click="colleague = it">
             {{ t('sealed.act.handOver') }}
           </button>
@@ -94,7 +95,7 @@ const taking = useCommand(() => props.ask('take-over', { id: id.value }).then(lo
     </div>
     <FormSheet
       v-if="colleague"
-      :title="t('sealed.newReader', { name: colleague.name, n: colleague.reports })"
+      :title="t('sealed.newReader', { name: nameOf(colleague), n: colleague.reports })"
       :confirm="t('sealed.act.handOver')"
       testid="sealed-hand-over"
       :run="handOver"

@@ -5,6 +5,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useReader } from '@/shared/reading/useReader'
+import { nameOf } from '@/shared/pages/people'
 
 /** Who chose what in a named poll. Looking is on record. */
 const props = defineProps<{ gathering: string; poll: PollForm }>()
@@ -22,7 +23,7 @@ const { data: ballots, refusal } = useReader(
     <p v-if="ballots && !ballots.length" class="quiet">{{ t('console.polls.noBallots') }}</p>
     <ul v-if="ballots" class="list" data-testid="poll-ballot-list">
       <li v-for="(it, at) in ballots" :key="it.member || at" class="spread">
-        <span>{{ it.name || t('common.withheld') }} <span class="small quiet">{{ it.unit }}</span></span>
+        <span>{{ nameOf(it) || t('common.withheld') }} <span class="small quiet">{{ it.unit }}</span></span>
         <span v-if="it.choices">{{ it.choices.map((choice) => poll.options[choice]).join('、') }}</span>
       </li>
     </ul>

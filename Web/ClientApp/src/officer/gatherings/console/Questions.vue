@@ -8,6 +8,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useCommand } from '@/shared/forms/useCommand'
 import { mergedInto, standing } from '@/shared/live/questions'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
+import { nameOf } from '@/shared/pages/people'
 import AnswerSheet from './AnswerSheet.vue'
 
 /** Questions as officers work on them: merge what is the same, mark what is answered, hide what is out of place. */
@@ -33,7 +34,7 @@ const { refusal, submit: merge } = useCommand(async (into: Question) => {
       <li v-for="it in questions" :key="it.s" class="stack" data-testid="console-question">
         <p>{{ it.text }}</p>
         <p class="small quiet">
-          {{ it.name }} · {{ t('room.question.votes', { n: count(it.votes) }) }}
+          {{ nameOf(it) }} · {{ t('room.question.votes', { n: count(it.votes) }) }}
           <span v-if="mergedInto(room.questions.value, it.s)">{{
             t('room.question.mergedCount', { n: mergedInto(room.questions.value, it.s) })
           }}</span>

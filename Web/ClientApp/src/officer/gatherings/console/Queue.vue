@@ -8,6 +8,7 @@ import { useCommand } from '@/shared/forms/useCommand'
 import { queueOf } from '@/shared/live/floor'
 import SpeakerRow from '@/member/gatherings/room/SpeakerRow.vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
+import { nameOf } from '@/shared/pages/people'
 
 /** The speaker queue as the chair leads it. */
 const props = defineProps<{ room: RoomView; dropped?: ReadonlyMap<string, string> }>()
@@ -69,7 +70,7 @@ const checked = (event: Event) => (event.target as HTMLInputElement).checked
       <li v-for="hand in queue" :key="hand.member" data-testid="queue-hand">
         <Avatar :id="hand.member" :name="hand.name" />
         <p>
-          {{ hand.name }}
+          {{ nameOf(hand) }}
           <span v-if="dropped?.has(hand.member)" class="tag ochre">{{ t('console.hasDropped') }}</span>
           <span v-if="hand.order" class="tag ochre">{{ t('room.floor.order') }}</span>
           <span v-if="hand.spoke" class="tiny quiet">{{
@@ -80,7 +81,7 @@ const checked = (event: Event) => (event.target as HTMLInputElement).checked
           type="button"
           class="button bare slim"
           :disabled="busy"
-          :aria-label="`${t('room.floor.give')} ${hand.name}`"
+          :aria-label="`${t('room.floor.give')} ${nameOf(hand)}`"
           @click="run('GiveFloor', hand.member)"
         >
           {{ t('room.floor.give') }}
@@ -89,7 +90,7 @@ const checked = (event: Event) => (event.target as HTMLInputElement).checked
           type="button"
           class="button bare slim"
           :disabled="busy"
-          :aria-label="`${t('room.floor.skip')} ${hand.name}`"
+          :aria-label="`${t('room.floor.skip')} ${nameOf(hand)}`"
           data-testid="queue-skip"
           @click="run('LowerHand', hand.member)"
         >

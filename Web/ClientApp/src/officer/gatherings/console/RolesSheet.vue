@@ -57,7 +57,7 @@ async function save() {
     <div v-if="chairing && chairing.chairs.length > 1" class="field">
       <label for="chair">{{ $t('console.roles.chair') }}</label>
       <select id="chair" v-model="chair" class="input">
-        <option v-for="it in chairing.chairs" :key="it.member" :value="it.member">{{ it.name }}</option>
+        <option v-for="it in chairing.chairs" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
       </select>
     </div>
     <input

@@ -14,6 +14,7 @@ import { useNow } from '@/shared/live/clock'
 import { nameOf } from '@/shared/pages/people'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import AmendButton from '@/shared/pages/AmendButton.vue'
+import PersonName from '@/shared/pages/PersonName.vue'
 import type { ReachView } from './useReach'
 import { isReminded, type RosterFilter, type RosterView } from './useRoster'
 
@@ -155,7 +156,7 @@ function about(it: RosterLine): string {
               post('/api/gatherings/{id}/excuse/withdraw', { ...asked, member: line.member }, { id: room.id })
           "
         >
-          <p class="quiet">{{ line.name }}</p>
+          <p class="quiet"><PersonName :of="line" /></p>
         </AmendButton>
       </li>
     </ul>
@@ -173,7 +174,7 @@ function about(it: RosterLine): string {
     </p>
     <ConfirmSheet
       v-if="excusing"
-      :title="t('console.excuseFor', { name: excusing.name })"
+      :title="t('console.excuseFor', { name: nameOf(excusing) })"
       :ask="t('console.reason')"
       :limit="LIMITS.reason"
       :confirm="t('console.excuse')"

@@ -5,6 +5,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import TextField from '@/shared/pages/TextField.vue'
 import { useGet } from '@/shared/reading/useGet'
+import { nameOf } from '@/shared/pages/people'
 
 /** Puts a member or guest into another group. */
 const props = defineProps<{ gathering: string }>()
@@ -60,7 +61,7 @@ async function move() {
       <select v-model="member" class="input" required data-testid="move-who">
         <option value="" disabled>{{ t('groups.move.choose') }}</option>
         <optgroup v-for="group in found" :key="group.id" :label="group.name">
-          <option v-for="it in group.people" :key="it.member" :value="it.member">{{ it.name }}</option>
+          <option v-for="it in group.people" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
         </optgroup>
       </select>
     </label>

@@ -6,6 +6,7 @@ import WallBars from './WallBars.vue'
 
 /** A vote on the wall: the number of ballots while it is open, then the result. */
 const props = defineProps<{ vote: HallVote }>()
+const labelOf = (it: { name: string; place?: number }) => (it.place ? `${it.place}. ${it.name}` : it.name)
 const CHOICES = ['aye', 'no', 'abstain']
 const { t } = useFormat()
 const rows = computed(() => {
@@ -16,7 +17,7 @@ const rows = computed(() => {
       votes,
       needed: index ? 0 : needed,
     }))
-  return candidates.map((it) => ({ label: it.name, votes: it.ayes, needed }))
+  return candidates.map((it) => ({ label: labelOf(it), votes: it.ayes, needed }))
 })
 const outcome = computed(() => {
   const { state, method, ballots, counts, passed, needed, candidates } = props.vote
@@ -25,7 +26,7 @@ const outcome = computed(() => {
   if (counts) return t(passed ? 'hall.vote.passed' : 'hall.vote.failed', { ayes: counts[0], needed })
   const names = candidates
     .filter((it) => it.elected)
-    .map((it) => it.name)
+    .map(labelOf)
     .join(t('waiting.comma'))
   return t(names ? 'hall.vote.elected' : 'hall.vote.nobody', { names })
 })

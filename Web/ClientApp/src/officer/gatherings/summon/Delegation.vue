@@ -4,7 +4,7 @@ import type { GridCentre, StandIn } from '@/shared/api/schema'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useCommands } from '@/shared/forms/useCommand'
-import { inNameOrder } from '@/shared/pages/people'
+import { inNameOrder, nameOf } from '@/shared/pages/people'
 
 /** Who else may call this organisation's meetings. A change is saved at once and holds for later meetings too. */
 const props = defineProps<{ node: string; standIns?: StandIn[]; centre?: GridCentre }>()
@@ -30,7 +30,7 @@ const nameCentre = (unit: string) =>
         data-testid="summon-stand-in"
         @click="name(it)"
       >
-        <Icon v-if="it.named" name="check" />{{ it.name }}
+        <Icon v-if="it.named" name="check" />{{ nameOf(it) }}
       </button>
     </div>
     <p class="tiny quiet">{{ $t('summon.standInsNote') }}</p>

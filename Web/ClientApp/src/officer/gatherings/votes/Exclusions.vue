@@ -10,6 +10,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useCommands } from '@/shared/forms/useCommand'
+import { nameOf } from '@/shared/pages/people'
 
 /** Members to be left out of the base: the organisation asks, and the level above consents. */
 const props = defineProps<{ node: string; view: NodeVotingView; reload: () => Promise<unknown> }>()
@@ -44,7 +45,7 @@ async function ask() {
       <li v-for="it in view.exclusions" :key="it.id" class="stack">
         <div>
           <p class="spread">
-            <b>{{ it.name || t('common.withheld') }}</b>
+            <b>{{ nameOf(it) || t('common.withheld') }}</b>
             <span class="tag" :class="{ pine: it.state === 'consented' }">{{
               t(`votes.exclusion.state.${it.state}`)
             }}</span>

@@ -6,6 +6,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useGet } from '@/shared/reading/useGet'
+import PersonName from '@/shared/pages/PersonName.vue'
 
 /** The chair puts something to the vote. Without a title, the chair words the motion. */
 const props = defineProps<{
@@ -113,7 +114,7 @@ async function open() {
               :value="it.member"
               data-testid="vote-scrutineer"
             />
-            <span>{{ it.name }}</span>
+            <span><PersonName :of="it" /></span>
           </label>
         </div>
       </fieldset>

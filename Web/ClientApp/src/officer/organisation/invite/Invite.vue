@@ -20,7 +20,7 @@ import { useJoining } from './useJoining'
 const { t, count } = useFormat()
 const route = useRoute()
 const session = useSession()
-const node = computed(() => String(route.query.node ?? session.keeps ?? session.me?.node))
+const node = computed(() => String(route.query.node ?? session.keeps ?? session.me?.branch))
 const { data: joining, refusal, load } = useJoining(() => node.value)
 const invitees = useReader(
   async () => ({

@@ -3,6 +3,8 @@ import { computed } from 'vue'
 import QrCode from '@/shared/pages/QrCode.vue'
 import type { Invitee } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import './print.css'
 
 /** The slips as they are printed and cut apart. Each branch begins a page. */
@@ -23,10 +25,10 @@ const piles = computed(() => {
       <li v-for="it in pile" :key="it.member" data-testid="slip">
         <QrCode
           :address="`${origin}/join#${it.code}`"
-          :aria-label="t('invite.slips.of', { name: it.name })"
+          :aria-label="t('invite.slips.of', { name: nameOf(it) })"
         />
         <div>
-          <h3>{{ it.name }}</h3>
+          <h3><PersonName :of="it" /></h3>
           <p>{{ it.branch }}</p>
           <p>{{ t('invite.slips.scan') }}</p>
         </div>

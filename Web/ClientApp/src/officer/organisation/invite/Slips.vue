@@ -5,7 +5,7 @@ import type { Invitee, InviteesView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useCommand } from '@/shared/forms/useCommand'
-import { inNameOrder } from '@/shared/pages/people'
+import { inNameOrder, nameOf } from '@/shared/pages/people'
 import SlipSheet from './SlipSheet.vue'
 
 /** Chooses who gets a slip, and prints them. Who has a valid one is not chosen at first, since a new slip voids it. */
@@ -76,16 +76,14 @@ const { busy, refusal, submit } = useCommand(async () => {
       <div class="people">
         <label v-for="it in inNameOrder(invitees.people)" :key="it.member" data-testid="invitee">
           <input v-model="chosen" type="checkbox" :value="it.member" />
-          <span>{{ it.name }}<span class="tiny quiet">{{ lineOf(it) }}</span></span>
+          <span>{{ nameOf(it) }}<span class="tiny quiet">{{ lineOf(it) }}</span></span>
         </label>
       </div>
       <p v-if="invitees.more" class="small quiet">{{ t('invite.slips.more') }}</p>
     </template>
     <p v-else-if="!invitees.fromAbove.length" class="quiet">{{ t('invite.slips.nobody') }}</p>
     <p v-if="invitees.fromAbove.length" class="small" data-testid="slips-above">
-      {{
-        t('invite.slips.fromAbove', { names: invitees.fromAbove.map((it) => it.name).join(t('invite.and')) })
-      }}
+      {{ t('invite.slips.fromAbove', { names: invitees.fromAbove.map(nameOf).join(t('invite.and')) }) }}
     </p>
   </section>
 </template>

@@ -8,6 +8,7 @@ import PageTitle from '@/shared/pages/PageTitle.vue'
 import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
 import { useDeskNode } from '@/officer/organisation/offices/useDeskNode'
 import { useReader } from '@/shared/reading/useReader'
+import PersonName from '@/shared/pages/PersonName.vue'
 
 /** Whom the branch congratulates in a month, so that nobody's day is forgotten. */
 const { t, monthOf } = useFormat()
@@ -51,7 +52,7 @@ const {
         <ul v-else class="list" data-testid="birthdays">
           <li v-for="it in page.birthdays" :key="it.member" class="spread">
             <span
-              ><b>{{ it.name }}</b><br /><span class="small quiet"
+              ><b><PersonName :of="it" /></b><br /><span class="small quiet"
                 >{{ it.nodeName }} · {{ it.joined }}</span
               ></span
             >

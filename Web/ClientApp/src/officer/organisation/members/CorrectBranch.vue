@@ -5,7 +5,7 @@ import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { MemberLine, RosterOutcome, TransferTarget } from '@/shared/api/schema'
 import ActButton from '@/shared/pages/ActButton.vue'
-import { nameOf } from '@/shared/pages/people'
+import { nameOf, placeOf } from '@/shared/pages/people'
 import TextField from '@/shared/pages/TextField.vue'
 
 /** Moves somebody who was entered in the wrong branch. */
@@ -43,7 +43,7 @@ async function correct() {
     :run="correct"
     @open="begin"
   >
-    <p>{{ nameOf(person) }} · {{ person.nodeName }}</p>
+    <p>{{ nameOf(person) }} · {{ placeOf(person) }}</p>
     <p class="small quiet">{{ $t('members.branch.effect') }}</p>
     <TargetPicker v-if="!branch" for-others :except="ownBranch" @chosen="choose" />
     <template v-else>

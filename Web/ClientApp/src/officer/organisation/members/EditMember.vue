@@ -7,6 +7,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import ActButton from '@/shared/pages/ActButton.vue'
 import TextField from '@/shared/pages/TextField.vue'
 import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
+import { nameOf } from '@/shared/pages/people'
 import { today } from './today'
 
 /** Edits a person in place. Only what differs is sent, so another officer's edit of another field survives. */
@@ -64,7 +65,7 @@ const save = () =>
 <template>
   <ActButton
     :label="t('members.edit.open')"
-    :title="t('members.edit.title', { name: file.person.name })"
+    :title="t('members.edit.title', { name: nameOf(file.person) })"
     :confirm="t('act.save')"
     testid="file-change"
     :run="save"

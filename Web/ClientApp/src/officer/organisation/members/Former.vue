@@ -9,6 +9,7 @@ import ActButton from '@/shared/pages/ActButton.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Pending from '@/shared/pages/Pending.vue'
 import { usePaged } from '@/shared/reading/usePaged'
+import { nameOf } from '@/shared/pages/people'
 
 /** Those whose membership here has ended, and the way back for an ending that was a mistake. */
 const { t, date } = useFormat()
@@ -40,7 +41,7 @@ const restore = (id: string) => () => post('/api/roster/changes/{id}/undo', {}, 
       <ul v-else class="card list">
         <li v-for="it in items" :key="it.member" class="spread" data-testid="former">
           <div>
-            <p>{{ it.name || t('roll.withheld') }}</p>
+            <p>{{ nameOf(it) || t('roll.withheld') }}</p>
             <p class="small quiet">{{ lineOf(it) }}</p>
           </div>
           <span v-if="it.change && it.isForAbove" class="small quiet">{{ t('members.former.above') }}</span>
@@ -51,7 +52,7 @@ const restore = (id: string) => () => post('/api/roster/changes/{id}/undo', {}, 
             :run="restore(it.change)"
             @done="load"
           >
-            <p>{{ t('members.former.effect', { name: it.name }) }}</p>
+            <p>{{ t('members.former.effect', { name: nameOf(it) }) }}</p>
           </ActButton>
         </li>
       </ul>

@@ -7,6 +7,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useGet } from '@/shared/reading/useGet'
 import { useEdit } from '@/shared/forms/edits/useEdit'
+import { nameOf } from '@/shared/pages/people'
 
 /** What on a member's file decides how they sign in. */
 const props = defineProps<{ person: MemberLine }>()
@@ -60,7 +61,7 @@ async function save() {
   </template>
   <ConfirmSheet
     v-if="removing"
-    :title="$t('members.factor.ask', { name: person.name })"
+    :title="$t('members.factor.ask', { name: nameOf(person) })"
     :text="`${$t('members.code.check')} ${$t('members.factor.effect')}`"
     :confirm="$t('members.factor.remove')"
     :run="remove"
@@ -68,7 +69,7 @@ async function save() {
   />
   <FormSheet
     v-if="typed !== undefined"
-    :title="$t('members.staff.of', { name: person.name })"
+    :title="$t('members.staff.of', { name: nameOf(person) })"
     :confirm="$t('members.staff.save')"
     testid="staff-save"
     :run="save"

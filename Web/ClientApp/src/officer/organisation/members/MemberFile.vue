@@ -15,6 +15,7 @@ import Pending from '@/shared/pages/Pending.vue'
 import { useGet } from '@/shared/reading/useGet'
 import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
+import PersonName from '@/shared/pages/PersonName.vue'
 import CorrectBranch from './CorrectBranch.vue'
 import EditMember from './EditMember.vue'
 import MemberAccount from './MemberAccount.vue'
@@ -57,7 +58,7 @@ async function edited(result?: RosterOutcome) {
       <header>
         <Avatar :id="id" :name="file.person.name" />
         <div>
-          <h2>{{ file.person.name }}</h2>
+          <h2><PersonName :of="file.person" /></h2>
           <p class="small quiet">
             {{
               [

@@ -5,6 +5,7 @@ import type { MemberLine, RosterOutcome } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import ActButton from '@/shared/pages/ActButton.vue'
 import TextField from '@/shared/pages/TextField.vue'
+import PersonName from '@/shared/pages/PersonName.vue'
 
 /** Merges two records of one person. The one whose account is in use is kept. */
 const props = defineProps<{ pair: MemberLine[] }>()
@@ -53,7 +54,7 @@ async function merge() {
           :disabled="inUse.length === 1 && it.notJoined"
         />
         <span>
-          <strong>{{ it.name }}</strong>
+          <strong><PersonName :of="it" /></strong>
           <span class="small quiet">{{ facts(it) }}</span>
         </span>
       </label>

@@ -5,6 +5,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { spaced } from '@/shared/format/number'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 
 /** A new sign-in code for a forgotten password, shown once. */
 const props = defineProps<{ person: MemberLine }>()
@@ -27,7 +28,7 @@ const give = async () => {
   </div>
   <FormSheet
     v-if="asking"
-    :title="t('members.code.ask', { name: person.name })"
+    :title="t('members.code.ask', { name: nameOf(person) })"
     :confirm="t('members.code.give')"
     testid="code-confirm"
     :run="give"
@@ -36,7 +37,7 @@ const give = async () => {
     <p>{{ t('members.code.check') }}</p>
     <p class="quiet">{{ t('members.code.effect') }}</p>
   </FormSheet>
-  <Sheet v-else-if="given" :title="t('members.code.of', { name: person.name })" @close="given = undefined">
+  <Sheet v-else-if="given" :title="t('members.code.of', { name: nameOf(person) })" @close="given = undefined">
     <p class="code" data-testid="code">
       <span v-for="part in given.code.split('-')" :key="part">{{ part }}</span>
     </p>

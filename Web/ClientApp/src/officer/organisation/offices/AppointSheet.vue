@@ -5,6 +5,7 @@ import { appoint, type MemberLine, type Offices } from '@/member/organisation/ri
 import OtherCause from '@/officer/supervision/contacts/OtherCause.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 import PersonPicker from './PersonPicker.vue'
 import TermFields from './TermFields.vue'
 
@@ -56,7 +57,7 @@ async function submit() {
     </div>
     <p v-if="role && EXPLAINED.includes(role)" class="small quiet">{{ t(`offices.about.${role}`) }}</p>
     <p v-if="replaced" role="status" data-testid="appoint-replaces">
-      {{ t('offices.replaces', { name: replaced.name }) }}
+      {{ t('offices.replaces', { name: nameOf(replaced) }) }}
     </p>
     <div v-if="offices.sendsFrom" class="choices" role="group" :aria-label="t('offices.person')">
       <label v-for="it in [false, true]" :key="`${it}`" class="choice">

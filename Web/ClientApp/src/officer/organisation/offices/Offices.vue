@@ -18,6 +18,8 @@ import VotePolicy from './VotePolicy.vue'
 import { useDeskNode } from './useDeskNode'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 
 /** Who holds which post and when terms end; beside it the one chosen, to be ended. */
 const { t, term, date } = useFormat()
@@ -98,7 +100,7 @@ async function changed() {
                   :data-role="it.role"
                   @click="open = it"
                 >
-                  <b>{{ it.name }}</b> <span class="tag">{{ term('role', it.role) }}</span>
+                  <b><PersonName :of="it" /></b> <span class="tag">{{ term('role', it.role) }}</span>
                   <span class="small quiet"
                     >{{ t(it.elected ? 'offices.elected' : 'offices.appointed') }} · {{ until(it) }}</span
                   >
@@ -118,7 +120,7 @@ async function changed() {
             <ul class="list">
               <li v-for="it in due" :key="it.node + it.member + it.role" data-testid="office-due">
                 <p class="spread">
-                  <span>{{ it.name }} · {{ term('role', it.role) }}</span
+                  <span>{{ nameOf(it) }} · {{ term('role', it.role) }}</span
                   ><span class="tag ochre">{{ date(it.until!) }}</span>
                 </p>
                 <p class="small quiet">{{ it.nodeName }}</p>
@@ -129,7 +131,7 @@ async function changed() {
             <summary>{{ t('offices.past', { n: offices.past.length }) }}</summary>
             <ul class="list">
               <li v-for="it in offices.past" :key="it.member + it.role + it.since">
-                <p>{{ it.name }} · {{ term('role', it.role) }}</p>
+                <p>{{ nameOf(it) }} · {{ term('role', it.role) }}</p>
                 <p class="small quiet">
                   {{ date(it.beganOn ?? it.since) }} – {{ it.until ? date(it.until) : '' }} ·
                   {{ t(`offices.why.${it.endedWhy ?? 'expired'}`) }}
@@ -145,7 +147,7 @@ async function changed() {
     <div>
       <section v-if="shown" class="card main stack" data-testid="office">
         <button type="button" class="link back" @click="open = undefined">{{ t('nav.back') }}</button>
-        <h2>{{ shown.name }}</h2>
+        <h2><PersonName :of="shown" /></h2>
         <p class="row">
           <span class="tag ink">{{ term('role', shown.role) }}</span>
           <span class="small quiet">{{ shown.nodeName }}</span>
@@ -195,7 +197,7 @@ async function changed() {
     <ConfirmSheet
       v-if="ending"
       :title="t(ending.member === session.me?.member ? 'offices.resign' : 'offices.dismiss')"
-      :text="`${ending.name} · ${term('role', ending.role)}`"
+      :text="`${nameOf(ending)} · ${term('role', ending.role)}`"
       :ask="ending.member === session.me?.member ? undefined : t('offices.reason')"
       :limit="200"
       :confirm="t('offices.confirm')"

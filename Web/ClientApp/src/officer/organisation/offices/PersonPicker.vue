@@ -4,7 +4,7 @@ import { findMembers, type MemberLine } from '@/member/organisation/rights/api'
 import { vFault } from '@/shared/components/faults'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { inNameOrder, nameOf } from '@/shared/pages/people'
+import { inNameOrder, nameOf, placeOf } from '@/shared/pages/people'
 import { useReader } from '@/shared/reading/useReader'
 
 /** Finds a person of the organisation by name; each look is on record, so nothing is looked up before it is asked for. */
@@ -30,7 +30,7 @@ const search = () => (words.value.trim() ? load() : field.value!.reportValidity(
   <div class="field">
     <label for="person-words">{{ t('offices.person') }}</label>
     <p v-if="model" class="spread" data-testid="person-chosen">
-      <span><b>{{ nameOf(model) }}</b> <span class="small quiet">{{ model.nodeName }}</span></span>
+      <span><b>{{ nameOf(model) }}</b> <span class="small quiet">{{ placeOf(model) }}</span></span>
       <button type="button" class="button slim" @click="model = undefined">
         {{ t('offices.another') }}
       </button>
@@ -58,7 +58,7 @@ const search = () => (words.value.trim() ? load() : field.value!.reportValidity(
           <button type="button" class="person" data-testid="person-found" @click="model = it">
             <b>{{ nameOf(it) }}</b>
             <span class="small quiet">{{
-              [it.category && term('category', it.category), it.nodeName].filter(Boolean).join(' · ')
+              [it.category && term('category', it.category), placeOf(it)].filter(Boolean).join(' · ')
             }}</span>
           </button>
         </li>

@@ -7,6 +7,7 @@ import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import TextField from '@/shared/pages/TextField.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
+import { nameOf } from '@/shared/pages/people'
 import TermFields from './TermFields.vue'
 
 /** Gives a running post its real start and length. */
@@ -46,7 +47,7 @@ async function submit() {
     :run="submit"
     @close="emit('close')"
   >
-    <p class="quiet">{{ line.name }} · {{ term('role', line.role) }}</p>
+    <p class="quiet">{{ nameOf(line) }} · {{ term('role', line.role) }}</p>
     <TermFields v-model:years="years" v-model:began-on="beganOn" needs-start />
     <TextField v-model="reason" :label="t('offices.termReason')" :most="200" optional />
   </FormSheet>

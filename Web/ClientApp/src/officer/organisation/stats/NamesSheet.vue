@@ -5,6 +5,7 @@ import Loading from '@/shared/components/Loading.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 
 const props = defineProps<{ node: string; cell: Cell }>()
 const emit = defineEmits<{ close: [] }>()
@@ -36,7 +37,7 @@ const {
     <StateBlock v-else-if="!people.length" :text="t('stats.nobody')" />
     <ul v-if="people?.length" class="list" data-testid="stats-names">
       <li v-for="(it, at) in people" :key="it.member || at" class="spread">
-        <span :class="{ quiet: !it.name }">{{ it.name || t('common.withheld') }}</span
+        <span :class="{ quiet: !it.name }">{{ nameOf(it) || t('common.withheld') }}</span
         ><span class="small quiet">{{ it.nodeName }}</span>
       </li>
     </ul>

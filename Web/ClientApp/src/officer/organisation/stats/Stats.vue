@@ -25,7 +25,7 @@ const props = defineProps<{ id?: string }>()
 const LATE_MS = 5_000
 const { t, term, count, second } = useFormat()
 const [route, router, session] = [useRoute(), useRouter(), useSession()]
-const node = () => props.id || session.me?.offices[0]?.node || session.me?.node || ''
+const node = () => props.id || session.me?.offices[0]?.node || session.me?.branch || ''
 const line = computed<Line>({
   get: () => (route.query.line === 'sector' ? 'sector' : 'territorial'),
   set: (value) => void router.replace({ query: { ...route.query, line: value } }),

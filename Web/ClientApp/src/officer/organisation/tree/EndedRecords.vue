@@ -6,6 +6,7 @@ import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
+import { nameOf } from '@/shared/pages/people'
 
 /** An organisation that has ended: where it went, the ways to its history, and who held its posts. */
 const props = defineProps<{ node: EndedNode }>()
@@ -57,7 +58,7 @@ const pages = computed(() => {
       <h2>{{ t('tree.ended.posts') }}</h2>
       <ul class="list">
         <li v-for="it in offices.past" :key="it.member + it.role + it.since">
-          {{ it.name }} · {{ term('role', it.role) }}
+          {{ nameOf(it) }} · {{ term('role', it.role) }}
           <span class="small quiet">{{ date(it.beganOn ?? it.since) }} – {{ date(it.until!) }}</span>
         </li>
       </ul>

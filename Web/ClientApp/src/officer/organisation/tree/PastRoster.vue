@@ -6,6 +6,7 @@ import { readPast } from './api'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 
 /** Who stood on the rosters here on a past day. Nothing is asked for before somebody presses: each look is on record. */
 const props = defineProps<{ id: string; endedAt?: number }>()
@@ -48,7 +49,7 @@ const {
       </p>
       <ul class="list" data-testid="past-members">
         <li v-for="(it, at) in inRosterOrder(members, !!next)" :key="it.member || at" class="spread">
-          <span :class="{ quiet: !it.name }">{{ it.name || t('common.withheld') }}</span>
+          <span :class="{ quiet: !it.name }">{{ nameOf(it) || t('common.withheld') }}</span>
           <span class="small quiet right"
             >{{ it.nodeName }} ·
             {{ t(it.assumed ? 'tree.past.assumed' : 'tree.past.since', { t: date(it.since) }) }}</span

@@ -16,6 +16,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { RELATIONS } from '@/member/registry/census/sums'
 import { useCommand } from '@/shared/forms/useCommand'
 import { usePaged } from '@/shared/reading/usePaged'
+import { nameOf } from '@/shared/pages/people'
 
 /** Names, for officers: who has not answered, and whose answer differs from the register. */
 const props = defineProps<{ census: Census; decides: boolean }>()
@@ -89,9 +90,9 @@ function apply() {
       <li v-for="it in lines" :key="it.member" class="line">
         <label v-if="decides && open(it)" class="row">
           <input v-model="chosen" type="checkbox" :value="it.member" />
-          <span>{{ it.name || t('common.withheld') }}</span>
+          <span>{{ nameOf(it) || t('common.withheld') }}</span>
         </label>
-        <span v-else>{{ it.name || t('common.withheld') }}</span>
+        <span v-else>{{ nameOf(it) || t('common.withheld') }}</span>
         <span class="small quiet">{{ it.nodeName }} · {{ term('category', it.category) }}</span>
         <span v-if="it.answer" class="small">
           {{
@@ -103,7 +104,7 @@ function apply() {
         <select
           v-else-if="census.takes"
           class="input"
-          :aria-label="t('census.fillFor', { name: it.name || t('common.withheld') })"
+          :aria-label="t('census.fillFor', { name: nameOf(it) || t('common.withheld') })"
           :disabled="busy"
           @change="fill(it, $event)"
         >

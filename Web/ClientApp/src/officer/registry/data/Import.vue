@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { onBeforeUnmount, onMounted, ref, shallowRef } from 'vue'
+import type { KeptSignIn } from '@/shared/api/schema'
 import { readImport, readRolls, type ImportCounts } from '@/member/registry/data/api'
 import RosterImport from '@/member/core/tables/RosterImport.vue'
 import type { TreeNode } from '@/officer/organisation/tree/api'
@@ -15,6 +16,7 @@ const { t, count } = useFormat()
 const { data, refusal } = useReader(readRolls)
 const under = shallowRef<TreeNode>()
 const choosing = ref(false)
+const kept = ref<KeptSignIn>()
 const done = shallowRef<ImportCounts>()
 const codes = ref('')
 const saved = ref(false)
@@ -53,6 +55,7 @@ const fate = async (requestId: string) => (await readImport(requestId)).counts
           })
         }}
       </p>
+      <p v-if="kept" data-testid="import-sign-in"><b>{{ t('data.import.kept', { ...kept }) }}</b></p>
       <p v-if="done.updated">{{ t('data.import.doneUpdated', { n: count(done.updated) }) }}</p>
       <p v-if="done.members" class="small">
         {{ t(codes ? 'data.import.saveNote' : 'data.import.savedBefore') }}
@@ -67,7 +70,13 @@ const fate = async (requestId: string) => (await readImport(requestId)).counts
     <template v-else>
       <p class="quiet">{{ t('data.import.lead') }}</p>
       <section class="card main">
-        <RosterImport v-slot="{ unplaced }" :under="under?.id" :fate="fate" @done="finish">
+        <RosterImport
+          v-slot="{ unplaced }"
+          :under="under?.id"
+          :fate="fate"
+          @done="finish"
+          @sign-in="kept = $event"
+        >
           <NodePicker v-if="choosing || unplaced" v-model="under" :label="t('data.import.into')" />
           <p v-else class="row small">
             {{ under ? t('data.import.intoChosen', { name: under.name }) : t('data.import.intoNamed') }}

@@ -9,6 +9,7 @@ import { useDeskNode } from '@/officer/organisation/offices/useDeskNode'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useReader } from '@/shared/reading/useReader'
+import { nameOf } from '@/shared/pages/people'
 import Person from './Person.vue'
 import { daysTo } from './due'
 
@@ -100,7 +101,7 @@ const needsSomebody = (it: DevelopmentLine) => (it.due ? daysTo(it.due, board.va
                   @click="open = line"
                 >
                   <span
-                    ><b>{{ line.name || t('common.withheld') }}</b>
+                    ><b>{{ nameOf(line) || t('common.withheld') }}</b>
                     <span class="small quiet">{{ line.nodeName }}</span></span
                   >
                   <span class="tag" :class="{ ochre: needsSomebody(line) }">{{ note(line) }}</span>

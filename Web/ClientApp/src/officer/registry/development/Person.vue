@@ -10,6 +10,7 @@ import { useForm } from '@/shared/forms/useForm'
 import { useReader } from '@/shared/reading/useReader'
 import Review from './Review.vue'
 import Withdrawals from '@/officer/organisation/remedies/Withdrawals.vue'
+import PersonName from '@/shared/pages/PersonName.vue'
 
 /** One person's file: what was done, and the next step with its day and evidence. */
 const props = defineProps<{ line: DevelopmentLine; today: string }>()
@@ -61,7 +62,7 @@ const { busy, refusal, submit, attach } = useForm(async () => {
 <template>
   <div class="card main stack">
     <button type="button" class="link back" @click="emit('close')">{{ t('nav.back') }}</button>
-    <h2>{{ line.name }}</h2>
+    <h2><PersonName :of="line" /></h2>
     <p class="row">
       <span class="tag ink">{{ term('category', line.stage) }}</span>
       <span class="small quiet">{{ line.nodeName }}</span>

@@ -5,6 +5,7 @@ import PersonPicker from '@/officer/organisation/offices/PersonPicker.vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 
 /** What a candidate needs before the branch can vote: two introducers, and the 预审 by the level above. */
 const props = defineProps<{ file: DevelopmentFile; today: string }>()
@@ -33,7 +34,7 @@ async function record() {
     <li class="spread">
       <span>
         <b>{{ t('development.introducers') }}</b>
-        {{ file.review.introducers.map((it) => it.name).join(t('votes.comma')) || t('development.notNamed') }}
+        {{ file.review.introducers.map(nameOf).join(t('votes.comma')) || t('development.notNamed') }}
       </span>
       <button type="button" class="button slim" data-testid="introducers-name" @click="naming = {}">
         {{ t('development.pick') }}

@@ -9,6 +9,7 @@ import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import CardRow from '@/member/registry/transfer/CardRow.vue'
 import { useReader } from '@/shared/reading/useReader'
+import { nameOf } from '@/shared/pages/people'
 
 /** Cards of the officer's own branch: given by it, and guests at it. */
 const { t } = useFormat()
@@ -30,7 +31,7 @@ useNotice(['card'], load)
         v-for="(it, at) in waiting"
         :key="it.id"
         :since="it.askedAt"
-        :what="it.memberName"
+        :what="nameOf({ member: it.member, name: it.memberName })"
         :limit="`${it.homeName} → ${it.hostName}`"
       >
         <RouterLink

@@ -8,6 +8,7 @@ import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import { usePaged } from '@/shared/reading/usePaged'
+import { nameOf } from '@/shared/pages/people'
 
 /** What waits for me, the earliest deadline first and so what is late on top; or every case of my nodes. */
 const { t } = useFormat()
@@ -42,7 +43,11 @@ const way = (it: Transfer) => `${it.sourceName || t('transfer.outside')} → ${i
           :key="it.id"
           :since="it.since"
           :due="it.deadline"
-          :what="it.kind === 'unit' ? t('transfer.unitTitle', { n: it.count }) : (it.memberName ?? '')"
+          :what="
+            it.kind === 'unit'
+              ? t('transfer.unitTitle', { n: it.count })
+              : nameOf({ member: it.member, name: it.memberName })
+          "
           :limit="way(it)"
         >
           <RouterLink

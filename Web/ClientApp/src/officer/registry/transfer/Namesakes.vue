@@ -7,6 +7,8 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import Withdrawals from '@/officer/organisation/remedies/Withdrawals.vue'
 import { usePaged } from '@/shared/reading/usePaged'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 
 /** Members who share name and phone with somebody on another roster. */
 const props = defineProps<{ node: string }>()
@@ -33,12 +35,12 @@ async function withdrawn() {
 <template>
   <p class="small quiet">{{ t('transfer.namesake.lead') }}</p>
   <div v-if="told?.member" :key="told.member" class="card stack">
-    <strong>{{ told.name }}</strong>
+    <strong><PersonName :of="told" /></strong>
     <Withdrawals :member="told.member" only="namesake" @done="withdrawn" />
   </div>
   <Lines :list="lines" :empty="t('transfer.namesake.none')" :heading="(it) => it.nodeName">
     <template #default="{ it }">
-      <strong>{{ it.name ?? t('transfer.pocketHidden') }}</strong>
+      <strong>{{ nameOf(it) || t('transfer.pocketHidden') }}</strong>
       <p class="small quiet">
         {{ term('relation', it.relation) }} ·
         {{
@@ -50,13 +52,13 @@ async function withdrawn() {
     </template>
     <template #act="{ it }">
       <button v-if="it.member" type="button" class="button slim" @click="asked = it">
-        {{ t('transfer.namesake.apart') }}<span class="sr-only">{{ it.name }}</span>
+        {{ t('transfer.namesake.apart') }}<span class="sr-only"><PersonName :of="it" /></span>
       </button>
     </template>
   </Lines>
   <ConfirmSheet
     v-if="asked"
-    :title="asked.name ?? ''"
+    :title="nameOf(asked)"
     :text="t('transfer.namesake.ask')"
     :confirm="t('transfer.namesake.apart')"
     :run="tellApart"

@@ -13,6 +13,8 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import AmendButton from '@/shared/pages/AmendButton.vue'
 import { usePaged } from '@/shared/reading/usePaged'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import InviteSheet from './InviteSheet.vue'
 import SeekSheet from './SeekSheet.vue'
 
@@ -108,7 +110,7 @@ function sought() {
       <li v-for="(it, at) in lines" :key="it.member ?? at" class="line" data-testid="pocket-person">
         <div>
           <p class="row">
-            <strong v-if="it.name">{{ it.name }}</strong>
+            <strong v-if="it.name"><PersonName :of="it" /></strong>
             <span v-else class="quiet">{{ t('transfer.pocketHidden') }}</span>
             <span class="tag">{{ term('relation', it.relation) }}</span>
             <span class="tag">{{ t('transfer.daysAgo', { n: count(it.days) }) }}</span>
@@ -126,7 +128,7 @@ function sought() {
             <Act
               v-if="it.inBranch"
               :word="t('transfer.invite.send')"
-              :about="it.name"
+              :about="nameOf(it)"
               testid="pocket-invite"
               :run="() => inviteNow(it.member!)"
             />
@@ -163,7 +165,7 @@ function sought() {
             "
             @done="emit('changed')"
           >
-            <p class="quiet">{{ it.name }} · {{ visitsOf(it) }}</p>
+            <p class="quiet">{{ nameOf(it) }} · {{ visitsOf(it) }}</p>
           </AmendButton>
         </div>
       </li>
@@ -174,14 +176,14 @@ function sought() {
     <InviteSheet
       v-if="inviting?.member"
       :member="inviting.member"
-      :name="inviting.name ?? ''"
+      :name="nameOf(inviting)"
       @close="inviting = undefined"
       @done="sought"
     />
     <SeekSheet
       v-if="seeking?.member"
       :member="seeking.member"
-      :name="seeking.name ?? ''"
+      :name="nameOf(seeking)"
       @close="seeking = undefined"
       @done="sought"
     />

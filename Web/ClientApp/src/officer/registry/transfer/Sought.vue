@@ -3,6 +3,7 @@ import Lines from '@/officer/supervision/coverage/Lines.vue'
 import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import { usePaged } from '@/shared/reading/usePaged'
+import { nameOf } from '@/shared/pages/people'
 
 /** Who was invited or visited, and who of them was found again. */
 const props = defineProps<{ node: string }>()
@@ -15,7 +16,7 @@ const lines = usePaged((_, after) => get('/api/transfers/pocket/sought', { node:
 <template>
   <Lines :list="lines" :empty="t('transfer.notSought')" :heading="(it) => it.nodeName">
     <template #default="{ it }">
-      <strong>{{ it.name ?? t('transfer.pocketHidden') }}</strong>
+      <strong>{{ nameOf(it) || t('transfer.pocketHidden') }}</strong>
       <p class="small quiet">{{ t('transfer.found.first', { t: date(it.at) }) }}</p>
     </template>
     <template #act="{ it }">

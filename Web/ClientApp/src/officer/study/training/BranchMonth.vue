@@ -14,6 +14,7 @@ import { serverNow } from '@/shared/live/clock'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
+import { nameOf } from '@/shared/pages/people'
 import NodeSelect from './NodeSelect.vue'
 import { useNode } from './useNode'
 
@@ -114,7 +115,7 @@ const session = useSession()
           <ul data-testid="below-target">
             <li v-for="it in people" :key="it.member">
               <label class="row person">
-                <input v-model="chosen" type="checkbox" :value="it.member" />{{ it.name }}
+                <input v-model="chosen" type="checkbox" :value="it.member" />{{ nameOf(it) }}
                 <span v-if="it.offered.length" class="tag">{{ t('training.month.offered') }}</span>
                 <span v-if="it.disputed" class="tag">{{ t('training.month.disputed') }}</span>
                 <span class="hours"><b>{{ it.hours }}</b><span class="quiet"> / {{ it.target }}</span></span>
@@ -129,7 +130,7 @@ const session = useSession()
         <h2>{{ t('training.month.exempt') }}</h2>
         <p class="small quiet">{{ t('training.month.exemptHint') }}</p>
         <p v-for="it in data.exempt" :key="it.member" class="spread" data-testid="exempt-member">
-          <span>{{ it.name }} · {{ t(`training.grounds.${it.exemption}`) }}</span>
+          <span>{{ nameOf(it) }} · {{ t(`training.grounds.${it.exemption}`) }}</span>
           <button type="button" class="button slim soft" @click="endExemption(it.member)">
             {{ t('training.month.endExemption') }}
           </button>
@@ -173,7 +174,7 @@ const session = useSession()
         <label class="field"
           ><span>{{ t('training.month.member') }}</span
           ><select v-model="exempting.member" class="input" required>
-            <option v-for="it in people" :key="it.member" :value="it.member">{{ it.name }}</option>
+            <option v-for="it in people" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
           </select></label
         >
         <div class="choices">

@@ -14,6 +14,7 @@ import { serverNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
 import { useGet } from '@/shared/reading/useGet'
 import { useEdit } from '@/shared/forms/edits/useEdit'
+import { nameOf } from '@/shared/pages/people'
 import ParticipantList from './ParticipantList.vue'
 
 /** One class for its organiser: places, waiting list, the code for the hall, certificates. */
@@ -166,7 +167,7 @@ async function cancel() {
         <p v-if="!data.waiting.length" class="quiet">{{ t('training.empty.waiting') }}</p>
         <ol class="list">
           <li v-for="(it, nth) in data.waiting" :key="it.member">
-            {{ nth + 1 }}. {{ it.name ?? t('common.withheld') }}
+            {{ nth + 1 }}. {{ nameOf(it) || t('common.withheld') }}
             <span class="small quiet">{{ it.unit }}</span>
           </li>
         </ol>

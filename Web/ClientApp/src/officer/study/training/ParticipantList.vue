@@ -9,6 +9,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'
+import { nameOf } from '@/shared/pages/people'
 
 /** The participants of a class: check-in by name for one half-day at a time, and certificates. */
 const EARLY_CHECK_IN_MS = 30 * 60_000
@@ -25,12 +26,12 @@ const search = ref('')
 const chosen = shallowRef<Participant>()
 const sheet = ref<'remove' | 'revoke'>()
 const reason = ref('')
-const nameOf = (it: Participant) => it.name ?? t('common.withheld')
+const shownName = (it: Participant) => nameOf(it) || t('common.withheld')
 const isPresent = (it: Participant) => it.checkedIn.includes(halfDay.value)
 const shown = computed(() =>
   props.desk.participants
-    .filter((it) => nameOf(it).includes(search.value.trim()))
-    .sort((a, b) => compareNames(nameOf(a), nameOf(b))),
+    .filter((it) => shownName(it).includes(search.value.trim()))
+    .sort((a, b) => compareNames(shownName(a), shownName(b))),
 )
 
 function toggle(it: Participant) {
@@ -82,7 +83,7 @@ async function confirm() {
         <div class="row">
           <div class="who">
             <p class="row">
-              <b>{{ nameOf(it) }}</b>
+              <b>{{ shownName(it) }}</b>
               <template v-if="it.certificate">
                 <RouterLink class="link small" :to="`/certificate/${it.certificate.id}`">{{
                   t('training.certificate.title')
@@ -134,7 +135,7 @@ async function confirm() {
     </ul>
     <FormSheet
       v-if="sheet && chosen"
-      :title="nameOf(chosen)"
+      :title="shownName(chosen)"
       :confirm="t(`training.desk.${sheet}`)"
       testid="participant-confirm"
       :run="confirm"

@@ -4,6 +4,7 @@ import { useRouter } from 'vue-router'
 import { get, post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { usePaged } from '@/shared/reading/usePaged'
+import { nameOf } from '@/shared/pages/people'
 import StepSheet from './StepSheet.vue'
 
 /** Announces an audit, or gives one that exists to another auditor. Only people who may audit the organisation are offered. */
@@ -43,7 +44,7 @@ async function send() {
       <span>{{ $t('assessment.audit.auditor') }}</span>
       <select v-model="auditor" class="input" required data-testid="auditor">
         <option v-for="it in items" :key="it.member" :value="it.member">
-          {{ it.name }} · {{ it.nodeName }}
+          {{ nameOf(it) }} · {{ it.nodeName }}
         </option>
       </select>
     </label>

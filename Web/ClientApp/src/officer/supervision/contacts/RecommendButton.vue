@@ -10,6 +10,7 @@ import PersonPicker from '@/officer/organisation/offices/PersonPicker.vue'
 import { post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import { randomId } from '@/shared/live/ids'
+import { nameOf } from '@/shared/pages/people'
 
 /** 组织推荐: a member whose files the officer keeps, or somebody without an account. */
 const props = defineProps<{ id: string; node: string }>()
@@ -60,7 +61,7 @@ async function recommend() {
     />
   </ActButton>
   <p v-if="sent && known" class="small" role="status">
-    {{ t('contacts.selections.recommended', { name: person?.name }) }}
+    {{ t('contacts.selections.recommended', { name: nameOf(person) }) }}
   </p>
   <LinkSheet
     v-else-if="sent"

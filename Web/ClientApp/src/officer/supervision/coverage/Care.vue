@@ -3,6 +3,8 @@ import { computed, ref } from 'vue'
 import type { EnterprisePageView } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import Act from './Act.vue'
 import { endTie, recordVisit, setMass } from './api'
 import MassSheet from './MassSheet.vue'
@@ -27,14 +29,16 @@ const sheet = ref<'tie' | 'mass'>()
     <ul class="list">
       <li v-for="it in page.ties" :key="it.id" class="spread">
         <p>
-          <strong>{{ it.name }}</strong> <span class="tag">{{ t(`coverage.post.${it.kind}`) }}</span>
+          <strong><PersonName :of="it" /></strong> <span class="tag">{{
+            t(`coverage.post.${it.kind}`)
+          }}</span>
           <span v-if="!it.held" class="small quiet"> {{ t('coverage.postEnded') }}</span>
         </p>
         <Act
           v-if="page.mayChange"
           bare
           :word="t('coverage.untie')"
-          :about="it.name"
+          :about="nameOf(it)"
           :run="() => endTie(it.id)"
           @done="emit('changed')"
         />

@@ -5,6 +5,7 @@ import type { Tie } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import { usePaged } from '@/shared/reading/usePaged'
+import { nameOf } from '@/shared/pages/people'
 import Act from './Act.vue'
 import { endTie, tie } from './api'
 import Lines from './Lines.vue'
@@ -31,7 +32,7 @@ function changed() {
   <Lines
     :list="lines"
     :empty="t('coverage.noHandover')"
-    :heading="(it) => t('coverage.left', { name: it.tie.name })"
+    :heading="(it) => t('coverage.left', { name: nameOf(it.tie) })"
   >
     <template #default="{ it }">
       <RouterLink class="link" :to="`/org/enterprises/${it.tie.enterprise}`">{{
@@ -48,7 +49,7 @@ function changed() {
     <template #act="{ it }">
       <Act
         v-if="it.offeredTo[0]"
-        :word="t('coverage.handTo', { name: it.offeredTo[0].name })"
+        :word="t('coverage.handTo', { name: nameOf(it.offeredTo[0]) })"
         :about="it.tie.enterpriseName"
         :run="() => tie(it.tie.enterprise, it.offeredTo[0]!)"
         @done="changed"

@@ -5,6 +5,7 @@ import type { TieHolder } from '@/shared/api/schema'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { usePaged } from '@/shared/reading/usePaged'
+import { nameOf } from '@/shared/pages/people'
 import Act from './Act.vue'
 import { endTie, tie } from './api'
 import Lines from './Lines.vue'
@@ -34,7 +35,7 @@ function changed() {
 </script>
 
 <template>
-  <Sheet :title="holder.name" @close="emit('close')">
+  <Sheet :title="nameOf(holder)" @close="emit('close')">
     <div class="stack">
       <label class="field">
         <span>{{ t('coverage.addEnterprise') }}</span>

@@ -4,6 +4,7 @@ import { get } from '@/shared/api/http'
 import type { TieHolder } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import { usePaged } from '@/shared/reading/usePaged'
+import PersonName from '@/shared/pages/PersonName.vue'
 import HolderSheet from './HolderSheet.vue'
 import Lines from './Lines.vue'
 
@@ -38,7 +39,7 @@ function changed() {
     :heading="(it) => it.nodeName"
   >
     <template #default="{ it }">
-      <strong>{{ it.name }}</strong> <span class="tag">{{ t(`coverage.post.${it.kind}`) }}</span>
+      <strong><PersonName :of="it" /></strong> <span class="tag">{{ t(`coverage.post.${it.kind}`) }}</span>
       <p class="small quiet">
         {{ t('coverage.load', { n: it.enterprises }) }}
         <template v-if="it.enterprises"> · {{ t('coverage.visitedOf', { n: it.visited }) }}</template>
@@ -47,7 +48,7 @@ function changed() {
     </template>
     <template #act="{ it }">
       <button type="button" class="button slim" data-testid="holder-open" @click="open = it">
-        {{ t('coverage.theirs') }}<span class="sr-only">{{ it.name }}</span>
+        {{ t('coverage.theirs') }}<span class="sr-only"><PersonName :of="it" /></span>
       </button>
     </template>
   </Lines>

@@ -3,6 +3,8 @@ import { get } from '@/shared/api/http'
 import type { MemberGap } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import { usePaged } from '@/shared/reading/usePaged'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import Lines from './Lines.vue'
 import { useOwner } from './useOwner'
 
@@ -25,7 +27,7 @@ const pathOf = ({ why, relation, node, branch }: MemberGap) =>
 <template>
   <Lines :list="lines" :empty="t('coverage.noMember')" :heading="owner">
     <template #default="{ it }">
-      <strong>{{ it.name ?? t('coverage.hidden') }}</strong>
+      <strong>{{ nameOf(it) || t('coverage.hidden') }}</strong>
       <p class="small quiet">
         {{ term('relation', it.relation) }} · {{ t(`coverage.why.${it.why}`) }}
         <span v-if="it.notJoined" class="tag">{{ t('coverage.notJoined') }}</span>
@@ -33,7 +35,7 @@ const pathOf = ({ why, relation, node, branch }: MemberGap) =>
     </template>
     <template #act="{ it }">
       <RouterLink class="button slim" :to="pathOf(it)">
-        {{ t(`coverage.step.${it.step}`) }}<span class="sr-only">{{ it.name }}</span>
+        {{ t(`coverage.step.${it.step}`) }}<span class="sr-only"><PersonName :of="it" /></span>
       </RouterLink>
     </template>
   </Lines>

@@ -5,6 +5,8 @@ import type { TieHolder } from '@/shared/api/schema'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { usePaged } from '@/shared/reading/usePaged'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import Act from './Act.vue'
 import { tie } from './api'
 import Lines from './Lines.vue'
@@ -38,11 +40,11 @@ async function choose(it: TieHolder) {
           :heading="(it) => t(`coverage.post.${it.kind}`)"
         >
           <template #default="{ it }">
-            <strong>{{ it.name }}</strong>
+            <strong><PersonName :of="it" /></strong>
             <p class="small quiet">{{ it.nodeName }} · {{ t('coverage.load', { n: it.enterprises }) }}</p>
           </template>
           <template #act="{ it }">
-            <Act :word="t('coverage.assign')" :about="it.name" testid="tie" :run="() => choose(it)" />
+            <Act :word="t('coverage.assign')" :about="nameOf(it)" testid="tie" :run="() => choose(it)" />
           </template>
         </Lines>
         <RouterLink class="link" to="/org/offices">{{ t('coverage.appoint') }}</RouterLink>

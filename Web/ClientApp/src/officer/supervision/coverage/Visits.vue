@@ -8,6 +8,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
+import { nameOf } from '@/shared/pages/people'
 import Act from './Act.vue'
 import { recordVisit, tie } from './api'
 import Frame from './Frame.vue'
@@ -37,7 +38,7 @@ const session = useSession()
           <li v-for="it in data.offers" :key="it.tie.id" class="row">
             <div class="what">
               <strong>{{ it.tie.enterpriseName }}</strong>
-              <p class="small quiet">{{ t('coverage.left', { name: it.tie.name }) }}</p>
+              <p class="small quiet">{{ t('coverage.left', { name: nameOf(it.tie) }) }}</p>
             </div>
             <Act
               :word="t('coverage.take')"

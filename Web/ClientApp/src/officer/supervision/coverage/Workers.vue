@@ -9,6 +9,8 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import Act from './Act.vue'
 import Lines from './Lines.vue'
 
@@ -39,11 +41,16 @@ async function set(id: string, member: string, ended?: boolean) {
 <template>
   <Lines :list="lines" :empty="t('coverage.noWorker')" :heading="(it) => it.nodeName">
     <template #default="{ it }">
-      <strong>{{ it.name }}</strong>
+      <strong><PersonName :of="it" /></strong>
       <p class="small quiet">{{ t('coverage.since', { day: date(it.since) }) }}</p>
     </template>
     <template #act="{ it }">
-      <Act bare :word="t('coverage.endWorker')" :about="it.name" :run="() => set(it.node, it.member, true)" />
+      <Act
+        bare
+        :word="t('coverage.endWorker')"
+        :about="nameOf(it)"
+        :run="() => set(it.node, it.member, true)"
+      />
     </template>
   </Lines>
   <button type="button" class="button" data-testid="worker-add" @click="adding = true">

@@ -7,6 +7,7 @@ import Reading from '@/officer/supervision/assessment/Reading.vue'
 import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import Figure from '@/shared/pages/Figure.vue'
+import { nameOf } from '@/shared/pages/people'
 import DebriefCard from './DebriefCard.vue'
 import FilePart from './FilePart.vue'
 import GoalsCard from './GoalsCard.vue'
@@ -29,7 +30,7 @@ const choose = (event: Event) =>
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ data ? t('files.of', { name: data.name }) : t('assessment.tabs.files') }}</h1>
+    <h1>{{ data ? t('files.of', { name: nameOf(data) }) : t('assessment.tabs.files') }}</h1>
     <Reading :refusal="refusal" :has="!!data" @retry="load" />
     <template v-if="data">
       <p class="small quiet">{{ t('files.rule', { at: dayClock(data.asOf) }) }}</p>

@@ -3,6 +3,7 @@ import { paged } from '@/officer/supervision/assessment/pages'
 import { get } from '@/shared/api/http'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { usePaged } from '@/shared/reading/usePaged'
+import { nameOf } from '@/shared/pages/people'
 import TermLine from './TermLine.vue'
 
 /** The reader's own file, and those of the secretaries and instructors under them. */
@@ -23,7 +24,7 @@ const list = usePaged(async (name, from) =>
       <ul class="card list">
         <li v-for="it in items" :key="`${it.member}${it.node}${it.since}`">
           <RouterLink class="link" :to="`/org/files/${it.member}`" data-testid="file">{{
-            it.name
+            nameOf(it)
           }}</RouterLink>
           <TermLine :held="it" class="small quiet" />
         </li>

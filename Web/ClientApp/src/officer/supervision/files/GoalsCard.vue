@@ -7,6 +7,7 @@ import { post } from '@/shared/api/http'
 import type { GoalView, ProofPlan, SecretaryFile } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import AmendmentList from '@/shared/pages/AmendmentList.vue'
+import { nameOf } from '@/shared/pages/people'
 
 /** A year's goals: proposed by one side, agreed by the other, and marked by the level above with the facts beside them. */
 const props = defineProps<{ file: SecretaryFile }>()
@@ -67,7 +68,7 @@ function send(text: string) {
           {{ t('files.answered', { name: goal.markedBy, text: goal.reason }) }}
         </p>
         <p v-if="goal.reply" class="small">
-          {{ t('files.answered', { name: file.name, text: goal.reply }) }}
+          {{ t('files.answered', { name: nameOf(file), text: goal.reply }) }}
         </p>
         <AmendmentList :lines="goal.amendments" />
         <p v-if="goal.steps.length" class="row">

@@ -112,7 +112,7 @@ useNodeNotices(() => [props.id], ['duties'], load)
     <RouterLink class="link" :to="`/org/year/${id}`">{{ t('year.back') }}</RouterLink>
     <FormSheet
       v-if="chosen && duty === 'reviews'"
-      :title="chosen.name"
+      :title="nameOf(chosen)"
       :confirm="t('year.reviews.save')"
       testid="review-save"
       :run="review"

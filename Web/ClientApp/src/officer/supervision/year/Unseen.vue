@@ -10,6 +10,8 @@ import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import AmendButton from '@/shared/pages/AmendButton.vue'
+import PersonName from '@/shared/pages/PersonName.vue'
+import { nameOf } from '@/shared/pages/people'
 import AnswerSheet from './AnswerSheet.vue'
 import SeenPolicy from './SeenPolicy.vue'
 import { usePages } from './usePages'
@@ -63,7 +65,7 @@ useNodeNotices(() => [node], ['duties'], load)
           >
             <div>
               <p>
-                <b>{{ it.name || t('year.withheld') }}</b>{{ ' '
+                <b>{{ nameOf(it) || t('year.withheld') }}</b>{{ ' '
                 }}<span v-if="it.isCase" class="tag ink">{{ t('year.unseen.case') }}</span>
               </p>
               <p class="small quiet">{{ t('year.unseen.since', { day: date(it.since), n: it.missed }) }}</p>
@@ -77,7 +79,7 @@ useNodeNotices(() => [node], ['duties'], load)
               data-testid="unseen-answer"
               @click="answering = { ...it, onLine: true }"
             >
-              {{ t('year.unseen.answer') }}<span class="sr-only">{{ it.name }}</span>
+              {{ t('year.unseen.answer') }}<span class="sr-only"><PersonName :of="it" /></span>
             </button>
           </li>
         </ul>
@@ -92,14 +94,14 @@ useNodeNotices(() => [node], ['duties'], load)
         </div>
         <ul class="list">
           <li v-for="(it, at) in absent.shown.value" :key="it.member || at" class="spread">
-            <p>{{ it.name || t('year.withheld') }}</p>
+            <p>{{ nameOf(it) || t('year.withheld') }}</p>
             <button
               v-if="it.member && it.member !== me"
               type="button"
               class="button slim"
               @click="answering = { ...it, onLine: false }"
             >
-              {{ t('year.unseen.answer') }}<span class="sr-only">{{ it.name }}</span>
+              {{ t('year.unseen.answer') }}<span class="sr-only"><PersonName :of="it" /></span>
             </button>
           </li>
         </ul>
@@ -112,7 +114,7 @@ useNodeNotices(() => [node], ['duties'], load)
         <ul class="list">
           <li v-for="it in data.leaves" :key="it.member" class="spread">
             <p>
-              {{ it.name }}
+              {{ nameOf(it) }}
               <span class="small quiet">{{ t('year.unseen.leaveUntil', { day: date(it.until) }) }}</span>
             </p>
             <AmendButton
@@ -121,7 +123,7 @@ useNodeNotices(() => [node], ['duties'], load)
               :run="(asked) => post('/api/unseen/{id}/withdraw-leave', asked, { id: it.member })"
               @done="load"
             >
-              <p class="quiet">{{ it.name }}</p>
+              <p class="quiet"><PersonName :of="it" /></p>
             </AmendButton>
           </li>
         </ul>
@@ -131,7 +133,7 @@ useNodeNotices(() => [node], ['duties'], load)
     <AnswerSheet
       v-if="answering"
       :member="answering.member"
-      :name="answering.name"
+      :name="nameOf(answering)"
       :on-line="answering.onLine"
       :reload="load"
       @close="answering = undefined"

@@ -24,7 +24,7 @@ const session = useSession()
 const posts = new Map(
   session.offices.filter((it) => it.node.startsWith('b-')).map((it) => [it.node, it.nodeName]),
 )
-const node = computed(() => props.id || ([...posts.keys()][0] ?? session.me?.node ?? ''))
+const node = computed(() => props.id || ([...posts.keys()][0] ?? session.me?.branch ?? ''))
 const asked = computed(() => Number(route.query.year) || undefined)
 const {
   data,
