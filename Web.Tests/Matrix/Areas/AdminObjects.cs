@@ -15,6 +15,7 @@ internal sealed class AdminObjects(Setting on)
         {
             ["admin", "key" or "sign-in"] => OperatorAsync(),
             ["admin", "settings", "undo"] => SavedSettingAsync(),
+            ["admin", "directory", "officers", _] => LeaverAtRootAsync(),
             ["leavers", _, _] => LeaverAsync(),
             _ => Task.CompletedTask,
         };
@@ -52,6 +53,16 @@ internal sealed class AdminObjects(Setting on)
             }
         );
         on.Given["save"] = await on.Database.First<long>(last);
+    }
+
+    private async Task LeaverAtRootAsync()
+    {
+        var who = await on.Hub.AddMemberAsync();
+        await on.Get<RosterWriter>()
+            .ImportAsync(new RosterPlan([], [], [new RosterOffice(who.Id, Role.Publicist, Tenant.Root)]));
+        await on.Database.Execute(LeaverRows.Add([who.Id], isAccepted: true));
+        await on.Database.Execute(LeaverRows.MarkLeft([who.Id], on.Now));
+        on.Given["/id"] = who.Id;
     }
 
     private async Task LeaverAsync()
