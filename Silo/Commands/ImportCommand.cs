@@ -98,6 +98,18 @@ internal static class ImportCommand
         {
             Description = "also take the people who, as the file says, have left",
         };
+        var taken = new Option<string[]>("--take")
+        {
+            Description = "take this doubtful line all the same, as in 7, or 名册:7 in a workbook",
+            HelpName = "[SHEET:]LINE",
+        };
+        taken.Validators.Add(static result =>
+        {
+            foreach (var token in result.Tokens.Where(static it => LineOf(it.Value) is null))
+            {
+                result.AddError($"--take {token.Value}: write the number of a line, as in 7 or 名册:7");
+            }
+        });
         var command = new Command("import", "take a roster in, all of it or nothing")
         {
             file,
@@ -114,6 +126,7 @@ internal static class ImportCommand
             read,
             category,
             former,
+            taken,
         };
         command.SetAction(
             (parsed, cancellation) =>
@@ -133,6 +146,7 @@ internal static class ImportCommand
                         {
                             Category = RosterWords.ToCategory(parsed.GetValue(category) ?? ""),
                             WithFormer = parsed.GetValue(former),
+                            Taken = [.. (parsed.GetValue(taken) ?? []).Select(static it => LineOf(it)!)],
                             Columns =
                             [
                                 .. (parsed.GetValue(columns) ?? []).Select(static it =>
@@ -159,6 +173,11 @@ internal static class ImportCommand
         );
         return command;
     }
+
+    private static LineChoice? LineOf(string text) =>
+        text.LastIndexOf(':') is var colon && int.TryParse(text.AsSpan(colon + 1), out var line)
+            ? new LineChoice(text[..Math.Max(0, colon)], line)
+            : null;
 }
 
 /// <summary>The language a terminal asks for.</summary>

@@ -242,6 +242,20 @@ public abstract partial class BookingSuite
     }
 
     [Fact]
+    public Task Venues_use_or_ask_about_every_deciding_column() =>
+        DecidingColumns.Hold(
+            "名称,地址,经度,纬度\n东站,东路1号,116.3,39.9\n西站,西路2号,116.2,39.8",
+            ["名称", "地址", "经度"],
+            ["已关闭", "停用", "筹建中"],
+            async text =>
+            {
+                var (_, read) = await Get<VenueSheet>()
+                    .Import(_keeper, null, _committee.Id, CoordinateSystem.Wgs84, TableFile.Of(text), write: false);
+                return ($"{read!.Added}", read.Preview);
+            }
+        );
+
+    [Fact]
     public async Task An_offices_own_list_of_venues_keeps_kind_phone_and_seats()
     {
         var (sheet, queries) = (Get<VenueSheet>(), Get<VenueQueries>());

@@ -8,7 +8,7 @@ public sealed class QuestionBankTests
     private const string Bank = """
         序号,题型,题干,选项A,选项B,选项C,选项D,答案,解析
         1,单选题,先做什么？,泼水,切断电源,开窗,拍照,B,带电时不能用水。
-        2,多选题,哪里不能堆货？,通道,配电室,货架,楼梯间,ABD,
+        2,填空题,哪里不能堆货？,,,,,通道,
         3,判断题,可以在楼道里充电。,,,,,错,
         """;
 
@@ -22,7 +22,7 @@ public sealed class QuestionBankTests
             bank.Questions.Select(static it => (it.Text, it.Options[it.Right], it.Why))
         );
         Assert.Null(QuizRules.AskReady(QuizRules.Clean([.. bank.Questions])!));
-        Assert.Equal([(3, "multiple-choice")], bank.Problems.Select(static it => (it.Line, it.Kind)));
+        Assert.Equal([(3, "no-options")], bank.Problems.Select(static it => (it.Line, it.Kind)));
         Assert.Empty(QuestionBank.Read(TableFile.Of(Bank), new TableChoices { Lines = [new("", 3)] }).Problems);
     }
 
@@ -47,7 +47,8 @@ public sealed class QuestionBankTests
 
     [Theory]
     [InlineData("问,,,,切断电源", "no-options")]
-    [InlineData("问,甲,乙,丙,A、C", "multiple-choice")]
+    [InlineData("【单选】问,甲,乙,丙,A、C", "multiple-choice")]
+    [InlineData("问,甲,乙,丙,AD", "answer")]
     [InlineData("问,甲,乙,,C", "answer")]
     [InlineData("问,2,3,5,3", "answer")]
     [InlineData("问,甲,甲,,A", "options")]
@@ -58,5 +59,21 @@ public sealed class QuestionBankTests
 
         Assert.Empty(bank.Questions);
         Assert.Equal([(2, problem)], bank.Problems.Select(static it => (it.Line, it.Kind)));
+    }
+
+    [Theory]
+    [InlineData("58", "哪些属于三会一课？ 党员大会/支委会/班前会/党课 013")]
+    [InlineData("59", "党员大会一般多久开一次？ 每周/每月/每季度/每年 2")]
+    [InlineData("60", "党员大会一般多久开一次？ 每周/每月/每季度/每年 2")]
+    public void The_banks_that_offices_have_go_in_whole(string file, string second)
+    {
+        var bank = QuestionBank.Read(OfficeFiles.Open(file));
+        Assert.True(bank.Preview is { Problems: [], Doubts: null });
+        Assert.Equal(
+            ["党小组会一般多久开一次？ 每周/每月/每季度/每年 1", second],
+            bank.Questions.Select(static it =>
+                $"{it.Text} {string.Join('/', it.Options)} {string.Concat(it.RightOnes ?? [it.Right])}"
+            )
+        );
     }
 }

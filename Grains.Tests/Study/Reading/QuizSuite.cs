@@ -171,6 +171,32 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Empty((await _quiz.Open(await _scene.MemberAsync(_scene.Village), new OpenQuiz(false))).View!.Cards);
     }
 
+    [Fact]
+    public async Task A_question_with_several_answers_takes_exactly_the_right_ones()
+    {
+        await _scene.PublishAsync(
+            _scene.Branch,
+            Text(3) with
+            {
+                Questions = [.. Text(3).Questions!.Select(static it => it with { RightOnes = [2, 0] })],
+            }
+        );
+        var asked = await OpenAsync();
+        Assert.All(asked.Cards, static it => Assert.True(it is { Multiple: true, RightOnes: null }));
+        Assert.Equal(Rulebook.Invalid, (await _quiz.Answer(_reader, new(asked.Day, 1, 0, [0, 3]))).Refusal);
+        await _quiz.Answer(_reader, new(asked.Day, 1, 2, [2, 0]));
+        await _quiz.Answer(_reader, new(asked.Day, 2, 0, [0, 1, 2]));
+        await _quiz.Answer(_reader, new(asked.Day, 3, 0));
+        Assert.True(
+            (await OpenAsync()).Cards
+                is [
+                    { Correct: true, Choice: 0, Choices: [0, 2], RightOnes: [0, 2] },
+                    { Correct: false },
+                    { Correct: false },
+                ]
+        );
+    }
+
     private Task<string> PublishAsync(int questions) => _scene.PublishAsync(_scene.Branch, Text(questions));
 
     private static SaveItem Text(int questions, int right = 0) =>

@@ -224,6 +224,29 @@ public abstract partial class TrainingSuite
     }
 
     [Fact]
+    public async Task An_exam_marks_a_question_with_several_answers_as_a_whole()
+    {
+        var (_, id) = await Get<Classes>()
+            .Create(
+                Organiser,
+                _scene.Beijing.Id,
+                new SaveClass(NewId, 0, Plan(), [.. Questions.Select(static it => it with { RightOnes = [0, 1] })])
+            );
+        Assert.Null(
+            await Get<Classes>().Open(Organiser, id, Request) ?? await Get<Enrolments>().Enrol(_member, id, Request)
+        );
+        await SitAsync(id, _member, 3, handIn: false);
+        Assert.Null(await Get<Exams>().Answer(_member, id, new(NewId, 0, 0, [1, 0])));
+        Assert.Null(await Get<Exams>().Answer(_member, id, new(NewId, 1, 0, [])));
+        Assert.True(
+            (await ViewAsync(id)).Exam!.Questions
+                is [{ Choices: [0, 1], RightOnes: null }, { Choice: null }, { Choices: [0] }, ..]
+        );
+        Assert.Null(await Get<Exams>().HandIn(_member, id, Request));
+        Assert.Equal(20, (await ViewAsync(id)).Exam!.Score);
+    }
+
+    [Fact]
     public async Task An_exam_runs_on_the_servers_clock_and_is_handed_in_automatically()
     {
         var (exams, id, deadline) = (Get<Exams>(), await OpenAsync(Plan(), _member), Now.AddMinutes(30));

@@ -182,6 +182,31 @@ public abstract partial class AssessmentSuite
     }
 
     [Fact]
+    public async Task Measures_use_or_ask_about_every_deciding_column()
+    {
+        var book = (await Get<TaskQueries>().Book(await BookAsync()))!;
+        await Get<HubDatabase>().Execute($"update node set name = '青禾党支部' where id = {_branch.Id}");
+        var (head, rest) = ("领域,任务,举措,牵头组织,牵头岗位,期限", $"青禾党支部,书记,{Today.Year + 1}-12-31");
+        await DecidingColumns.Hold(
+            $"{head}\n组织,生活,讲党课,{rest}",
+            ["牵头组织", "牵头岗位", "期限"],
+            ["已取消", "已完成"],
+            async text =>
+            {
+                var preview = (await Get<TaskSheet>().Import(_above, book, null, TableFile.Of(text), write: false))
+                    .Result!
+                    .Preview;
+                return (string.Concat(preview.Sheets[0].Columns.Select(static it => it.Field)), preview);
+            }
+        );
+
+        // The line below a doubtful one still continues its area and task.
+        await Get<TaskSheet>()
+            .Import(_above, book, NewId, TableFile.Of($"{head},状态\n组织,生活,讲党课,{rest},已取消\n,,谈心,{rest},"));
+        Assert.Equal("谈心", Assert.Single(await MeasuresAsync(book.Id, _above)).Title);
+    }
+
+    [Fact]
     public async Task An_offices_own_list_keeps_its_unit_the_end_of_its_month_and_its_punctuation()
     {
         var book = (await Get<TaskQueries>().Book(await BookAsync()))!;

@@ -55,7 +55,10 @@ internal static class FileStaff
             [RosterColumn.StaffNumber],
             [RosterColumn.Name, RosterColumn.Phone, RosterColumn.Number, State, Left, Mail, WeCom, DingTalk, Feishu]
         )
-    );
+    )
+    {
+        Signs = new(states: "^已?(离职|辞职|辞退|解聘|调离|调出|禁用|注销|去世)$"),
+    };
 
     /// <summary>Lets every entry pass by, and answers how the file was read. That holds no cell.</summary>
     /// <param name="columns">As <see cref="DirectoryOptions.Columns"/>.</param>
@@ -74,7 +77,8 @@ internal static class FileStaff
             // The people of a sheet that is not read would seem to have left.
             reading.NeedEverySheetWith(RosterColumn.Name);
             var (states, gone) = (new HashSet<string>(), new Dictionary<string, bool>());
-            foreach (var row in reading.Records())
+            // Somebody whose line was left out would seem to have left.
+            foreach (var row in reading.WithDoubtful())
             {
                 Read(row, reading, states, today, employee =>
                 {
@@ -170,6 +174,15 @@ internal static class FileStaff
                 "state-gone",
                 $"状态为“{word}”的 {{n}} 条按已离开计",
                 $"Entries with the state {word} count as gone: {{n}}"
+            );
+        }
+        else if (row.IsHeld)
+        {
+            reading.Note(
+                UnknownState,
+                "{n} 条在没有读取的列或标题里写着可能已离开，仍按在职计",
+                "Entries that may be gone by a title or a column that is not read, and count as present: {n}",
+                TableReading.PlaceOf(row)
             );
         }
         else if (!row.Sheet.Has(State) && !row.Sheet.Has(Left))

@@ -5,8 +5,12 @@ public sealed class PreviewText(TablePreview preview, bool chinese)
 {
     private const int LinesListed = 20;
 
-    /// <summary>Sheets, columns, what was passed over, and the notes.</summary>
-    public IEnumerable<string> Reading() => preview.Sheets.SelectMany(Sheet).Concat(preview.Notes.SelectMany(Note));
+    /// <summary>Sheets, columns, what was passed over, the notes and the doubts.</summary>
+    public IEnumerable<string> Reading() =>
+        preview
+            .Sheets.SelectMany(Sheet)
+            .Concat(preview.Notes.SelectMany(Note))
+            .Concat((preview.Doubts ?? []).Select(Doubt));
 
     /// <summary>One line for each kind.</summary>
     public IEnumerable<string> Problems() => preview.Problems.Select(Problem);
@@ -60,6 +64,15 @@ public sealed class PreviewText(TablePreview preview, bool chinese)
                 ? [$"  … +{note.Count - note.Items.Length}"]
                 : Array.Empty<string>(),
         ];
+
+    private string Doubt(TableDoubt doubt) =>
+        new TableProblem(doubt.Line, doubt.Kind, doubt.Zh, doubt.En) { Sheet = doubt.Sheet }.Sentence(chinese)
+        + doubt.Taken switch
+        {
+            true => Say("；已指定导入", "; taken as asked"),
+            false => Say("；这一行不导入，除非用 --take 指定", "; left out, unless --take names it"),
+            null => "",
+        };
 
     private string Problem(ProblemGroup group)
     {

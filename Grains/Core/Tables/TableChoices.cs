@@ -30,6 +30,12 @@ public sealed record TableChoices
     /// <summary>Lines that are left out.</summary>
     public LineChoice[] Lines { get; init; } = [];
 
+    /// <summary>Doubtful lines that go in all the same.</summary>
+    public LineChoice[] Taken { get; init; } = [];
+
+    /// <summary>Of a statement: the parts of lines that pay for several people.</summary>
+    public ShareChoice[] Shares { get; init; } = [];
+
     /// <summary>Of a roster: lines that correct a namesake, instead of adding a person.</summary>
     public SamePersonChoice[] SamePeople { get; init; } = [];
 
@@ -73,3 +79,6 @@ public sealed record LineChoice(string Sheet, int Line);
 
 /// <param name="Member">One of the namesakes that the check named for this line; any other is ignored.</param>
 public sealed record SamePersonChoice(string Sheet, int Line, string Member);
+
+/// <param name="Fen">The shares of a line add up to its amount.</param>
+public sealed record ShareChoice(string Sheet, int Line, string Member, long Fen);

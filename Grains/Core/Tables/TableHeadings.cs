@@ -133,7 +133,9 @@ internal sealed partial class TableHeadings
         var isSame =
             again.ColumnOf(Shape.Key) == ColumnOf(Shape.Key)
             && again._columns.All(it => !Shape.Reads(it.Key) || Stands(it.Key, it.Value.Column));
-        return again.Known >= 2 || (isSame && again.Texts[ColumnOf(Shape.Key)] == Texts[ColumnOf(Shape.Key)])
+        return
+            (isSame || again.Shape is not null ? again.Known : again._columns.Count) >= 2
+            || (isSame && again.Texts[ColumnOf(Shape.Key)] == Texts[ColumnOf(Shape.Key)])
             ? isSame
             : null;
 

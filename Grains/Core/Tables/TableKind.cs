@@ -54,6 +54,15 @@ public sealed class TableField(string id, string zh, string en, params string[] 
     /// <summary>Any number of columns can be it: the options of a question.</summary>
     public bool Repeats { get; init; }
 
+    /// <summary>Where a sheet lacks the field, a line is asked about that has such a cell in a column that is not read.</summary>
+    public Func<string, bool>? Resembles { get; init; }
+
+    /// <summary>Free text in a field that repeats. It may say that its line does not count.</summary>
+    public bool IsRemark { get; init; }
+
+    /// <summary>Its column is held against the table's 合计.</summary>
+    public bool AddsUp { get; init; }
+
     /// <summary>Its values are people's names, so 男党员 or 党委组织部 in its column is no record.</summary>
     public bool NamesPeople { get; init; }
 
@@ -90,6 +99,8 @@ public sealed record TableKind(int RowsMost, params TableShape[] Shapes)
 
     /// <summary>The same for made-up records: 填写示例.</summary>
     public IReadOnlyList<string> Samples { get; init; } = [];
+
+    public TableSigns Signs { get; init; } = new();
 
     internal bool IsSample(string caption) => Samples.Any(word => caption.Contains(word, StringComparison.Ordinal));
 

@@ -17,10 +17,14 @@ public sealed record TablePreview(
     /// <summary>Records of one sheet that are shown at a time.</summary>
     public const int PageSize = 50;
 
+    /// <summary>What the import asks about; absent where the file is clean.</summary>
+    public TableDoubt[]? Doubts { get; init; }
+
     /// <summary>For who may see how a file was read, but not whom it lists.</summary>
     public TablePreview WithoutCells() =>
         this with
         {
+            Doubts = Doubts?.Take(PageSize).Select(static it => it with { Text = "" }).ToArray(),
             Sheets =
             [
                 .. Sheets.Select(static it =>

@@ -12,7 +12,7 @@ namespace Grains.Core;
 /// </code>
 /// A fault of the file is a problem like any other: nothing here throws for it.
 /// </summary>
-public sealed class TableReading
+public sealed partial class TableReading
 {
     /// <summary>A file that is wrong throughout stops being read after so many problems.</summary>
     public const int ProblemsMost = 100_000;
@@ -34,14 +34,17 @@ public sealed class TableReading
     private readonly long _count;
     private long _records;
 
-    public TableReading(TableFile file, TableKind kind, TableChoices? choices = null)
+    /// <param name="people">A column that is not read and names one of them is asked about.</param>
+    public TableReading(TableFile file, TableKind kind, TableChoices? choices = null, TableNames? people = null)
     {
         (_file, _kind, Choices) = (file, kind, choices ?? TableChoices.None);
+        People = people ?? TableNames.None;
+        _taken = [.. Choices.Taken];
         foreach (var table in file.Tables)
         {
             try
             {
-                _all.Add(new TableSheet(table, kind, Choices) { OnFormer = NoteFormer });
+                _all.Add(SheetOf(table));
             }
             catch (TableException fault)
             {
@@ -76,11 +79,7 @@ public sealed class TableReading
     /// <summary>How much of the file is read, 0–1.</summary>
     public double Share => Math.Min(1, (double)_records / Math.Max(1, _count));
 
-    /// <summary>Of all sheets. Each is read once.</summary>
-    public IEnumerable<TableRecord> Records() => Sheets.SelectMany(Records);
-
-    /// <summary>None where the sheet lacks a column that the import has said it needs.</summary>
-    public IEnumerable<TableRecord> Records(TableSheet sheet)
+    public IEnumerable<TableRecord> WithDoubtful(TableSheet sheet)
     {
         if (
             Problems.Exists(it =>
@@ -93,7 +92,7 @@ public sealed class TableReading
         }
 
         using var records = sheet.Read(Problems).GetEnumerator();
-        var isNumbered = false;
+        var (isNumbered, unread) = (false, new UnreadCells(sheet, _kind.Signs, People));
         while (Problems.Count < ProblemsMost && Next(records, sheet))
         {
             var (record, before) = (records.Current, Problems.Count);
@@ -116,6 +115,11 @@ public sealed class TableReading
                     "Lines without a 序号 are read too, unless they are left out: {n}",
                     PlaceOf(record)
                 );
+            }
+
+            foreach (var cause in unread.Against(record))
+            {
+                Doubt(record, cause);
             }
 
             yield return record;
@@ -189,7 +193,10 @@ public sealed class TableReading
             .Tables.Select(static (table, at) => (table.Sheet, at))
             .DistinctBy(static it => it.Sheet)
             .ToDictionary();
-        return [.. Problems.OrderBy(it => order.GetValueOrDefault(it.Sheet)).ThenBy(static it => it.Line)];
+        return
+        [
+            .. Problems.Select(Explained).OrderBy(it => order.GetValueOrDefault(it.Sheet)).ThenBy(static it => it.Line),
+        ];
     }
 
     public TablePreview Preview() =>
@@ -220,7 +227,10 @@ public sealed class TableReading
                     .Take(PlacesMost)
                     .Select(Group),
             ]
-        );
+        )
+        {
+            Doubts = Doubts(),
+        };
 
     internal static string PlaceOf(TableRecord record) =>
         TableProblem.Place(record.Sheet.Name, record.Line, chinese: true);

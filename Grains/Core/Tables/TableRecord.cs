@@ -9,6 +9,9 @@ public sealed class TableRecord(TableSheet sheet, TableRow row)
 
     public int Line => row.Line;
 
+    /// <summary>It is doubtful and nobody has ticked it, so nothing of it may be stored.</summary>
+    public bool IsHeld { get; internal set; }
+
     /// <summary>Names and prose, as they were written.</summary>
     public string Text(TableField field) => Written(Raw(field));
 

@@ -14,7 +14,7 @@ public sealed class TableSheet
     private readonly ILookup<int, CellChoice> _corrected;
     private readonly HashSet<int> _leftOut;
     private readonly int _page;
-    private readonly bool _isAskedFor;
+
     private readonly TableHeadings? _headings;
     private readonly List<TableRow> _top;
     private readonly SortedDictionary<int, TableRow> _shown = [];
@@ -42,7 +42,7 @@ public sealed class TableSheet
                 : TableHeadings.Find(_top, kind, [.. choices.Columns.Where(it => (it.Sheet ?? Name) == Name)]);
         Titles = [.. _top.Take(_headings?.First ?? 0).Select(TextOf)];
         Title = Titles.FirstOrDefault(static it => !TableLines.IsAnnexMark(it), "");
-        _isAskedFor = choice?.Read == true;
+        IsAskedFor = choice?.Read == true;
         Skipped =
             _headings is null ? SheetSkip.Empty
             : choice?.Read == false ? SheetSkip.Chosen
@@ -77,7 +77,7 @@ public sealed class TableSheet
     public bool IsDelimited => _table.IsDelimited;
 
     /// <summary>People who have left are read too.</summary>
-    internal bool TakesFormer => _isAskedFor || _choices.WithFormer == true;
+    internal bool TakesFormer => IsAskedFor || _choices.WithFormer == true;
 
     /// <summary>The first lines below the headings, by which a column can be judged before the records are read.</summary>
     internal IEnumerable<TableRow> FirstRows => _top.Skip(_headings!.First + _headings.Rows).Select(Corrected);
@@ -86,6 +86,23 @@ public sealed class TableSheet
     internal Action<TableRecord, string>? OnFormer { get; init; }
 
     internal int Count => _table.Count;
+
+    internal IReadOnlyList<PassedLine> Passed => _passed;
+
+    internal IEnumerable<TableRow> TitleRows => _top.Take(_headings!.First);
+
+    /// <summary>Somebody has said that it is to be read, whatever its name.</summary>
+    internal bool IsAskedFor { get; }
+
+    internal TableTotals Totals =>
+        field ??= new(
+            this,
+            [.. _kind.Fields.Where(static it => it.AddsUp).Select(ColumnOf).Where(static it => it >= 0)]
+        );
+
+    /// <summary>All that heads the record that is being read, the nearest first.</summary>
+    internal IEnumerable<string> Captions =>
+        Sections.AsEnumerable().Reverse().Concat(Titles.Skip(1).Reverse()).Append(Name).Concat(Titles.Take(1));
 
     internal bool HasHeadings => _headings?.Rows > 0;
 
@@ -116,13 +133,18 @@ public sealed class TableSheet
     /// Those that no single field has and nobody has left out, with their squeezed headings. Their cells may still speak
     /// against a default.
     /// </summary>
-    internal IEnumerable<(int Column, string Heading)> OtherColumns() =>
+    /// <param name="width">Absent: as far as the first rows reach.</param>
+    internal IEnumerable<(int Column, string Heading)> OtherColumns(int? width = null) =>
         Enumerable
-            .Range(0, Math.Max(_headings!.Texts.Length, _top.Max(static it => it.Cells.Length)))
-            .Where(it => _headings.FieldOf(it) is null && !_headings.IsLeftOut(it))
+            .Range(0, width ?? Math.Max(_headings!.Texts.Length, _top.Max(static it => it.Cells.Length)))
+            .Where(it => _headings!.FieldOf(it) is null && !_headings.IsLeftOut(it))
             .Select(it => (it, TableText.Squeeze(HeadingAt(it))));
 
     internal string HeadingAt(int column) => _headings?.Texts.ElementAtOrDefault(column) ?? "";
+
+    internal TableField? FieldAt(int column) => _headings?.AnyFieldOf(column);
+
+    internal static string Beginning(TableRow row) => TableText.Shorten(TextOf(row), PassedTextMost);
 
     internal bool IsChosen(TableField field) => _headings?.IsChosen(field) == true;
 
@@ -155,10 +177,15 @@ public sealed class TableSheet
                 : repeats is null ? TableLines.KindOf(row, headings, above, isFirst: Records == 0)
                 : null;
             headingRowsLeft = repeats == true ? headings.Rows - 1 : headingRowsLeft;
-            if (above is null && !_isAskedFor && Sections is [.., var section] && SetsAside(section))
+            if (above is null && !IsAskedFor && Sections is [.., var section] && SetsAside(section))
             {
                 above = LineKind.Aside;
                 OnFormer?.Invoke(new TableRecord(this, row), section);
+            }
+
+            if (above is null or LineKind.Aside or LineKind.Chosen)
+            {
+                Totals.Count(row);
             }
 
             if (above is { } kind)
@@ -194,6 +221,12 @@ public sealed class TableSheet
 
             yield return new TableRecord(this, row);
         }
+
+        // Above a table in sections, a count may be that of the first.
+        foreach (var title in Sections.Count == 0 ? TitleRows : [])
+        {
+            Totals.CheckCount(title, TextOf(title));
+        }
     }
 
     /// <summary>Keeps a row with a problem for the preview, whatever its page.</summary>
@@ -208,6 +241,11 @@ public sealed class TableSheet
     internal void PassOver(TableRecord record, LineKind kind)
     {
         Records--;
+        if (kind is not (LineKind.Aside or LineKind.Unfilled))
+        {
+            Totals.Count(record.Row, times: -1);
+        }
+
         _shown.Remove(record.Line);
         Pass(record.Row, kind);
     }
@@ -317,11 +355,16 @@ public sealed class TableSheet
         if (kind == LineKind.Section)
         {
             Sections.Add(TextOf(row));
+            Totals.BeginPart();
+        }
+        else if (kind == LineKind.Total)
+        {
+            Totals.CheckTotal(row, TextOf(row));
         }
 
         if (_passedCount++ < PassedMost || kind == LineKind.Chosen)
         {
-            _passed.Add(new PassedLine(row.Line, kind, TableText.Shorten(TextOf(row), PassedTextMost)));
+            _passed.Add(new PassedLine(row.Line, kind, Beginning(row)));
         }
     }
 

@@ -16,6 +16,7 @@ internal static class BaseColumn
         Unless = ["原", "上年", "调整前", "社保基数", "公积金基数"],
         Prefers = ["合计", "小计", "总额", "调整后", "新"],
         NeedsChoice = true,
+        AddsUp = true,
     };
 
     public static readonly TableField Income = new(
@@ -31,7 +32,11 @@ internal static class BaseColumn
 
     public static readonly TableField Retired = new("retired", "是否退休", "retired", "是否已?离?退休");
 
-    public static readonly TableField Currency = new("currency", "币种", "currency", "币种|币别|货币(种类)?|currency");
+    public static readonly TableField Currency = new("currency", "币种", "currency", "币种|币别|货币(种类)?|currency")
+    {
+        Resembles = static cell =>
+            cell is "美元" or "港元" or "港币" or "欧元" or "日元" or "英镑" or "USD" or "HKD" or "EUR",
+    };
 
     public static readonly TableField Since = new(
         "since",
@@ -55,7 +60,10 @@ internal static class BaseColumn
         "dues in the table",
         "(本|每)?(月|季度?)?应(交|缴|收)纳?的?(党费)?(金额|额|数额?)?元?|due",
         "(本|每)?(月|季度?)?(实?(交|缴|收)纳?费?(党费)?(金额|数额|标准)|实?(交|缴|收)纳?党费|党费(金额|数额|标准)?|实(交|缴|收))元?"
-    );
+    )
+    {
+        AddsUp = true,
+    };
 
     public static readonly TableField Rate = new(
         "rate",
@@ -81,5 +89,15 @@ internal static class BaseColumn
         new TableShape([RosterColumn.Name, Base], [RosterColumn.Number, RosterColumn.StaffNumber, .. Others]),
         new TableShape([RosterColumn.Number, Base], [RosterColumn.StaffNumber, .. Others]),
         new TableShape([RosterColumn.StaffNumber, Base], Others)
-    );
+    )
+    {
+        Signs = new(
+            states: "^已?(免[交缴]|停[交缴发]|暂停|减免|少[交缴]|转出|调出|离职|去世)",
+            // The parts of a payroll from which the base was worked out.
+            harmless: "工资|薪|[津补]贴|补助|奖|绩效|税|险|社保|公积金|年金|养老|医疗|失业|退休[金费]|扣|收入|[应实]发|基数|[合小]计|^原|调整前|[0-9一二三四五六七八九十]月|月数|季度|年[度份月]|日期|时间|[号码龄级]$|电话|[应实已][交缴]"
+        )
+        {
+            IsAboutMoney = true,
+        },
+    };
 }

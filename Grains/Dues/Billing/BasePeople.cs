@@ -21,12 +21,13 @@ internal sealed class BasePeople(IReadOnlyList<BasePerson> people, TableReading 
 {
     private readonly Dictionary<string, BasePerson> _byNumber = people.ToDictionary(static it => it.Number);
     private readonly ILookup<string, BasePerson> _byName = people.ToLookup(static it => NameKey(it.Name));
+    private readonly ILookup<string, BasePerson> _byBareName = people.ToLookup(static it => TableNames.Bare(it.Name));
     private readonly ILookup<string?, BasePerson> _byStaffNumber = people.ToLookup(static it =>
         it.StaffNumber?.TrimStart('0')
     );
     private int _line;
 
-    /// <summary>Null where there is a problem, which has been added.</summary>
+    /// <summary>Null where there is a problem or a doubt, which has been added.</summary>
     public BasePerson? Of(TableRecord row)
     {
         _line = row.Line;
@@ -44,7 +45,7 @@ internal sealed class BasePeople(IReadOnlyList<BasePerson> people, TableReading 
                 )
                 && IsInBooks(holder is not null, RosterColumn.Number)
                 && Check(
-                    name.Length == 0 || name == NameKey(holder!.Name),
+                    name.Length == 0 || TableNames.Bare(name) == TableNames.Bare(holder!.Name),
                     "name",
                     RosterColumn.Name,
                     "姓名与登记号码不符。",
@@ -55,7 +56,10 @@ internal sealed class BasePeople(IReadOnlyList<BasePerson> people, TableReading 
         }
 
         // 岑溪（退休）
-        List<BasePerson> named = [.. _byName.Contains(name) ? _byName[name] : _byName[name.Split('(')[0]]];
+        List<BasePerson> named =
+        [
+            .. _byName.Contains(name) ? _byName[name] : _byBareName[TableNames.Bare(name.Split('(')[0])],
+        ];
         if (RosterWords.ToStaffNumber(row.Plain(RosterColumn.StaffNumber)) is { } staffNumber)
         {
             if (Holders(staffNumber, name, named) is not { } holders)
@@ -92,6 +96,20 @@ internal sealed class BasePeople(IReadOnlyList<BasePerson> people, TableReading 
                 RosterColumn.Name,
                 "有同名的党员，请填写所在支部、工号或登记号码。",
                 "Several members have this name. Please add the branch, the 工号 or the registration number."
+            )
+            && (
+                !TableNames.IsMarked(name)
+                || name == NameKey(found[0].Name)
+                || path.Length > 0
+                || (found[0].StaffNumber is not null && row.Plain(RosterColumn.StaffNumber).Length > 0)
+                || !reading.Doubt(
+                    row,
+                    new DoubtCause(
+                        "namesake-digit",
+                        "姓名后的数字表示有人同名，而账里只有一位",
+                        "the digit after the name marks a namesake, and your books have only one of them"
+                    )
+                )
             )
             ? found[0]
             : null;

@@ -77,7 +77,8 @@ public sealed class BaseSheet(
             }
 
             var incomes = new BaseIncomes(reading, dues);
-            foreach (var row in reading.Records(sheet))
+            // Half of a base in the next column is a problem, and no question.
+            foreach (var row in reading.WithDoubtful(sheet).Where(static it => !it.IsHeld || IsSplit(it)))
             {
                 _line = row.Line;
                 Read(row, period, incomes, dues);
@@ -110,7 +111,7 @@ public sealed class BaseSheet(
         var before = reading.Problems.Count;
         var person = _people.Of(row);
         ReadPaidUntil(row, person);
-        if ((row.Plain(Income), row.Plain(Base)) is ("", ""))
+        if ((row.IsHeld && person is null) || (row.Plain(Income), row.Plain(Base)) is ("", ""))
         {
             return;
         }
@@ -188,17 +189,18 @@ public sealed class BaseSheet(
         }
     }
 
+    /// <summary>An unquoted 12,345.50 has moved its second half into the next column.</summary>
+    private static bool IsSplit(TableRecord row) =>
+        row.Sheet.IsDelimited && Thousands.IsMatch($"{row.Plain(Base)},{row.Row[row.Sheet.ColumnOf(Base) + 1].Trim()}");
+
     private long Amount(TableRecord row, IncomeKind kind)
     {
         var rounded = _unit.Times == 1 ? RoundedToFen(row) : null;
         var cell = rounded ?? row.Plain(Base);
         long?[] parts = [.. cell.Split('/', '、').Select(it => Money.Parse(Yuan(it.Trim(), _unit.Times)))];
-        // An unquoted 12,345.50 has moved its second half into the next column.
-        var isSplit =
-            row.Sheet.IsDelimited && Thousands.IsMatch($"{cell},{row.Row[row.Sheet.ColumnOf(Base) + 1].Trim()}");
         if (
             !Check(
-                !isSplit,
+                !IsSplit(row),
                 "width",
                 Base,
                 "基数里的逗号被当成了分隔符，请去掉逗号。",

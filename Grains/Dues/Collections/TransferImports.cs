@@ -23,8 +23,6 @@ public sealed class TransferImports(
     TimeProvider clock
 ) : IFeature
 {
-    private const int KeysAtOnce = 500;
-
     /// <summary>Why this person cannot import a statement here; asked before the file is received.</summary>
     public async Task<Refusal?> Obstacle(Actor by, string node) =>
         SheetScope.Of(await directory.RightsOf(by), node).Item1;
@@ -52,13 +50,19 @@ public sealed class TransferImports(
             return (CollectionRefusals.TooMany, null);
         }
 
-        var reading = new TableReading(file, TransferColumn.Kind, choices);
+        var names = await database.Query<string>($"select name from member where id in {members}");
+        var reading = new TableReading(file, TransferColumn.Kind, choices, new TableNames(names));
         var lines = new TransferLines(reading, scope.Books.Id).Read();
         var (matches, takings) = await Match(now);
+        var preview = WithoutSettled(reading.Preview(), matches);
         var writes = book is not null && reading.Problems.Count == 0;
         refusal = await sheets.RecordLook(
             by,
-            matches.Select(static it => it.Member).OfType<string>(),
+            matches
+                .Select(static it => it.Member)
+                .OfType<string>()
+                .Concat(takings.Select(static it => it.Member))
+                .Distinct(),
             DuesActions.Sheet,
             now
         );
@@ -67,40 +71,43 @@ public sealed class TransferImports(
             refusal = await commands.Run(by.Member, book!.RequestId, $"transfers {node} {book.Fen}", async at =>
             {
                 var (_, current) = await Match(at);
-                return current.Count == 0 ? CollectionRefusals.NoMatches
+                return current.Count == 0 ? NothingSure(preview)
                     : current.Sum(static it => it.Fen) != book.Fen ? CollectionRefusals.LineChanged
                     : await collections.Book(scope, DuesWay.Transfer, current, at);
             });
         }
 
-        return (refusal, new TransferImport(matches, takings.Sum(static it => it.Fen), writes, reading.Preview()));
+        return (refusal, new TransferImport(matches, takings.Sum(static it => it.Fen), writes, preview));
 
         async Task<(TransferMatch[], List<Taking>)> Match(DateTimeOffset at)
         {
             var matcher = new TransferMatcher(
                 scope,
                 await accounts.Load(members, at, default),
-                choices,
+                await KnownPayments.Load(database, calendar, members, lines, at),
+                reading,
                 calendar.DateOf(at)
             );
-            return (matcher.Match(lines, await Booked(lines)), matcher.Takings);
+            return (matcher.Match(lines), matcher.Takings);
         }
     }
 
-    private async Task<HashSet<string>> Booked(IEnumerable<TransferLine> lines)
+    /// <summary>Nothing is asked about a line that no answer would book.</summary>
+    private static TablePreview WithoutSettled(TablePreview preview, TransferMatch[] matches)
     {
-        var booked = (
-            await database.Query<string>($"select line from dues_request where decided_at is null and line is not null")
-        ).ToHashSet();
-        foreach (var keys in lines.Select(static it => it.Key).Chunk(KeysAtOnce))
-        {
-            booked.UnionWith(
-                await database.Query<string>(
-                    $"select line from dues_receipt where line in {keys} and line is not null and voided_at is null"
-                )
-            );
-        }
-
-        return booked;
+        var open = matches
+            .Where(static it => it.State is not (MatchState.Booked or MatchState.OutOfTime))
+            .Select(static it => (it.Sheet, it.Line))
+            .ToHashSet();
+        var doubts = Array.FindAll(preview.Doubts ?? [], it => it.Taken is null || open.Contains((it.Sheet, it.Line)));
+        return preview with { Doubts = doubts.Length > 0 ? doubts : null };
     }
+
+    private static Refusal NothingSure(TablePreview preview) =>
+        preview.Doubts?.FirstOrDefault(static it => it.Taken == false) is { } first
+            ? CollectionRefusals.NoMatches.And(
+                $"第 {first.Line} 行需要确认：{first.Zh}。",
+                $"Line {first.Line} has to be confirmed: {first.En}."
+            )
+            : CollectionRefusals.NoMatches;
 }

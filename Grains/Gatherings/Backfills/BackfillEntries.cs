@@ -33,7 +33,7 @@ public sealed class BackfillEntries(
 
     public async Task<(Refusal? Refusal, PastMeetingEntered? Entered)> Enter(Actor by, string node, EnterLate asked)
     {
-        if (LateEntries.IsRecent(asked.HeldAt, clock.Now()))
+        if (asked.Ledger is null && LateEntries.IsRecent(asked.HeldAt, clock.Now()))
         {
             var late = await entries.Enter(by, node, asked);
             return (late.Refusal, late.Refusal is null ? new PastMeetingEntered(late.Result, null) : null);

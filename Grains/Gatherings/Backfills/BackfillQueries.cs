@@ -200,7 +200,7 @@ public sealed class BackfillQueries(
                 Topic,
                 OpensAt,
                 held?.Terms.State,
-                held?.Present ?? typed?.Present?.Distinct().Count(),
+                held?.Present ?? typed?.Ledger?.Counted?.Present ?? typed?.Present?.Distinct().Count(),
                 Photos,
                 typed is null ? null : string.Join('\n', lines.Where(static it => it?.Length > 0))
             );

@@ -66,4 +66,18 @@ public static class BackfillRefusals
         "补录的人已经不能为这个组织录入会议。请退回，由现任负责人重新提交。",
         "Whoever entered these can no longer do so for this organisation. Decline them, and have its officers send them again."
     );
+
+    public static readonly Refusal Counts = new(
+        "backfill.counts",
+        "人数对不上：实到至少 1 人，实到、请假和缺席加起来不能超过应到。",
+        "The counts don't fit: at least one came, and those present, excused and absent are no more than those expected.",
+        400
+    );
+
+    public static readonly Refusal Ledger = new(
+        "backfill.ledger",
+        "只有补录的会议可以只记人数、不记时间或兼作别的会议。",
+        "Only a backfilled meeting can have counts alone, lack its time, or be of several kinds.",
+        400
+    );
 }

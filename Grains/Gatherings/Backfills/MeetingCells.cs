@@ -6,14 +6,17 @@ namespace Grains.Gatherings;
 /// <summary>Reads the cells of a table of past meetings as offices write them.</summary>
 public static class MeetingCells
 {
-    /// <summary>The usual word comes first.</summary>
+    internal const string NotHeld =
+        "(未|没有?|未能|未如期|待|拟于?|计划)(召开|举行|举办|开展|开会|开始|进行|完成)|[未没待]开$|取消|延期|改期|推迟|顺延|暂缓|停开|作废|^计划中?$|筹备中";
+
+    /// <summary>The usual word comes first. A meeting of several kinds is stored as the first, which has the fewest readers.</summary>
     private static readonly (GatheringType Type, string[] Words)[] Kinds =
     [
         (GatheringType.DemocraticLife, ["民主生活会"]),
+        (GatheringType.BranchCommittee, ["支委会", "支部委员会", "支委扩大会"]),
+        (GatheringType.PartyCommittee, ["党委会"]),
         (GatheringType.OrganisationalLife, ["组织生活会"]),
         (GatheringType.BranchMeeting, ["党员大会", "支部大会"]),
-        (GatheringType.BranchCommittee, ["支委会", "支部委员会"]),
-        (GatheringType.PartyCommittee, ["党委会"]),
         (GatheringType.GroupMeeting, ["党小组会", "小组会"]),
         (GatheringType.Lesson, ["党课"]),
         (GatheringType.ThemeDay, ["主题党日", "党日"]),
@@ -32,29 +35,30 @@ public static class MeetingCells
                 .Select(static it => it.Type),
         ];
 
-    /// <summary>The start, and the end if there is one: 14:00, 下午2点半, 9:00-10:30.</summary>
-    internal static TimeOnly[] Times(string tidy) =>
-        [
-            .. Clock
-                .Matches(tidy)
-                .Select(it =>
-                    (
-                        Hour: Number(it.Groups["h"].Value),
-                        Minute: it.Groups["half"].Success ? 30 : Number($"0{it.Groups["m"].Value}"),
-                        IsLate: Afternoon.IsMatch(tidy.AsSpan(0, it.Index))
-                            || tidy.EndsWith("PM", StringComparison.Ordinal)
-                    )
-                )
-                .Where(static it => it is { Hour: < 24, Minute: < 60 })
-                .Select(static it => new TimeOnly(
-                    it is { IsLate: true, Hour: < 12 } ? it.Hour + 12 : it.Hour,
-                    it.Minute
-                )),
-        ];
+    internal static string KindPattern => string.Join('|', Kinds.SelectMany(static it => it.Words));
+
+    /// <summary>支部党员大会暨主题党日, but not 研究主题党日方案.</summary>
+    internal static bool IsOnlyKinds(string text) => OnlyKinds.IsMatch(TableText.Squeeze(text));
+
+    /// <summary>The text is about another meeting: 筹备组织生活会.</summary>
+    internal static bool OnlyPlans(string text) => Planning.IsMatch(text);
 
     /// <summary>90, 90分钟, 1.5小时; null for anything else.</summary>
     internal static int? Minutes(string tidy, string heading)
     {
+        if (
+            TimeOnly.TryParseExact(
+                tidy,
+                ["H:mm", "H:mm:ss"],
+                CultureInfo.InvariantCulture,
+                DateTimeStyles.None,
+                out var span
+            )
+        )
+        {
+            return (int)span.ToTimeSpan().TotalMinutes;
+        }
+
         if (Length.Match(tidy) is not { Success: true } length)
         {
             return null;
@@ -74,35 +78,17 @@ public static class MeetingCells
                 .Where(static it => it.Length > 0 && !TableText.IsNothing(TableText.Tidy(it))),
         ];
 
-    internal static bool IsEverybody(string tidy) => Everybody.IsMatch(tidy);
-
-    /// <summary>The parts of a list of people, without remarks in brackets. A part may still hold spaces.</summary>
-    internal static IEnumerable<string> Names(string raw) =>
-        Remark
-            .Replace(raw, "")
-            .Split(['、', ',', '，', ';', '；', '/', '\n', '。'])
-            .Select(TableText.Tidy)
-            .Where(static it => it.Length > 0 && !TableText.IsNothing(it));
-
-    private static int Number(string digits) => int.Parse(digits, CultureInfo.InvariantCulture);
-
-    private static Regex Clock =>
-        field ??= Regexes.Compile(
-            "(?<![0-9:])(?<h>[0-9]{1,2})(:(?<m>[0-9]{2})(:[0-9]{2})?|[点时]((?<half>半)|(?<m>[0-9]{1,2}))?)"
-        );
-
-    private static Regex Afternoon => field ??= Regexes.Compile("下午|晚");
-
     private static Regex Length =>
         field ??= Regexes.Compile(@"^(?<n>[0-9]{1,4}(\.[0-9]{1,2})?) ?((?<hours>个?小时|h)|(?<minutes>分钟?|min))?$");
 
     private static Regex Numbering =>
         field ??= Regexes.Compile(@"^[（(]?([0-9]{1,2}|[一二三四五六七八九十]{1,2})[.、．)）](?![0-9]) ?");
 
-    private static Regex Everybody =>
-        field ??= Regexes.Compile(
-            "^(支部|本支部|本组)?(全体|全员|全部)(党员|委员|支委|人员|同志|成员)?(参加|到会|出席)?$|^(all|All)$"
-        );
+    private static Regex OnlyKinds =>
+        field ??= Regexes.Compile($"^(党?(支部)?({KindPattern})(会?议|活动)?[暨及和与、,+/]?)+$");
 
-    private static Regex Remark => field ??= Regexes.Compile("[（(][^（()）]*[)）]");
+    private static Regex Planning =>
+        field ??= Regexes.Compile(
+            $"(研究|筹备|讨论|审议|部署|商[议讨定]|制定|确定|安排|准备|通报|传达).*({KindPattern}|述职)|({KindPattern}|述职).*(方案|安排|计划|事宜|筹备|准备|精神)"
+        );
 }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Grains.Organisation;
 using Storage;
 using static Grains.Gatherings.MeetingColumns;
@@ -7,6 +8,9 @@ namespace Grains.Gatherings;
 /// <summary>Reads one line of a table of past meetings, but for its people. What is wrong goes to the reading's problems.</summary>
 internal sealed class MeetingLine(TableRecord line, TableReading reading, HubCalendar calendar)
 {
+    private const string Unrecorded = "未记录";
+
+    // A stored meeting needs both. Its record says that they are not known.
     private const int UsualMinutes = 60;
     private static readonly TimeOnly UsualStart = new(9, 0);
 
@@ -14,12 +18,51 @@ internal sealed class MeetingLine(TableRecord line, TableReading reading, HubCal
     public PastMeeting? Read(NodeRow place, IReadOnlyList<NodeRow> groups)
     {
         if (
-            ReadKind() is not { } type
-            || ReadTime() is not var (at, minutes)
-            || Host(type, place, groups) is not { } host
+            ReadKinds() is not [var type, .. var also] kinds
+            || new MeetingTimes(line, reading).Read() is not var (day, start, minutes)
+            || Host(
+                kinds.Contains(GatheringType.GroupMeeting) && !type.IsCommittee() ? GatheringType.GroupMeeting : type,
+                place,
+                groups
+            )
+                is not { } host
         )
         {
             return null;
+        }
+
+        if (start is null)
+        {
+            reading.Note(
+                "start",
+                "{n} 次会议没有写几点开始，记录里只写日期",
+                "Meetings without a time, whose records give only the day: {n}"
+            );
+        }
+
+        if (minutes is null)
+        {
+            reading.Note(
+                "length",
+                "{n} 次会议没有写时长，记录里不写结束时间；计算任务时按 60 分钟算",
+                "Meetings without a length, whose records give no end; for duties they count as 60 minutes: {n}"
+            );
+        }
+
+        if (
+            also.Length > 0
+            && (type.IsCommittee() || host.Kind == NodeKind.Group || also.Contains(GatheringType.Secretaries))
+        )
+        {
+            var word = MeetingCells.WordFor(type);
+            reading.Doubt(
+                line,
+                new DoubtCause(
+                    "kinds",
+                    $"这几种会议不能合并计算；勾选后只算{word}",
+                    $"these kinds cannot be one meeting; if ticked, it counts only as {word}"
+                )
+            );
         }
 
         var titles = MeetingCells.Titles(Raw(MeetingColumns.Agenda));
@@ -28,8 +71,9 @@ internal sealed class MeetingLine(TableRecord line, TableReading reading, HubCal
             : titles.FirstOrDefault() ?? MeetingCells.WordFor(type);
         RecordField[] fields =
         [
-            new(RecordKeys.Chair, line.Text(Chair)),
+            new(RecordKeys.Chair, line.Text(Chair) is { Length: > 0 } chair ? chair : Unrecorded),
             new(RecordKeys.Recorder, line.Text(Recorder)),
+            new(RecordKeys.Lecturer, line.Text(Lecturer)),
             new($"{RecordKeys.Text}1", line.Plain(Content).Length > 0 ? Raw(Content) : ""),
         ];
         return new PastMeeting(
@@ -38,12 +82,14 @@ internal sealed class MeetingLine(TableRecord line, TableReading reading, HubCal
                 null,
                 type,
                 topic,
-                at.Ms(),
-                minutes,
+                calendar.At(day, start ?? UsualStart).Ms(),
+                minutes ?? UsualMinutes,
                 Present: null,
                 line.Text(MeetingColumns.Place),
                 [.. titles.DefaultIfEmpty(topic).Select(static it => new AgendaItem(it))],
-                Fields: Array.FindAll(fields, static it => it.Text.Length > 0)
+                Decisions: MeetingCells.Titles(Raw(Decisions)),
+                Fields: Array.FindAll(fields, static it => it.Text.Length > 0 || it.Key == RecordKeys.Recorder),
+                Ledger: new PastMeetingFacts(also, NoStart: start is null, NoEnd: minutes is null)
             )
         );
     }
@@ -53,86 +99,100 @@ internal sealed class MeetingLine(TableRecord line, TableReading reading, HubCal
     private void Problem(TableField field, string kind, string zh, string en) =>
         reading.Problems.Add(new TableProblem(line.Line, kind, zh, en).In(field));
 
-    private GatheringType? ReadKind()
+    /// <summary>The line's own cell or ticks count first, then what heads it, and only then a word in its topic.</summary>
+    private GatheringType[] ReadKinds()
     {
-        string[] sources = line.Plain(Sort) is { Length: > 0 } cell
-            ? [cell]
-            : [line.Plain(Topic), line.Sheet.Name, line.Sheet.Title];
-        if (sources.Select(MeetingCells.KindsIn).FirstOrDefault(static it => it.Length > 0) is [var type])
+        var ticked = line
+            .Sheet.ColumnsOf(Ticked)
+            .Where(it => line.Plain(it) is { Length: > 0 } tick && tick != "□" && !TableText.IsNo(tick));
+        var cell = line.Plain(Sort);
+        var kinds = MeetingCells.KindsIn(
+            string.Join(
+                ' ',
+                ticked.Select(it => TableText.Squeeze(line.Sheet.HeadingAt(it))).Append(Unticked.Replace(cell, ""))
+            )
+        );
+
+        // Under 形式 a table may say 线上 or 集中学习.
+        if (
+            kinds.Length == 0
+            && (cell.Length == 0 || line.Sheet.HeadingOf(Sort).Contains("形式", StringComparison.Ordinal))
+        )
         {
-            return type;
+            kinds = KindAbove() is { } above ? [above] : KindsOfTopic();
+            if (
+                kinds is [var only]
+                && MeetingCells.IsOnlyKinds(line.Plain(Topic))
+                && MeetingCells.KindsIn(line.Plain(Topic)) is var named
+            )
+            {
+                kinds = named;
+                if (!named.Contains(only))
+                {
+                    reading.Doubt(
+                        line,
+                        new DoubtCause(
+                            "kind",
+                            "这一行写的类型与标题不同；勾选后按这一行录入",
+                            "the line names another kind than the title; if ticked, the line's counts"
+                        )
+                    );
+                }
+            }
         }
 
-        var words = string.Join('、', MeetingCells.KindWords);
-        Problem(Sort, "kind", $"类型请写其中一种：{words}", $"the kind is exactly one of {words}");
-        return null;
+        if (kinds.Length == 0)
+        {
+            var words = string.Join('、', MeetingCells.KindWords);
+            Problem(Sort, "kind", $"请写明会议类型：{words}", $"say which kind it was: {words}");
+        }
+
+        return kinds;
     }
 
-    private (DateTimeOffset At, int Minutes)? ReadTime()
+    private GatheringType? KindAbove()
     {
-        var before = reading.Problems.Count;
-        if (line.Date(Day, reading.Problems) is not { IsDay: true } day)
-        {
-            if (reading.Problems.Count == before)
-            {
-                Problem(Day, "day", "日期要写到哪一天", "the date has to name a day");
-            }
-
-            return null;
-        }
-
-        var times = MeetingCells.Times(line.Plain(Start) is { Length: > 0 } start ? start : line.Plain(Day));
-        if (times.Length == 0 && line.Plain(Start).Length > 0)
-        {
-            Problem(Start, "start", "开始时间请写成 14:00 或 14:00-15:30", "write the start like 14:00 or 14:00-15:30");
-            return null;
-        }
-
-        // A spreadsheet shows a plain date as midnight.
-        var isTimed = times is [var first, ..] && first != TimeOnly.MinValue;
-        if (!isTimed)
-        {
-            reading.Note(
-                "start",
-                "{n} 次会议没有写几点开始，按 9:00 录入",
-                "Meetings without a time begin at 9:00: {n}"
-            );
-        }
-
-        return ReadLength(times) is { } minutes
-            ? (calendar.At(day.First, isTimed ? times[0] : UsualStart), minutes)
+        var sheet = line.Sheet;
+        var section = sheet.Sections.FindLast(static it => !MeetingScope.IsPeriod(it));
+        var captions = section is null ? sheet.Captions : [section, sheet.Name, sheet.Title];
+        return
+            captions
+                .Select(static it => MeetingCells.KindsIn(NoKind.Replace(TableText.Squeeze(it), "")))
+                .FirstOrDefault(static it => it.Length > 0)
+                is [var only]
+            ? only
             : null;
     }
 
-    private int? ReadLength(TimeOnly[] times)
+    private GatheringType[] KindsOfTopic()
     {
-        if (line.Plain(Length) is { Length: > 0 } cell)
-        {
-            var minutes = MeetingCells.Minutes(cell, line.Sheet.HeadingOf(Length));
-            if (minutes is null)
-            {
-                Problem(Length, "length", "时长请写成 90 或 1.5小时", "write the length like 90 or 1.5h");
-            }
-
-            return minutes;
-        }
-
-        if (times is [var from, var to])
-        {
-            return (int)(to - from).TotalMinutes;
-        }
-
-        reading.Note(
-            "length",
-            "{n} 次会议没有写时长，按 60 分钟录入",
-            "Meetings without a length take 60 minutes: {n}"
-        );
-        return UsualMinutes;
+        var topic = line.Plain(Topic);
+        return
+            AttendanceCell.Committee.IsMatch(line.Plain(Present))
+            && !MeetingCells.KindsIn(topic).Any(static it => it.IsCommittee())
+            ? [GatheringType.BranchCommittee]
+            : MeetingCells.KindsIn(
+                MeetingCells.OnlyPlans(topic)
+                    ? topic.Split(':', '(', ' ').FirstOrDefault(MeetingCells.IsOnlyKinds, "")
+                    : topic
+            );
     }
 
     private NodeRow? Host(GatheringType type, NodeRow place, IReadOnlyList<NodeRow> groups)
     {
-        var cell = line.Plain(Group);
+        var cell = line.Plain(MeetingColumns.Group);
+        if (place.Kind == NodeKind.Group && cell.Length > 0 && Core(cell) != Core(place.Name))
+        {
+            reading.Doubt(
+                line,
+                new DoubtCause(
+                    "other-branch",
+                    $"这是“{cell}”的会议，不是{place.Name}的",
+                    $"this is a meeting of {cell}, not of {place.Name}"
+                )
+            );
+        }
+
         if (place.Kind == NodeKind.Group || (cell.Length == 0 && type != GatheringType.GroupMeeting))
         {
             return place;
@@ -143,7 +203,11 @@ internal sealed class MeetingLine(TableRecord line, TableReading reading, HubCal
             .. groups.Where(it =>
                 cell.Length > 0
                     ? Core(it.Name) == Core(cell)
-                    : groups.Count == 1 || line.Text(Topic).Contains(it.Name, StringComparison.Ordinal)
+                    : groups.Count == 1
+                        || $"{line.Text(Topic)} {line.Text(Sort)} {line.Sheet.Name} {line.Sheet.Sections.LastOrDefault(line.Sheet.Title)}".Contains(
+                            it.Name,
+                            StringComparison.Ordinal
+                        )
             ),
         ];
         if (named is [var group])
@@ -153,7 +217,7 @@ internal sealed class MeetingLine(TableRecord line, TableReading reading, HubCal
 
         var names = string.Join('、', groups.Select(static it => it.Name));
         Problem(
-            Group,
+            MeetingColumns.Group,
             "group",
             groups.Count == 0 ? "这个组织还没有党小组" : $"请在“党小组”一列写明是哪个小组：{names}",
             groups.Count == 0 ? "this organisation has no groups" : $"say in the column 党小组 which group met: {names}"
@@ -163,4 +227,14 @@ internal sealed class MeetingLine(TableRecord line, TableReading reading, HubCal
         static string Core(string name) =>
             TableText.Digits(TableText.Squeeze(name).TrimStart('第').TrimEnd('党', '小', '组'));
     }
+
+    /// <summary>The other boxes of ☑党员大会 □支委会.</summary>
+    private static Regex Unticked =>
+        field ??= Regexes.Compile("(?<=^[□☐☑☒■√✓].*|^)[□☐][^□☐☑☒■√✓]*|(?<!^[□☐☑☒■√✓].*)[^□☐☑☒■√✓]+[□☐]");
+
+    /// <summary>The formal name of a branch, and a title that covers all kinds.</summary>
+    private static Regex NoKind =>
+        field ??= Regexes.Compile(
+            "(中共|中国共产党|(单位|名称).{0,4}:).*?委员会|支部委员会(?=.*三会一课)|三会一课.?[及和与暨、+含].*|.*[及和与暨、+].?三会一课|(?<=三会一课.*)主题党日"
+        );
 }

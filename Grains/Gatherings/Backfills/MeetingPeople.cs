@@ -21,65 +21,36 @@ internal sealed class MeetingPeople(TableReading reading)
 
     public IEnumerable<NameQuestion> Questions => _questions.Values;
 
-    /// <summary>Without a list of those who came, everybody did who is not named as excused or absent.</summary>
-    public (string[] Present, string[] Excused) Read(TableRecord line, IReadOnlyList<RosterLine> roster)
+    /// <summary>The members whom one cell names, among those who were expected.</summary>
+    public IEnumerable<string> Named(
+        TableRecord line,
+        TableField field,
+        IEnumerable<string> names,
+        IReadOnlyList<RosterLine> roster
+    )
     {
-        var (excused, absent) = (
-            Named(line, MeetingColumns.Excused, roster),
-            Named(line, MeetingColumns.Absent, roster)
-        );
-        string[] away = [.. excused, .. absent];
-        var cell = line.Plain(MeetingColumns.Present);
-        if (cell.Length == 0 && !line.Sheet.Has(MeetingColumns.Excused) && !line.Sheet.Has(MeetingColumns.Absent))
-        {
-            reading.Problems.Add(TableProblem.Blank(line.Line, MeetingColumns.Present));
-        }
-
-        if (cell.Length == 0)
-        {
-            reading.Note(
-                "everybody",
-                "{n} 次会议没有写出席的人，请假和缺席以外的人都记为实到",
-                "Meetings that don't say who came count everybody but the excused and the absent: {n}"
-            );
-        }
-
-        if (cell.Length == 0 || MeetingCells.IsEverybody(cell))
-        {
-            return ([.. roster.Where(static it => it.Expected).Select(static it => it.Member).Except(away)], excused);
-        }
-
-        var present = Named(line, MeetingColumns.Present, roster);
-        if (present.Intersect(away).Any())
-        {
-            reading.Problems.Add(
-                new TableProblem(
-                    line.Line,
-                    "present-and-away",
-                    "有人既写在出席里，又写在请假或缺席里",
-                    "somebody is listed as present and also as excused or absent"
-                ).In(MeetingColumns.Present)
-            );
-        }
-
-        return (present, excused);
-    }
-
-    private string[] Named(TableRecord line, TableField field, IReadOnlyList<RosterLine> roster)
-    {
-        var byName = roster.ToLookup(static it => TableText.Squeeze(it.Name));
-        // Spaces align a name of two characters, or stand between names.
-        var names = MeetingCells
-            .Names(line.Row[line.Sheet.ColumnOf(field)])
-            .SelectMany(part => byName.Contains(TableText.Squeeze(part)) ? [TableText.Squeeze(part)] : part.Split(' '));
+        var byName = roster.ToLookup(static it => TableNames.Bare(it.Name));
         var found = new List<RosterLine>();
-        foreach (var (name, times) in names.CountBy(static it => it))
+        foreach (var written in names.GroupBy(TableNames.Bare))
         {
-            RosterLine[] same = [.. byName[name]];
-            found.AddRange(same.Length > 0 && same.Length <= times ? same : Ask(line, field, name, same, roster));
+            RosterLine[] same = [.. byName[written.Key]];
+            if (same.Length > 1 && same.Length == written.Count())
+            {
+                found.AddRange(same);
+                continue;
+            }
+
+            foreach (var name in written.Distinct())
+            {
+                found.AddRange(
+                    Array.FindAll(same, it => TableNames.Key(it.Name) == name) is [_] exact
+                        ? exact
+                        : Ask(line, field, name, same, roster)
+                );
+            }
         }
 
-        return [.. found.Where(static it => it.Expected).Select(static it => it.Member).Distinct()];
+        return found.Where(static it => it.Expected).Select(static it => it.Member).Distinct();
     }
 
     private RosterLine[] Ask(
@@ -91,7 +62,12 @@ internal sealed class MeetingPeople(TableReading reading)
     )
     {
         var isUnknown = namesakes.Length == 0;
-        var key = isUnknown ? $"who/{name}" : $"who/{line.Sheet.Name}/{line.Line}/{field.Id}/{name}";
+
+        // 张伟2 is the same person all through the table.
+        var key =
+            isUnknown || TableNames.IsMarked(name)
+                ? $"who/{name}"
+                : $"who/{line.Sheet.Name}/{line.Line}/{field.Id}/{name}";
         RosterLine[] offered = isUnknown ? [.. roster.Where(static it => it.Expected)] : namesakes;
         var earlier = _questions.GetValueOrDefault(key)?.Choices ?? [];
         _questions[key] = new NameQuestion(

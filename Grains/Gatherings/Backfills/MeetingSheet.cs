@@ -40,7 +40,15 @@ public sealed class MeetingSheet(
         bool write
     )
     {
-        var (_, read) = await Read(by, place, new TableReading(file, MeetingColumns.Kind, choices), clock.Now());
+        var names = new TableNames(
+            await database.Query<string>(
+                $"""
+select distinct m.name from node n join membership s on s.node = n.id join member m on m.id = s.member
+where n.id = {place.Id} or n.parent = {place.Id}
+"""
+            )
+        );
+        var (_, read) = await Read(by, place, new TableReading(file, MeetingColumns.Kind, choices, names), clock.Now());
         if (!write)
         {
             return (null, read);
@@ -48,7 +56,12 @@ public sealed class MeetingSheet(
 
         var (refusal, batch) = await commands.RunFor(by.Member, request, $"import meetings {place.Id}", async now =>
         {
-            var (meetings, found) = await Read(by, place, new TableReading(file, MeetingColumns.Kind, choices), now);
+            var (meetings, found) = await Read(
+                by,
+                place,
+                new TableReading(file, MeetingColumns.Kind, choices, names),
+                now
+            );
             if (found.Preview.Problems is [var first, ..])
             {
                 var line = first.Places.FirstOrDefault()?.Line ?? 1;
@@ -70,9 +83,14 @@ public sealed class MeetingSheet(
         var groups = await Groups(place);
         var known = await Known([place.Id, .. groups.Select(static it => it.Id)], now);
         var (people, meetings, skipped) = (new MeetingPeople(reading), new List<PastMeeting>(), 0);
-        foreach (var line in reading.Records())
+        var scope = await Scope(place, reading);
+        foreach (var line in reading.WithDoubtful())
         {
-            if (new MeetingLine(line, reading, calendar).Read(place, groups) is not { } meeting)
+            if (
+                !scope.Takes(line)
+                || new MeetingLine(line, reading, calendar).Read(place, groups) is not { } meeting
+                || line.IsHeld
+            )
             {
                 continue;
             }
@@ -118,7 +136,7 @@ public sealed class MeetingSheet(
         );
     }
 
-    /// <summary>Null if the line has a problem.</summary>
+    /// <summary>Null if the line has a problem, or waits for a tick.</summary>
     private async Task<PastMeeting?> WithPeople(
         Actor by,
         PastMeeting meeting,
@@ -133,13 +151,22 @@ public sealed class MeetingSheet(
         if (refusal is null)
         {
             var (before, roster) = (reading.Problems.Count, await entries.Roster(by, host, entry));
-            var (present, excused) = people.Read(line, roster);
-            if (reading.Problems.Count > before)
+            var committee =
+                !entry.Type.IsCommittee()
+                && AttendanceCell.Committee.IsMatch(
+                    line.Plain(MeetingColumns.Present) + line.Plain(MeetingColumns.Came)
+                )
+                    ? await entries.Roster(by, host, entry with { Type = GatheringType.BranchCommittee })
+                    : null;
+            entry = new MeetingAttendance(line, reading, people, roster).Read(
+                entry,
+                committee?.Where(static it => it.Expected).Select(static it => it.Member)
+            );
+            if (reading.Problems.Count > before || line.IsHeld)
             {
                 return null;
             }
 
-            entry = entry with { Present = present, Excused = excused };
             refusal = LateEntries.AskPeople(entry, roster);
         }
 
@@ -152,6 +179,18 @@ public sealed class MeetingSheet(
         var problem = new TableProblem(line.Line, said.Rule, said.Zh, said.En);
         reading.Problems.Add(refusal == BackfillRefusals.Time ? problem.In(MeetingColumns.Day) : problem);
         return null;
+    }
+
+    private async Task<MeetingScope> Scope(NodeRow place, TableReading reading)
+    {
+        var branch = (await organisation.Node(BackfillEntries.BranchOf(place), default))!;
+        return new MeetingScope(
+            reading,
+            branch.Name,
+            await database.Query<string>(
+                $"select name from node where parent = {branch.Parent ?? ""} and id <> {branch.Id}"
+            )
+        );
     }
 
     private async Task<List<NodeRow>> Groups(NodeRow place)

@@ -97,6 +97,10 @@ public sealed record MinutesRecord(
     /// <summary>The wording that was signed. Without it, that is the meeting's own agenda, gists and place.</summary>
     [Id(5)]
     public RecordField[]? Fields { get; init; }
+
+    /// <summary>True where its counts come from a 台账 that does not name everybody.</summary>
+    [Id(6)]
+    public bool? CountsOnly { get; init; }
 }
 
 /// <summary>A message that the signer picked.</summary>

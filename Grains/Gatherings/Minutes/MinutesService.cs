@@ -124,7 +124,11 @@ public sealed class MinutesService(
 
     /// <summary>What a signature would fix now.</summary>
     public async Task<MinutesRecord> Current(GatheringSummary meeting) =>
-        new(meeting.Counts(), await roll.Of(meeting), []) { SaysNotActivated = true };
+        new(meeting.Counts(), await roll.Of(meeting), [])
+        {
+            SaysNotActivated = true,
+            CountsOnly = meeting.IsCounted ? true : null,
+        };
 
     /// <summary>
     /// The record of a version that was signed without one: its own figures, and the names as they stood before any correction. Such

@@ -119,6 +119,7 @@ public sealed class OwnMarks(HubDatabase database, GatheringQueries gatherings, 
         Sql own = $"gathering = {gathering} and member = {member}";
         var changes = Strike($"attendance_mark", $"case when inside = 1 then 'In' else 'Out' end")
             .Then(Strike($"catch_up", $"'CaughtUp'"))
+            .Then(meeting.IsCounted ? HeadCount.Mark(gathering, member) : new Changes())
             .Write(await Points(gathering, member, wanted, now));
         return wanted switch
         {

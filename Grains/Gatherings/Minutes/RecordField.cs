@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 
 /// <summary>One editable piece of a meeting's record.</summary>
 /// <param name="Key">
-/// <c>place</c>, <c>recorder</c>, <c>chair</c>, <c>remarks</c>, <c>title/ITEM</c>, <c>text/ITEM</c>,
+/// <c>place</c>, <c>recorder</c>, <c>chair</c>, <c>lecturer</c>, <c>remarks</c>, <c>title/ITEM</c>, <c>text/ITEM</c>,
 /// <c>speaker/ITEM/ID</c>, <c>speech/ITEM/ID</c>, <c>photo/MEDIA</c> or <c>mark/MEMBER</c>. ITEM is a number of the
 /// agenda, or <c>a-</c> and any id for an item that was added.
 /// </param>
@@ -19,6 +19,7 @@ internal static partial class RecordKeys
     public const string Place = "place";
     public const string Recorder = "recorder";
     public const string Chair = "chair";
+    public const string Lecturer = "lecturer";
     public const string Remarks = "remarks";
     public const string Title = "title/";
     public const string Text = "text/";
@@ -49,7 +50,7 @@ internal static partial class RecordKeys
         var ofItem = OfItem().Match(field.Key);
         var isKnown =
             field.Key is Place or Recorder or Remarks
-            || (field.Key == Chair && isLate)
+            || (field.Key is Chair or Lecturer && isLate)
             || (ofItem.Success && (!int.TryParse(ofItem.Groups["item"].ValueSpan, null, out var nth) || nth <= agenda));
         return !isKnown ? RecordRefusals.Field
             : PlainText.CodePoints(field.Text) > (IsProse(field.Key) ? AgendaItem.GistCodePoints : NameCodePoints)

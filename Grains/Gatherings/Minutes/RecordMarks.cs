@@ -4,7 +4,7 @@ using Storage;
 namespace Grains.Gatherings;
 
 /// <summary>A member's line in the record. Its field is <c>mark/MEMBER</c>.</summary>
-/// <param name="Mark">The field's text: <c>Present</c>, <c>Late</c>, <c>LeftEarly</c>, <c>LateAndLeftEarly</c>, <c>Excused</c> or <c>Absent</c>.</param>
+/// <param name="Mark">The field's text: <c>Present</c>, <c>Late</c>, <c>LeftEarly</c>, <c>LateAndLeftEarly</c>, <c>Excused</c> or <c>Absent</c>. Empty where only counts were written down.</param>
 public sealed record RecordLine(string Member, string Name, string Mark)
 {
     public NamesakeHint? Namesake { get; init; }
@@ -41,6 +41,11 @@ public sealed class RecordMarks(
     public async Task<RecordLine[]> Lines(GatheringSummary meeting, string? only = null)
     {
         var typed = new RecordText([.. await records.Typed(meeting.Charter.Id)]);
+        var unmarked = meeting.IsCounted
+            ? await database.Query<(string Member, string Name)>(
+                $"select member, name from roster_line where gathering = {meeting.Charter.Id} and unmarked = 1 order by name, member"
+            )
+            : [];
         return
         [
             .. (await roll.Of(meeting, only))
@@ -50,6 +55,9 @@ public sealed class RecordMarks(
                     it.Name,
                     typed[RecordKeys.Mark + it.Member] is { Length: > 0 } waiting ? waiting : $"{OwnMarks.Of(it)}"
                 )),
+            .. unmarked
+                .Where(it => only is null || it.Member == only)
+                .Select(it => new RecordLine(it.Member, it.Name, typed[RecordKeys.Mark + it.Member])),
         ];
     }
 

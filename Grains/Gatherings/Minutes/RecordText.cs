@@ -18,6 +18,8 @@ public sealed class RecordText(RecordField[] fields)
 
     public string? Chair => _texts.GetValueOrDefault(RecordKeys.Chair);
 
+    public string Lecturer => this[RecordKeys.Lecturer];
+
     public string Remarks => this[RecordKeys.Remarks];
 
     /// <summary>Ids of the media.</summary>

@@ -64,7 +64,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
                         and m.kind = 'Message') as messages
             from (select *, row_number() over (order by member) as place from roster_line where gathering = {id}) r
             left join excuse e on e.gathering = r.gathering and e.member = r.member
-            where r.place > {after}
+            where r.place > {after} and r.unmarked = 0
                 and ({wanted} = '' or (r.expected = 1 and {wanted} =
                     case when exists (select 1 from attendance_mark a
                             where a.gathering = r.gathering and a.member = r.member and a.inside = 1) then 'Present'
@@ -147,7 +147,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
             from roster_line r
             join gathering g on g.id = r.gathering
             left join excuse e on e.gathering = g.id and e.member = r.member
-            where r.member = {member} and g.trial = 0 and g.voided = 0
+            where r.member = {member} and r.unmarked = 0 and g.trial = 0 and g.voided = 0
             order by g.opens_at desc, g.id limit {Paging.Most}
             """,
             cancellation

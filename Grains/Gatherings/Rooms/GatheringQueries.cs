@@ -22,6 +22,9 @@ public sealed record GatheringSummary(
     /// <summary>How many have asked for leave from a gathering that is planned, and so has no roster yet.</summary>
     public int ExcusedAhead { get; init; }
 
+    /// <summary>Its figures come from a 台账 that does not name everybody.</summary>
+    public bool IsCounted { get; init; }
+
     /// <summary>The figures of a gathering in which nobody is now.</summary>
     public Counts Counts(int eligible = 0) => new(Expected, Present, Excused, 0, eligible, 0);
 }
@@ -208,8 +211,9 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                                 select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member
                                     and a.inside = 1)) as excused,
                         case when g.state = 'Planned' then (select count(*) from excuse e where e.gathering = g.id)
-                            else 0 end as excused_ahead
-                    from gathering g where {which}
+                            else 0 end as excused_ahead,
+                        late.counted_expected, late.counted_present, late.counted_excused
+                    from gathering g left join late_entry late on late.gathering = g.id where {which}
                     """,
                     cancellation
                 )
@@ -218,12 +222,13 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                 row.Terms,
                 row.Epoch,
                 row.Head,
-                row.Expected,
-                row.Present,
-                row.Excused
+                row.Figures.Expected,
+                row.Figures.Present,
+                row.Figures.Excused
             )
             {
                 ExcusedAhead = row.ExcusedAhead,
+                IsCounted = row.CountedExpected is not null,
             }),
         ];
 
@@ -280,5 +285,16 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         public int Present { get; set; }
         public int Excused { get; set; }
         public int ExcusedAhead { get; set; }
+
+        public int? CountedExpected { get; set; }
+
+        public int? CountedPresent { get; set; }
+
+        public int? CountedExcused { get; set; }
+
+        public HeadCount Figures =>
+            field ??= CountedExpected is { } all
+                ? new HeadCount(all, CountedPresent ?? 0, CountedExcused ?? 0).With(new(Expected, Present, Excused))
+                : new(Expected, Present, Excused);
     }
 }

@@ -10,6 +10,7 @@ namespace Grains.Gatherings;
 /// <param name="Excused">The absentees who had asked for leave.</param>
 /// <param name="Decisions">What was decided without a vote.</param>
 /// <param name="Fields">Further fields of its record, such as the text of an item.</param>
+/// <param name="Ledger">Only for 补录.</param>
 public sealed record EnterLate(
     string? RequestId,
     [property: JsonRequired] GatheringType Type,
@@ -21,7 +22,8 @@ public sealed record EnterLate(
     AgendaItem[]? Agenda = null,
     string[]? Excused = null,
     string[]? Decisions = null,
-    RecordField[]? Fields = null
+    RecordField[]? Fields = null,
+    PastMeetingFacts? Ledger = null
 );
 
 /// <summary>
@@ -69,11 +71,14 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
     {
         string[] present = [.. (asked.Present ?? []).Distinct()];
         string[] expected = [.. roster.Where(static line => line.Expected).Select(static line => line.Member)];
-        return
-            present.Length < Math.Max(1, asked.Type.NeededToBegin(expected.Length))
+        string[] away = [.. (asked.Excused ?? []).Union(asked.Ledger?.Absent ?? [])];
+        var counted = asked.Ledger?.Counted;
+        return counted?.Admits(present.Length, away.Length) == false ? BackfillRefusals.Counts
+            : (counted?.Present ?? present.Length)
+                < Math.Max(1, asked.Type.NeededToBegin(counted?.Expected ?? expected.Length))
             || present.Except(expected).Any()
-            || (asked.Excused ?? []).Except(expected.Except(present)).Any()
-            ? VoteRefusals.LatePeople
+            || away.Except(expected.Except(present)).Any()
+                ? VoteRefusals.LatePeople
             : null;
     }
 
@@ -84,6 +89,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
     internal async Task<Refusal?> Ask(Actor by, NodeRow place, EnterLate asked, bool isBackfill, DateTimeOffset now) =>
         await summoning.Ask(AsOfficer(by, place), place, asked.Type)
         ?? Check(asked)
+        ?? (asked.Ledger is null || isBackfill ? null : BackfillRefusals.Ledger)
         ?? AskTime(asked, isBackfill, now)
         ?? AskFields(asked);
 
@@ -143,7 +149,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             roles = roles with { Chair = chair, Recorder = NamedPerson.Of(by) };
         }
 
-        string[] present = [.. asked.Present!.Distinct()];
+        string[] present = [.. (asked.Present ?? []).Distinct()];
         var room = Closed(charter, asked, roles, roster, present);
         Excuse[] excuses =
         [
@@ -154,7 +160,8 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         IRoomFact[] facts = isBackfill ? [.. excuses] : [.. excuses, new NotJoined()];
         var changes = new Changes()
             .Must($"update node set name = name where id = {place.Id} and not exists ({twin})")
-            .Then(Store(room, roster, present, facts))
+            .Then(Store(room, roster, present, facts, asked.Ledger?.Counted))
+            .Then(StoreLedger(id, asked, roster))
             .Then(Tell(isBackfill ? [] : present.Where(it => it != by.Member), charter))
             .Audit(VoteActions.EnterLate, id);
         return FieldsOf(asked)
@@ -282,9 +289,27 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         return room;
     }
 
-    private static Changes Store(Room room, IReadOnlyList<RosterLine> roster, string[] present, IRoomFact[] further)
+    private static Changes Store(
+        Room room,
+        IReadOnlyList<RosterLine> roster,
+        string[] present,
+        IRoomFact[] further,
+        HeadCount? counted
+    )
     {
-        IRoomFact[] facts = [room.Terms, .. further, MinutesDraft.Write(room), new GatheringTouched()];
+        var draft = MinutesDraft.Write(room);
+        if (counted is var (expected, came, excused))
+        {
+            draft = draft with
+            {
+                Body = draft.Body with
+                {
+                    Counts = draft.Body.Counts with { Expected = expected, Present = came, Excused = excused },
+                },
+            };
+        }
+
+        IRoomFact[] facts = [room.Terms, .. further, draft, new GatheringTouched()];
         var changes = new Changes()
             .Must(GatheringStore.Insert(room.Charter, room.Terms, room.Log.Epoch))
             .Must($"update gathering set frozen = 1, head = {room.Log.Head} where id = {room.Id}")
@@ -310,5 +335,38 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         }
 
         return changes;
+    }
+
+    private static Changes StoreLedger(string id, EnterLate asked, IReadOnlyList<RosterLine> roster)
+    {
+        if (asked.Ledger is not { Counted: var counted } ledger)
+        {
+            return new Changes();
+        }
+
+        var also = string.Join(' ', (ledger.Also ?? []).Distinct());
+        string[] named = [.. asked.Present ?? [], .. asked.Excused ?? [], .. ledger.Absent ?? []];
+        var changes = new Changes().Must(
+            $"update late_entry set also_kinds = {also}, no_start = {ledger.NoStart}, no_end = {ledger.NoEnd} where gathering = {id}"
+        );
+        if (counted is null)
+        {
+            return changes;
+        }
+
+        foreach (var member in roster.Where(static it => it.Expected).Select(static it => it.Member).Except(named))
+        {
+            changes.Must(
+                $"update roster_line set expected = 0, unmarked = 1 where gathering = {id} and member = {member}"
+            );
+        }
+
+        return changes.Must(
+            $"""
+            update late_entry
+            set counted_expected = {counted.Expected}, counted_present = {counted.Present}, counted_excused = {counted.Excused}
+            where gathering = {id}
+            """
+        );
     }
 }

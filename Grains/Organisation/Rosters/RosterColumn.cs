@@ -50,6 +50,7 @@ public static class RosterColumn
     {
         Unless = SomebodyElse,
         Fits = static cell => RosterPath.Split(cell)[^1].Kind is not null,
+        Resembles = static cell => cell.Length > 3 && cell.EndsWith("支部", StringComparison.Ordinal),
     };
 
     public static readonly TableField Above = new(
@@ -137,6 +138,7 @@ public static class RosterColumn
     )
     {
         Repeats = true,
+        IsRemark = true,
     };
 
     /// <summary>A date or a tick below a step on the way to membership: 确定积极分子时间, 是否转正.</summary>
@@ -205,6 +207,16 @@ public static class RosterColumn
     )
     {
         Unless = SomebodyElse,
+        Resembles = static cell =>
+            cell
+                is "书记"
+                    or "副书记"
+                    or "支部书记"
+                    or "党支部书记"
+                    or "支部副书记"
+                    or "组织委员"
+                    or "宣传委员"
+                    or "纪检委员",
     };
 
     public static readonly TableField StaffNumber = new(
@@ -318,5 +330,9 @@ public static class RosterColumn
     {
         Aside = FormerMembers.Captions,
         Samples = ["填写示例", "样表"],
+        Signs = new(
+            states: "^已?(离职|辞职|调离|调走|转走|离开|退出|注销|不在本支部)$",
+            harmless: $"^原|曾|转入|转出|来源|入党时|上级|账[号户]|{string.Join('|', SomebodyElse)}"
+        ),
     };
 }

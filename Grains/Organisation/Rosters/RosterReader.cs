@@ -90,6 +90,23 @@ internal sealed class RosterReader
             return;
         }
 
+        if (
+            TableNames.IsMarked(line.Name)
+            && !_matches.Namesakes(line).Any()
+            && _matches.Namesakes(line with { Name = TableNames.Bare(line.Name) }).Any(MayUpdate)
+            && _reading.Doubt(
+                row,
+                new DoubtCause(
+                    "namesake-digit",
+                    "名册上已有不带数字的同名党员；如果是同一个人，请去掉数字",
+                    "the roster has this name without the digit; if it is the same person, remove the digit"
+                )
+            )
+        )
+        {
+            return;
+        }
+
         line = grouped is null ? line : line with { IsGroupApart = true };
         if (_twins is null)
         {

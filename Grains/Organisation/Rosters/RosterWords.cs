@@ -201,6 +201,11 @@ public static class RosterWords
             return word;
         }
 
+        if (TableNames.IsMarked(word))
+        {
+            return ToName(TableNames.Bare(word)) is null ? null : TableNames.Key(word);
+        }
+
         var name = word.Any(static c => c is >= '\u3400' and <= '\u9FFF')
             ? string.Concat(
                 word.Where(static c => !char.IsWhiteSpace(c)).Select(static c => "・•．.‧∙⋅･●▪".Contains(c) ? '·' : c)

@@ -69,7 +69,10 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
         "seats",
         "(座位|坐席|座席|席位)(数|数量|个数)?|seats",
         "(最多|最大)?可?容纳(人数|量)?|容量|capacity"
-    );
+    )
+    {
+        AddsUp = true,
+    };
     private static readonly TableField Sort = new(
         "kind",
         "类型",
@@ -93,7 +96,13 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
     private static readonly TableKind Kind = new(
         1_000,
         new TableShape([Name], [Address, Longitude, Latitude, Both, Sort, Phone, Seats, Hours])
-    );
+    )
+    {
+        Signs = new(
+            states: "^已?(关闭|关停|拆除|撤并|搬迁|暂停|停止|筹建|在建|拟建|建设中|装修中|[不未]开放|未启用)",
+            captions: "已关闭|拟建|筹建"
+        ),
+    };
 
     /// <summary>What can be refused before the file is read.</summary>
     public static Refusal? Ask(Actor by, string node, CoordinateSystem? system) =>

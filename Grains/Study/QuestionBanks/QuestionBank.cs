@@ -51,11 +51,13 @@ internal static class QuestionColumn
         "option",
         "选项",
         "option",
-        "(选项|备选项|备选答案|可选项|答案|options?)[A-J1-9一二三四五六七八][.、]?|[A-J](选项|项|答案|[.、])?"
+        "(选项|备选项|备选答案|可选项|答案|options?)[A-J1-9一二三四五六七八][.、]?|[A-J](选项|项目?|答案|[.、])?"
             + "|(试题|题目|答案)?(选项|备选项|备选答案|可选项|options?)(内容)?"
     )
     {
         Repeats = true,
+        Recognises = static (heading, cells) =>
+            cells.Count > 0 && heading.Where(char.IsAsciiLetter).ToList() is [>= 'A' and <= 'J'],
     };
 
     public static readonly TableField Why = new(
@@ -66,5 +68,11 @@ internal static class QuestionColumn
         "(答案|试题|题目)?(说明|依据|出处)"
     );
 
-    public static readonly TableKind Kind = new(5_000, new TableShape([Text, Answer], [Option, Type, Why]));
+    public static readonly TableKind Kind = new(5_000, new TableShape([Text, Answer], [Option, Type, Why]))
+    {
+        Signs = new(
+            states: "答案(有误|错误|应[为是]|改为|待)|^已?(过期|过时|禁用|下架)|^待审核|^[A-F]{1,6}$",
+            harmless: "难|级|[类卷]别?$"
+        ),
+    };
 }

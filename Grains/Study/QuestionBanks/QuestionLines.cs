@@ -19,22 +19,28 @@ internal sealed class QuestionLines(TableReading reading)
     {
         var (text, options) = TextAndOptions(row);
         var (type, answer) = (row.Plain(QuestionColumn.Type), TableText.Squeeze(row.Text(QuestionColumn.Answer)));
+        var lead = Lead.Match(text);
+        (text, type) = (
+            text[lead.Length..],
+            type.Length > 0 ? type : lead.Value + row.Sheet.Sections.LastOrDefault(row.Sheet.Name)
+        );
         if (options.All(static it => it.Length == 0))
         {
             options = Verdict(answer) is not null || type.Contains("判断", StringComparison.Ordinal) ? TrueOrFalse : [];
         }
 
-        var right = RightOption(answer, options);
+        int[] right = RightOption(answer, options) is { } one ? [one] : RightOptions(answer, options);
         string[] offered = [.. options.Where(static it => it.Length > 0)];
         var problem =
             text.Length == 0 ? TableProblem.Blank(row.Line, QuestionColumn.Text)
-            : (right is null && SeveralLetters.IsMatch(answer)) || (Multiple.IsMatch(type) && right is null)
+            : right.Length > 1 && OneAnswer.IsMatch(type) && !Multiple.IsMatch(type)
                 ? QuestionProblem.SeveralAnswers(row.Line)
-            : offered.Length == 0 || Written.IsMatch(type) ? QuestionProblem.NoOptions(row.Line)
+            : offered.Length == 0 || Written.IsMatch(row.Plain(QuestionColumn.Type))
+                ? QuestionProblem.NoOptions(row.Line)
             : answer.Length == 0 ? TableProblem.Blank(row.Line, QuestionColumn.Answer)
             : offered.Length is < 2 or > QuizRules.OptionsMost || offered.Distinct().Count() < offered.Length
                 ? QuestionProblem.Options(row.Line)
-            : right is null ? QuestionProblem.Answer(row.Line)
+            : right.Length == 0 ? QuestionProblem.Answer(row.Line)
             : IsTooLong(text) ? QuestionProblem.TooLong(row.Line, QuestionColumn.Text)
             : offered.Any(IsTooLong) ? QuestionProblem.TooLong(row.Line, QuestionColumn.Option)
             : IsTooLong(row.Text(QuestionColumn.Why)) ? QuestionProblem.TooLong(row.Line, QuestionColumn.Why)
@@ -45,8 +51,54 @@ internal sealed class QuestionLines(TableReading reading)
             return null;
         }
 
-        var rightText = options[right!.Value];
-        return new QuizQuestion(Ids.New("q-"), text, offered, Array.IndexOf(offered, rightText), Why(row, rightText));
+        if (BesideOptions(row) is { } cause && reading.Doubt(row, cause))
+        {
+            return null;
+        }
+
+        var places = Array.ConvertAll(right, it => Array.IndexOf(offered, options[it]));
+        return new QuizQuestion(
+            Ids.New("q-"),
+            text,
+            offered,
+            places[0],
+            Why(row, string.Join('、', right.Select(it => options[it])))
+        )
+        {
+            RightOnes = right.Length > 1 || (Multiple.IsMatch(type) && !OneAnswer.IsMatch(type)) ? places : null,
+        };
+    }
+
+    /// <summary>A column that is not read, between the question and its answer and beside the options, may be one of them.</summary>
+    private DoubtCause? BesideOptions(TableRecord row) =>
+        _optionColumns[row.Sheet] is { Length: > 1 } options
+            ? (
+                from it in row.Sheet.OtherColumns()
+                where
+                    !options.Contains(it.Column)
+                    && it.Column > row.Sheet.ColumnOf(QuestionColumn.Text)
+                    && it.Column >= options.Min() - 1
+                    && it.Column <= options.Max() + 1
+                    && (it.Heading != "备注" || it.Column < row.Sheet.ColumnOf(QuestionColumn.Answer))
+                    && row.Plain(it.Column).Length > 0
+                    && !NoOption.IsMatch(it.Heading)
+                select new DoubtCause(
+                    "column-unread",
+                    $"“{it.Heading}”一列没有读取，它可能也是选项",
+                    $"the column {it.Heading} is not read, but may be an option too",
+                    it.Column
+                )
+            ).FirstOrDefault()
+            : null;
+
+    /// <summary>ABD, A、B、D, or the options' numbers or words; none where any of them is no option.</summary>
+    private static int[] RightOptions(string answer, string[] options)
+    {
+        var parts = SeveralLetters.IsMatch(answer)
+            ? answer.Where(char.IsAsciiLetter).Select(static it => $"{it}")
+            : answer.Split([',', '、', ';', '|'], StringSplitOptions.RemoveEmptyEntries);
+        int?[] found = [.. parts.Select(it => RightOption(it, options))];
+        return found.Any(static it => it is null) ? [] : [.. found.OfType<int>().Distinct().Order()];
     }
 
     private static bool IsTooLong(string text) => PlainText.CodePoints(text) > QuizRules.TextCodePoints;
@@ -112,7 +164,12 @@ internal sealed class QuestionLines(TableReading reading)
             }
         }
 
-        return [.. parts.Append(text[from..]).Select(static it => PlainText.Clean(it).Trim(';', '；', '|', ' '))];
+        return
+        [
+            .. parts
+                .Append(text[from..])
+                .Select(static it => PlainText.Clean(it).Trim(';', '；', '|', ',', '，', '、', ' ')),
+        ];
     }
 
     private static string[] Listed(string cell) =>
@@ -174,19 +231,21 @@ internal sealed class QuestionLines(TableReading reading)
             "{n} 道题没有解析，先写上正确答案，可以再改",
             "Questions without an explanation get their right answer as one, which you can change: {n}"
         );
-        return IsTooLong($"正确答案：{right}") ? right : $"正确答案：{right}";
+        return IsTooLong($"正确答案：{right}")
+            ? TableText.Shorten(right, QuizRules.TextCodePoints - 1)
+            : $"正确答案：{right}";
     }
 
     private static Regex LetterMark =>
         field ??= Regexes.Compile(@"(?<![A-Za-z])[(（]?(?<letter>[A-JＡ-Ｊ])\s*[.．、:：)）]\s*");
 
     private static Regex HeadingMark =>
-        field ??= Regexes.Compile("[A-J1-9一二三四五六七八](?=(选项|项|答案|[.、])?$)", RegexOptions.IgnoreCase);
+        field ??= Regexes.Compile("[A-J1-9一二三四五六七八](?=(选项|项目?|答案|[.、])?$)", RegexOptions.IgnoreCase);
 
     /// <summary>B, (B), 选项B, or B with its words, but not B、D.</summary>
     private static Regex OneLetter =>
         field ??= Regexes.Compile(
-            @"^(答案:?|选项?)?\(?(?<letter>[A-J])\)?([.、:,。]?|[.、:](?![A-J]([.、,]|$)).+)$",
+            @"^(答案:?|选项?)?\(?(?<letter>[A-J])\)?([.、:,。]?|[.、:](?![A-J]([.、,]|$)|.*[^A-Z][B-J][.、]).+)$",
             RegexOptions.IgnoreCase
         );
 
@@ -196,4 +255,14 @@ internal sealed class QuestionLines(TableReading reading)
     private static Regex Multiple => field ??= Regexes.Compile("多选|多项|不定项");
 
     private static Regex Written => field ??= Regexes.Compile("填空|简答|问答|论述|排序|连线");
+
+    private static Regex OneAnswer => field ??= Regexes.Compile("单选|单项|判断");
+
+    private static Regex NoOption => field ??= Regexes.Compile("[分难类号数级]|知识|章节|来源|标签|状态|时间|日期|人$");
+
+    /// <summary>单选题 1. and 12、【多选】 before a question, but not the 1. of 1.5.</summary>
+    private static Regex Lead =>
+        field ??= Regexes.Compile(
+            @"^(([【\[(（](单选|多选|判断|不定项)题?[】\])）]|(单选|多选|判断)题(?=[\s:：0-9])[:：]?|[0-9]{1,3}([.．、](?![0-9])|[.．、](?=[0-9]{4}年)))\s*){1,2}"
+        );
 }

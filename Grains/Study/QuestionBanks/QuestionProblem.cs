@@ -7,16 +7,16 @@ internal static class QuestionProblem
         new TableProblem(
             line,
             "multiple-choice",
-            "这是多选题，这里只有单选题和判断题。请跳过它，或改成只有一个答案",
-            "this question has several answers, and the hub has only single choice and true or false; skip it, or give it one answer"
+            "题型是单选或判断，答案却有几个。请改正题型或答案",
+            "this is single choice or true or false, but has several answers; correct its kind or its answer"
         ).In(QuestionColumn.Answer);
 
     public static TableProblem NoOptions(int line) =>
         new(
             line,
             "no-options",
-            "这是没有选项的题（填空、简答等），这里只有单选题和判断题。请跳过它，或指定哪些列是选项",
-            "this question has no options to choose from, and the hub has only single choice and true or false; skip it, or say which columns are options"
+            "这是没有选项的题（填空、简答等），这里只有单选题、多选题和判断题。请跳过它，或指定哪些列是选项",
+            "this question has no options to choose from, and the hub has only single choice, multiple choice and true or false; skip it, or say which columns are options"
         );
 
     public static TableProblem Options(int line) =>

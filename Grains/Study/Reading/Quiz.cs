@@ -11,7 +11,8 @@ namespace Grains.Study;
 public sealed record OpenQuiz(bool Again);
 
 /// <summary>An answer, as soon as it is tapped. <paramref name="Nth"/>: of the questions of that day.</summary>
-public sealed record AnswerQuiz(DateOnly Day, int Nth, [property: JsonRequired] int Choice);
+/// <param name="Choices">Of a 多选题: all chosen options. They count instead of the one choice.</param>
+public sealed record AnswerQuiz(DateOnly Day, int Nth, [property: JsonRequired] int Choice, int[]? Choices = null);
 
 /// <summary>A round of questions as the member sees it on every device.</summary>
 /// <param name="Points">What the first round is worth; absent while it is not finished, and for those that follow.</param>
@@ -32,7 +33,15 @@ public sealed record QuizCard(
     bool? Correct,
     int? Right,
     string? Why
-);
+)
+{
+    /// <summary>True for a 多选题. Its <c>choice</c> and <c>right</c> are the first of the two lists.</summary>
+    public bool? Multiple { get; init; }
+
+    public int[]? Choices { get; init; }
+
+    public int[]? RightOnes { get; init; }
+}
 
 public sealed record QuizMistake(DateOnly Day, string Text, string Item);
 
@@ -100,12 +109,12 @@ public sealed class Quiz(
         if (row.Choice is null)
         {
             var question = Read(body);
-            if (asked.Choice < 0 || asked.Choice >= question.Options.Length)
+            if (ChosenOptions.Of(question, asked.Choice, asked.Choices) is not { } chosen)
             {
                 return (Rulebook.Invalid, null);
             }
 
-            var answered = row with { Choice = asked.Choice, Correct = asked.Choice == question.Right };
+            var answered = row with { Choice = chosen, Correct = chosen == question.Key };
             var (changes, after) = Answered(sheet, asked, answered);
             var refusal = await commands.Run(changes, by.Member);
             if (refusal is not null && refusal != Rulebook.Overtaken)
@@ -151,7 +160,7 @@ public sealed class Quiz(
         changes.May($"delete from quiz_question where item = {item}");
         foreach (var question in questions)
         {
-            var (id, right) = ($"{item}/{question.Id}", question.Right);
+            var (id, right) = ($"{item}/{question.Id}", question.Key);
             changes
                 .Must(
                     $"insert into quiz_question (id, item, body) values ({id}, {item}, {JsonSerializer.Serialize(question)})"
@@ -247,7 +256,7 @@ public sealed class Quiz(
     private (Changes Changes, QuizSheet After) Answered(QuizSheet sheet, AnswerQuiz asked, AskedQuestion row)
     {
         var changes = new Changes()
-            .Row(QuizSheets.Answer, row.Member, asked.Day, asked.Nth, asked.Choice, row.Correct, clock.Now())
+            .Row(QuizSheets.Answer, row.Member, asked.Day, asked.Nth, row.Choice!.Value, row.Correct, clock.Now())
             .Row(QuizSheets.DueIfFinished, row.Member, asked.Day, QuizRules.Round);
         if ((row.Correct ? row.Step + 1 : 0) is not { } step)
         {
@@ -345,17 +354,25 @@ public sealed class Quiz(
     private static QuizCard Card(AskedQuestion row, QuizQuestion question, string title) =>
         row.Choice is null
             ? new QuizCard(row.Nth, question.Text, question.Options, row.Item!, title, null, null, null, null)
+            {
+                Multiple = question.Multiple,
+            }
             : new QuizCard(
                 row.Nth,
                 question.Text,
                 question.Options,
                 row.Item!,
                 title,
-                row.Choice,
+                ChosenOptions.In(row.Choice.Value)[0],
                 row.Correct,
                 question.Right,
                 question.Why
-            );
+            )
+            {
+                Multiple = question.Multiple,
+                Choices = question.Multiple is null ? null : ChosenOptions.In(row.Choice.Value),
+                RightOnes = question.RightOnes,
+            };
 
     private QuizQuestion Read(string body)
     {

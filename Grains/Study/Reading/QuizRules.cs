@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace Grains.Study;
 
@@ -6,7 +7,18 @@ namespace Grains.Study;
 /// <param name="Id">Chosen by the writer's device: a corrected question remains the same one.</param>
 /// <param name="Right">Which of the options, counted from 0.</param>
 /// <param name="Why">Shown once the question was answered.</param>
-public sealed record QuizQuestion(string Id, string Text, string[] Options, int Right, string Why);
+public sealed record QuizQuestion(string Id, string Text, string[] Options, int Right, string Why)
+{
+    /// <summary>Only of a 多选题: all right options, of which <see cref="Right"/> is the first. An answer has to name exactly these.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int[]? RightOnes { get; init; }
+
+    /// <summary>The right answer, as <see cref="ChosenOptions"/> stores one.</summary>
+    internal int Key => ChosenOptions.Code(RightOnes ?? [Right]);
+
+    /// <summary>As views say it: true or absent.</summary>
+    internal bool? Multiple => RightOnes is null ? null : true;
+}
 
 /// <summary>
 /// Five questions a day: what makes a question, what a round earns, and when a mistake comes back. Pure.
@@ -48,9 +60,12 @@ public static class QuizRules
                 it?.Id ?? "",
                 PlainText.Clean(it?.Text),
                 [.. (it?.Options ?? []).Select(static option => PlainText.Clean(option))],
-                it?.Right ?? 0,
+                it?.RightOnes is [_, ..] all ? all.Min() : it?.Right ?? 0,
                 PlainText.Clean(it?.Why)
-            )),
+            )
+            {
+                RightOnes = it?.RightOnes?.Distinct().Order().ToArray(),
+            }),
         ];
         return
             cleaned.Length <= QuestionsMost
@@ -58,6 +73,7 @@ public static class QuizRules
             && cleaned.All(static it =>
                 RequestId.IsValid(it.Id)
                 && it.Options.Length <= OptionsMost
+                && (it.RightOnes ?? []).All(static option => option is >= 0 and < OptionsMost)
                 && it.Options.Append(it.Text)
                     .Append(it.Why)
                     .All(static text => PlainText.CodePoints(text) <= TextCodePoints)
@@ -75,8 +91,7 @@ public static class QuizRules
             it.Text.Length > 0
             && it.Why.Length > 0
             && it.Options.Length >= OptionsLeast
-            && it.Right >= 0
-            && it.Right < it.Options.Length
+            && ChosenOptions.Of(it, it.Right, it.RightOnes) is not null
             && it.Options.All(static option => option.Length > 0)
             && it.Options.Distinct().Count() == it.Options.Length
         )

@@ -89,7 +89,7 @@ public static class ClassRules
 
     /// <summary>The result out of 100, rounded down.</summary>
     public static int Score(QuizQuestion[] questions, string answers) =>
-        questions.Zip(answers).Count(static it => it.First.Right == it.Second - '0') * 100 / questions.Length;
+        questions.Zip(answers).Count(static it => it.First.Key == it.Second - '0') * 100 / questions.Length;
 
     /// <summary>王小明 becomes 王*明, and 王芳 becomes 王*.</summary>
     public static string Mask(string name)

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json.Serialization;
 using Dapper;
 using Storage;
@@ -6,14 +5,24 @@ using Storage;
 namespace Grains.Study;
 
 /// <summary>One answer, sent as soon as it is tapped. Both numbers count from 0.</summary>
+/// <param name="Choices">Of a 多选题: all chosen options. They count instead of the one choice; none takes the answer back.</param>
 public sealed record AnswerExam(
     string? RequestId,
     [property: JsonRequired] int Question,
-    [property: JsonRequired] int Choice
+    [property: JsonRequired] int Choice,
+    int[]? Choices = null
 );
 
 /// <summary>A question with the participant's choice. <paramref name="Right"/> and <paramref name="Why"/> come only in the review.</summary>
-public sealed record ExamQuestion(string Text, string[] Options, int? Choice, int? Right, string? Why);
+public sealed record ExamQuestion(string Text, string[] Options, int? Choice, int? Right, string? Why)
+{
+    /// <summary>True for a 多选题. Its <c>choice</c> and <c>right</c> are the first of the two lists.</summary>
+    public bool? Multiple { get; init; }
+
+    public int[]? Choices { get; init; }
+
+    public int[]? RightOnes { get; init; }
+}
 
 /// <summary>A class's exam or a course's quiz, for the participant alone.</summary>
 /// <param name="Blocked">Why no attempt can start now.</param>
@@ -75,21 +84,23 @@ public sealed class Exams(
         });
 
     public Task<Refusal?> Answer(Actor by, string id, AnswerExam asked) =>
-        commands.Run(by.Member, asked.RequestId, $"answer {id} {asked.Question} {asked.Choice}", async now =>
-            await Attempts(id, by.Member) is not [.., var attempt] ? Rulebook.NotFound
-            : attempt.Score is not null || attempt.EndsAt <= now ? TrainingRefusals.HandedIn
-            : (await Questions(id)).ElementAtOrDefault(asked.Question)?.Options.ElementAtOrDefault(asked.Choice) is null
-                ? Rulebook.Invalid
-            // Replaces one character in place, so answers that arrive together don't overwrite each other.
-            : new Changes().Must(
-                $"""
-                update training_attempt
-                set answers = substr(answers, 1, cast({asked.Question} as integer)) || {asked.Choice.ToString(
-                    CultureInfo.InvariantCulture
-                )} || substr(answers, cast({asked.Question + 2} as integer))
-                where {attempt.IsRunning}
-                """
-            )
+        commands.Run(
+            by.Member,
+            asked.RequestId,
+            $"answer {id} {asked.Question} {string.Join(' ', asked.Choices ?? [asked.Choice])}",
+            async now =>
+                await Attempts(id, by.Member) is not [.., var attempt] ? Rulebook.NotFound
+                : attempt.Score is not null || attempt.EndsAt <= now ? TrainingRefusals.HandedIn
+                : Stored(await Questions(id), asked) is not { } stored ? Rulebook.Invalid
+                // Replaces one character in place, so answers that arrive together don't overwrite each other.
+                : new Changes().Must(
+                    $"""
+                    update training_attempt
+                    set answers = substr(answers, 1, cast({asked.Question} as integer)) || {stored} || substr(answers, cast({asked.Question
+                        + 2} as integer))
+                    where {attempt.IsRunning}
+                    """
+                )
         );
 
     public Task<Refusal?> HandIn(Actor by, string id, TrainingRequest asked) =>
@@ -136,15 +147,18 @@ public sealed class Exams(
             last.Score is null,
             row.Online ? last.Passed : IsOver(row, now.AddMinutes(-row.ExamMinutes))
         );
-        var paper = questions.Zip(last.Answers, (it, choice) =>
-            new ExamQuestion(
+        var paper = questions.Zip(last.Answers, (it, choice) => new ExamQuestion(
                 it.Text,
                 it.Options,
-                choice == Unanswered ? null : choice - '0',
+                choice == Unanswered ? null : ChosenOptions.In(choice - '0')[0],
                 review ? it.Right : null,
                 review ? it.Why : null
             )
-        );
+            {
+                Multiple = it.Multiple,
+                Choices = it.Multiple is null || choice == Unanswered ? null : ChosenOptions.In(choice - '0'),
+                RightOnes = review ? it.RightOnes : null,
+            });
         return view with
         {
             EndsAt = running ? last.EndsAt : null,
@@ -166,6 +180,13 @@ public sealed class Exams(
         : !row.Online && await store.IsPlaced(row.Id, member) != true ? TrainingRefusals.NoPlace
         : !row.Online && (now.Ms() < row.HalfDays[^1].StartsAt || IsOver(row, now)) ? TrainingRefusals.ExamTime
         : AttemptsLeft(row, attempts, now) <= 0 ? TrainingRefusals.Attempts
+        : null;
+
+    /// <summary>The one character that stands for an answer; null where there is no such answer.</summary>
+    private static string? Stored(QuizQuestion[] questions, AnswerExam asked) =>
+        questions.ElementAtOrDefault(asked.Question) is not { } question ? null
+        : asked.Choices is [] ? $"{Unanswered}"
+        : ChosenOptions.Of(question, asked.Choice, asked.Choices) is { } code ? $"{(char)('0' + code)}"
         : null;
 
     private bool IsOver(ClassRow row, DateTimeOffset at) => row.EndsAt < calendar.FirstMoment(at, OpenDaysAfterClass);

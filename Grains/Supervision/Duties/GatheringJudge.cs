@@ -7,6 +7,7 @@ namespace Grains.Supervision;
 
 /// <summary>A gathering, as far as duties depend on it.</summary>
 /// <param name="Confirmed">The duties that its signer confirmed, with spaces between.</param>
+/// <param name="AlsoKinds">The further kinds that a 台账 gave it; null where it comes from none.</param>
 [method: ExplicitConstructor]
 internal sealed record DutyGathering(
     string Id,
@@ -22,7 +23,8 @@ internal sealed record DutyGathering(
     DateTimeOffset OpensAt,
     DateTimeOffset EndsAt,
     string? Plan,
-    string? Confirmed
+    string? Confirmed,
+    string? AlsoKinds
 )
 {
     public static Sql Select =>
@@ -33,7 +35,7 @@ internal sealed record DutyGathering(
                 $"coalesce(g.closed_at, g.closes_at)"
             )} as parent, g.subtree, g.type, g.topic, g.summoner, g.state,
                 coalesce(g.opened_at, g.opens_at) as opens_at,
-                coalesce(g.closed_at, g.closes_at) as ends_at, g.proceedings as plan, g.duties as confirmed
+                coalesce(g.closed_at, g.closes_at) as ends_at, g.proceedings as plan, g.duties as confirmed, (select late.also_kinds from late_entry late where late.gathering = g.id) as also_kinds
             from gathering g join node n on n.id = g.node
             """;
 
@@ -51,18 +53,32 @@ internal sealed record DutyGathering(
     public string Owner => Host == Hosted.Group ? Parent! : Node;
 
     public string[] Proposed(DutyRule[] rules) =>
-        [
-            .. Serving
-                .Named(Host, Type, Proceedings.Parse(Plan).Agenda.Select(static it => it.Title), rules)
-                .Take(Serving.Most),
-        ];
+        [.. Serving.Named(Host, Type, Words(rules), rules).Take(Serving.Most)];
 
     public string[] Duties(DutyRule[] rules) =>
         Confirmed?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? Proposed(rules);
+
+    // The meetings of a 台账 are signed together, so nobody would notice that 研究党课安排 was taken for a 党课.
+    private IEnumerable<string> Words(DutyRule[] rules) =>
+        [
+            .. from it in Serving.Within
+            where AlsoKinds?.Split(' ').Contains($"{it.Kind}") == true
+            join rule in rules on it.Duty equals rule.Id
+            select rule.Zh,
+            .. Proceedings
+                .Parse(Plan)
+                .Agenda.Select(static it => it.Title)
+                .Where(it => AlsoKinds is null || !MeetingCells.OnlyPlans(it)),
+        ];
 }
 
 /// <summary>Works out what a gathering that is over means for each organisation that it concerns.</summary>
-public sealed class GatheringJudge(HubDatabase database, BranchPeople people, HubCalendar calendar) : IFeature
+public sealed class GatheringJudge(
+    HubDatabase database,
+    BranchPeople people,
+    GatheringQueries gatherings,
+    HubCalendar calendar
+) : IFeature
 {
     /// <summary>
     /// Whether the mark <c>a</c> counts. One of a trial or a void meeting never does, and who objects to a late
@@ -86,7 +102,7 @@ public sealed class GatheringJudge(HubDatabase database, BranchPeople people, Hu
 
     /// <summary>Of everybody who was expected.</summary>
     internal async Task<MeetingTurnout> Turnout(DutyGathering gathering) =>
-        TurnoutOf(await Roster(gathering), await Came(gathering.Id));
+        await Counted(gathering) ?? TurnoutOf(await Roster(gathering), await Came(gathering.Id));
 
     internal async Task<List<HeldGathering>> Judge(DutyGathering gathering, DutyVersions versions)
     {
@@ -105,7 +121,7 @@ public sealed class GatheringJudge(HubDatabase database, BranchPeople people, Hu
             gathering.Type != GatheringType.Flash && !gathering.Type.IsCommittee() && !gathering.Type.SpansUnits()
         );
         var rows = new Dictionary<string, HeldGathering>();
-        var all = TurnoutOf(roster, came);
+        var all = await Counted(gathering) ?? TurnoutOf(roster, came);
         var isOwn = gathering.Host is Hosted.Branch or Hosted.Group;
         if (gathering.Host != Hosted.Club)
         {
@@ -181,6 +197,13 @@ public sealed class GatheringJudge(HubDatabase database, BranchPeople people, Hu
 
     private static MeetingTurnout TurnoutOf(IEnumerable<Expected> roster, HashSet<string> came) =>
         MeetingTurnout.Of([.. roster.Select(it => (it.Relation == Relation.Registered, came.Contains(it.Member)))]);
+
+    /// <summary>Null unless a 台账 gave figures instead of names. They don't tell the registered from the others.</summary>
+    private async Task<MeetingTurnout?> Counted(DutyGathering gathering) =>
+        gathering.AlsoKinds is not null
+        && await gatherings.One(gathering.Id) is { IsCounted: true, Terms.Voided: false } it
+            ? new MeetingTurnout(it.Expected, it.Present, it.Expected, it.Present)
+            : null;
 
     private async Task<HashSet<string>> Came(string gathering) =>
         [

@@ -1,4 +1,5 @@
 using Grains.Organisation;
+using Grains.Study;
 using Storage;
 
 namespace Grains.Supervision;
@@ -80,7 +81,15 @@ public sealed class Candidates(
                         SelectionStore.Score(
                             it.Id,
                             ScorePart.Test,
-                            test.Zip(asked.Answers).Count(static pair => pair.First.Right == pair.Second)
+                            test.Where(
+                                    (question, nth) =>
+                                        ChosenOptions.Of(
+                                            question,
+                                            asked.Answers[nth],
+                                            asked.Choices?.ElementAtOrDefault(nth)
+                                        ) == question.Key
+                                )
+                                .Count()
                                 * 100
                                 / test.Length,
                             "",

@@ -41,6 +41,7 @@ public enum CandidateStep
 /// <summary>A candidate's step, by their link or, for a member, by the application's id.</summary>
 /// <param name="Answers">To hand in: the option chosen for each question, counted from 0.</param>
 /// <param name="Part">To dispute, with a <paramref name="Text"/>.</param>
+/// <param name="Choices">Where the test has a 多选题: all options chosen for each question. They count instead of the answers.</param>
 public sealed record TakeCandidateStep(
     string? RequestId,
     [Optional] string? Link,
@@ -48,7 +49,8 @@ public sealed record TakeCandidateStep(
     [property: JsonRequired] CandidateStep Step,
     [Optional] int[]? Answers,
     ScorePart? Part = null,
-    string? Text = null
+    string? Text = null,
+    int[][]? Choices = null
 ) : ByLink(Link);
 
 /// <summary>Names an examiner, or another one in their place. Scores already given stay.</summary>

@@ -207,7 +207,14 @@ public sealed class SelectionQueries(
                     stage,
                     [.. one.ScoresFor(it, null).Select(static score => ScoreOf(score, false))],
                     stage == CandidateStage.Test && clock.Now() >= it.ClosesAt
-                        ? [.. it.Test.Select(static question => new AbilityQuestion(question.Text, question.Options))]
+                        ?
+                        [
+                            .. it.Test.Select(static question => new AbilityQuestion(
+                                question.Text,
+                                question.Options,
+                                question.Multiple
+                            )),
+                        ]
                         : [],
                     stage == CandidateStage.Chosen ? it.Result : null,
                     stage == CandidateStage.NotChosen ? it.Answer : null,

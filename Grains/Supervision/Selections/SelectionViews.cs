@@ -25,7 +25,8 @@ public sealed record ScoreDispute(string Text, DateTimeOffset DueAt, int Was, st
 public sealed record SelectionScore(ScorePart Part, int Score, ScoreDispute? Dispute, bool MayAnswer);
 
 /// <summary>A question of the ability test, without its key.</summary>
-public sealed record AbilityQuestion(string Text, string[] Options);
+/// <param name="Multiple">True for a 多选题.</param>
+public sealed record AbilityQuestion(string Text, string[] Options, bool? Multiple);
 
 /// <summary>An application as the candidate reads it.</summary>
 /// <param name="Questions">While the test is to be taken.</param>

@@ -74,7 +74,10 @@ public sealed class TaskSheet(
         "牵头组织",
         "leading organisation",
         "(牵头|责任|负责|承办|主责|主办|落实)(党?组织|单位|部门|党?支部|党委)|organi[sz]ation"
-    );
+    )
+    {
+        Resembles = static cell => RosterPath.Split(cell)[^1].Kind is not null,
+    };
     private static readonly TableField Lead = new(
         "post",
         "牵头岗位",
@@ -107,7 +110,14 @@ public sealed class TaskSheet(
     private static readonly TableKind Kind = new(
         TaskService.MeasuresMost,
         new TableShape([Measure], [Area, Job, Unit, Lead, Support, Deadline, Evidence, Target])
-    );
+    )
+    {
+        Signs = new(
+            states: "^(已完成|已办结|已销号|已?(暂缓|暂停|终止|中止)|不再)",
+            captions: "已完成|已销号",
+            harmless: "配合|协[助办同]"
+        ),
+    };
 
     /// <summary>What the column 凭据 may say.</summary>
     public IEnumerable<(string Word, ProofPlan Plan)> ProofWords =>
@@ -141,10 +151,17 @@ public sealed class TaskSheet(
         );
         var (reading, plans) = (new TableReading(file, Kind, choices), new List<MeasurePlan>());
         reading.Need(Area, Job, Lead, Deadline);
-        foreach (var row in reading.Records())
+        var above = (Area: "", Task: "");
+        foreach (var row in reading.WithDoubtful())
         {
+            above = Continued(row, above);
+            if (row.IsHeld)
+            {
+                continue;
+            }
+
             var before = reading.Problems.Count;
-            plans.Add(Plan(row, plans.LastOrDefault(), units, reading));
+            plans.Add(Plan(row, above.Area, above.Task, units, reading));
             if (
                 reading.Problems.Count == before
                 && tasks.Ask(plans[^1], paths, calendar.DateOf(clock.Now())) is { } wrong
@@ -180,13 +197,22 @@ public sealed class TaskSheet(
             : (refusal, null);
     }
 
-    private MeasurePlan Plan(TableRecord row, MeasurePlan? above, Units units, TableReading reading)
+    // A merged area is repeated in every line, and begins no new task there.
+    private static (string Area, string Task) Continued(TableRecord row, (string Area, string Task) above)
     {
-        var (area, task, unit) = (row.Text(Area), row.Text(Job), row.Text(Unit));
-        // A merged area is repeated in every line, and begins no new task there.
+        var (area, task) = (row.Text(Area), row.Text(Job));
+        return (
+            area.Length > 0 ? area : above.Area,
+            task.Length > 0 || (area.Length > 0 && area != above.Area) ? task : above.Task
+        );
+    }
+
+    private MeasurePlan Plan(TableRecord row, string area, string task, Units units, TableReading reading)
+    {
+        var unit = row.Text(Unit);
         var plan = new MeasurePlan(
-            area.Length > 0 ? area : above?.Area,
-            task.Length > 0 || (area.Length > 0 && area != above?.Area) ? task : above?.Task,
+            area,
+            task,
             row.Text(Measure),
             Post(unit, row.Plain(Lead), Lead),
             [

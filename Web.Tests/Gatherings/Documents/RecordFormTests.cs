@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Net;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
@@ -134,6 +135,34 @@ public sealed class RecordFormTests(HubServer hub) : IClassFixture<HubServer>
                 "form",
                 out _
             )
+        );
+    }
+
+    [Theory]
+    [InlineData("54", "hRule=\"exact\"", "hRule=\"atLeast\"")]
+    [InlineData("55", "{{", "title>冬季安全<")]
+    [InlineData("56", "attachedTemplate", "星期")]
+    public async Task The_forms_that_offices_have_show_all_that_is_filled_in(string file, string gone, string shown)
+    {
+        var chair = await hub.AddSecretaryAsync();
+        var id = await hub.HoldAsync(chair, "lesson", "冬季安全", chair);
+        (await Upload(chair, await File.ReadAllBytesAsync(OfficeFiles.PathOf(file)))).Expect(HttpStatusCode.NoContent);
+        var xml = PartsOf((await hub.GetAsync(chair, $"/api/gatherings/{id}/minutes.docx")).Bytes);
+        Assert.DoesNotContain(gone, xml, StringComparison.Ordinal);
+        Assert.Contains(shown, xml, StringComparison.Ordinal);
+    }
+
+    private static string PartsOf(byte[] file)
+    {
+        using var package = new ZipArchive(new MemoryStream(file));
+        return string.Concat(
+            package
+                .Entries.Where(static it => Path.GetExtension(it.Name) is ".xml" or ".rels")
+                .Select(static it =>
+                {
+                    using var part = new StreamReader(it.Open());
+                    return part.ReadToEnd();
+                })
         );
     }
 

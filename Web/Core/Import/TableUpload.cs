@@ -140,6 +140,9 @@ internal static class TableUpload
         && columns.Length <= Table.ColumnsMost * 4
         && sheets.Length + cells.Length + lines.Length + values.Count <= ChoicesMost
         && choices.SamePeople is { Length: <= ChoicesMost }
+        && choices is { Taken.Length: <= ChoicesMost, Shares.Length: <= ChoicesMost }
+        && choices.Taken.All(static it => it?.Sheet is not null)
+        && choices.Shares.All(static it => it is { Sheet: not null, Member: not null })
         && choices.SamePeople.All(static it => it is { Sheet: not null, Member: not null })
         && (choices.Category is not { } category || Enum.IsDefined(category))
         && columns.All(static it => it is not null)

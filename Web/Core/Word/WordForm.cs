@@ -15,22 +15,37 @@ internal static partial class WordForm
 
     /// <summary>The names between the braces, each once, without blanks.</summary>
     public static string[] Placeholders(WordprocessingDocument form) =>
-        [.. Paragraphs(form).SelectMany(static it => Placeholder().Matches(TextOf(it))).Select(NameOf).Distinct()];
+        [.. AllTexts(form).SelectMany(static it => Placeholder().Matches(it)).Select(NameOf).Distinct()];
 
     /// <summary>The text around the first pair of braces that lacks its partner; null if there is none.</summary>
     public static string? Unclosed(WordprocessingDocument form) =>
-        Paragraphs(form)
-            .Select(static it => Stray().Match(Placeholder().Replace(TextOf(it), "")))
+        AllTexts(form)
+            .Select(static it => Stray().Match(Placeholder().Replace(it, "")))
             .FirstOrDefault(static it => it.Success)
             ?.Value;
 
     /// <summary>A value takes the format of its placeholder's first character, and is not searched for placeholders.</summary>
     public static void Fill(WordprocessingDocument form, IReadOnlyDictionary<string, string> values)
     {
+        foreach (var (text, write) in SideTexts(form).Where(static it => Placeholder().IsMatch(it.Text)).ToList())
+        {
+            write(
+                CellText.ForXml(
+                    Placeholder()
+                        .Replace(text, it => string.Join(' ', WordText.Lines(values.GetValueOrDefault(NameOf(it), ""))))
+                )
+            );
+        }
+
         foreach (var paragraph in Paragraphs(form).Reverse().ToList())
         {
             var text = TextOf(paragraph);
             var found = Placeholder().Matches(text);
+            if (found.Count > 0)
+            {
+                MakeRoom(paragraph);
+            }
+
             if (found is [var only] && only.Value == text.Trim() && IsPlain(paragraph))
             {
                 FillWhole(paragraph, only, WordText.Lines(values.GetValueOrDefault(NameOf(only), "")));
@@ -44,7 +59,34 @@ internal static partial class WordForm
         }
     }
 
-    private static IEnumerable<Paragraph> Paragraphs(WordprocessingDocument form)
+    /// <summary>Lets its rows grow, and keeps Word from putting a stored value back into its content controls.</summary>
+    private static void MakeRoom(Paragraph paragraph)
+    {
+        foreach (var row in paragraph.Ancestors<DocumentFormat.OpenXml.Wordprocessing.TableRow>())
+        {
+            row.TableRowProperties?.RemoveAllChildren<CantSplit>();
+            if (row.TableRowProperties?.GetFirstChild<TableRowHeight>() is { HeightType.InnerText: "exact" } height)
+            {
+                height.HeightType = HeightRuleValues.AtLeast;
+            }
+        }
+
+        foreach (var control in paragraph.Ancestors<SdtElement>().Concat(paragraph.Descendants<SdtElement>()))
+        {
+            control.SdtProperties?.RemoveAllChildren<DataBinding>();
+        }
+    }
+
+    private static IEnumerable<string> AllTexts(WordprocessingDocument form) =>
+        Paragraphs(form).Select(TextOf).Concat(SideTexts(form).Select(static it => it.Text));
+
+    private static IEnumerable<(string Text, Action<string> Write)> SideTexts(WordprocessingDocument form) =>
+        WordSideTexts.InShapes(Roots(form)).Concat(WordSideTexts.InProperties(form));
+
+    private static IEnumerable<Paragraph> Paragraphs(WordprocessingDocument form) =>
+        Roots(form).SelectMany(static it => it.Descendants<Paragraph>());
+
+    private static IEnumerable<OpenXmlElement> Roots(WordprocessingDocument form)
     {
         var main = form.MainDocumentPart!;
         OpenXmlPartRootElement?[] roots =
@@ -55,7 +97,7 @@ internal static partial class WordForm
             main.FootnotesPart?.Footnotes,
             main.EndnotesPart?.Endnotes,
         ];
-        return roots.SelectMany(static it => it?.Descendants<Paragraph>() ?? []);
+        return roots.OfType<OpenXmlElement>();
     }
 
     /// <summary>Without those of the text boxes in it, which have paragraphs of their own.</summary>

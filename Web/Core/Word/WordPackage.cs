@@ -37,7 +37,51 @@ internal static partial class WordPackage
     ];
 
     /// <summary>Null if nothing is wrong. The detail names the link.</summary>
-    public static (WordFault Fault, string Detail)? Check(Stream file)
+    /// <param name="file">Loses the path of the template from which it was made, which shows nowhere and which Word would fetch.</param>
+    public static (WordFault Fault, string Detail)? Admit(Stream file)
+    {
+        var fault = Check(file);
+        if (fault is not (WordFault.Link, _))
+        {
+            return fault;
+        }
+
+        try
+        {
+            DropTemplate(file);
+        }
+        catch (Exception error) when (error is InvalidDataException or XmlException)
+        {
+            return (WordFault.Format, "");
+        }
+
+        return Check(file);
+    }
+
+    private static void DropTemplate(Stream file)
+    {
+        using var package = new ZipArchive(file, ZipArchiveMode.Update, leaveOpen: true);
+        foreach (
+            var entry in package.Entries.Where(static it =>
+                it.Name is "settings.xml" or "settings.xml.rels" or "app.xml"
+            )
+        )
+        {
+            using var part = entry.Open();
+            using var reader = Reader(part);
+            var xml = XDocument.Load(reader, LoadOptions.PreserveWhitespace);
+            xml.Root!.Elements()
+                .Where(static it =>
+                    it.Name.LocalName is "attachedTemplate" or "Template"
+                    || it.Attribute("Type")?.Value.EndsWith("/attachedTemplate", StringComparison.Ordinal) == true
+                )
+                .Remove();
+            part.SetLength(0);
+            xml.Save(part, SaveOptions.DisableFormatting);
+        }
+    }
+
+    private static (WordFault Fault, string Detail)? Check(Stream file)
     {
         try
         {
@@ -99,7 +143,7 @@ internal static partial class WordPackage
             : null;
     }
 
-    private static XmlReader Reader(MemoryStream bytes)
+    private static XmlReader Reader(Stream bytes)
     {
         bytes.Position = 0;
         return XmlReader.Create(bytes, new XmlReaderSettings { DtdProcessing = DtdProcessing.Prohibit });

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Grains.Gatherings;
 using Web.Core;
 
 namespace Web.Gatherings;
@@ -8,11 +9,17 @@ internal static class MeetingTime
 {
     private const string Weekdays = "日一二三四五六";
 
-    public static string Of(DateTimeOffset from, DateTimeOffset to, HubCalendar calendar)
+    /// <param name="note">Of a 补录, whose times may not be known.</param>
+    public static string Of(DateTimeOffset from, DateTimeOffset to, HubCalendar calendar, BackfillNote? note = null)
     {
         var (first, last) = (calendar.DateOf(from), calendar.DateOf(to));
-        return $"{WordText.Date(first)}（星期{Weekdays[(int)first.DayOfWeek]}）{Clock(from, calendar)}至"
-            + $"{(last == first ? "" : WordText.Date(last))}{Clock(to, calendar)}";
+        var day = $"{WordText.Date(first)}（星期{Weekdays[(int)first.DayOfWeek]}）";
+        return note switch
+        {
+            { NoStart: true } => day,
+            { NoEnd: true } => day + Clock(from, calendar),
+            _ => $"{day}{Clock(from, calendar)}至{(last == first ? "" : WordText.Date(last))}{Clock(to, calendar)}",
+        };
     }
 
     public static string Clock(DateTimeOffset at, HubCalendar calendar) =>

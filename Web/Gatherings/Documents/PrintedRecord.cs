@@ -27,7 +27,7 @@ internal sealed class PrintedRecord(GatheringSummary meeting, MinutesListView vi
 
     public string Number => $"{_content.Year}年第{_content.Number}次";
 
-    public string Time => MeetingTime.Of(_version.OpenedAt, _version.ClosedAt, calendar);
+    public string Time => MeetingTime.Of(_version.OpenedAt, _version.ClosedAt, calendar, _content.Backfill);
 
     public string Place => _content.Place;
 
@@ -38,6 +38,9 @@ internal sealed class PrintedRecord(GatheringSummary meeting, MinutesListView vi
     public string Lecturer => _content.Lecturer ?? "";
 
     public Counts Counts => _version.Counts;
+
+    /// <summary>It is not known who of those that stayed away had leave.</summary>
+    public bool CountsOnly => _version.CountsOnly == true;
 
     public bool IsDraft => _version.SignedAt is null;
 
@@ -97,7 +100,7 @@ internal sealed class PrintedRecord(GatheringSummary meeting, MinutesListView vi
         : item.Speeches is null ? "议定事项"
         : "发言和议定事项";
 
-    private static IEnumerable<PrintedLine> LinesOf(MinutesItem item) =>
+    private IEnumerable<PrintedLine> LinesOf(MinutesItem item) =>
         [
             new PrintedLine(HeadingOf(item), IsHeading: true),
             .. item.Gist.Length > 0 ? new[] { new PrintedLine(item.Gist) } : [],
@@ -110,9 +113,12 @@ internal sealed class PrintedRecord(GatheringSummary meeting, MinutesListView vi
             ? new PrintedLine($"{speech.Name}作了发言。")
             : new PrintedLine(speech.Text, speech.Name.Length == 0 ? "" : $"{speech.Name}：");
 
-    private static IEnumerable<PrintedLine> OutcomesOf(MinutesItem item) =>
+    private IEnumerable<PrintedLine> OutcomesOf(MinutesItem item) =>
         [
-            .. item.Decisions.Select(static it => new PrintedLine($"{it.Text}（未经表决）", "议定：")),
+            .. item.Decisions.Select(it => new PrintedLine(
+                _content.Backfill?.FromTable == true ? it.Text : $"{it.Text}（未经表决）",
+                "议定："
+            )),
             .. item.Votes.Select(static it => new PrintedLine(VoteText.Of(it), "表决：")),
         ];
 

@@ -29,8 +29,8 @@ internal static class RecordFormFile
         (["主讲人"], static it => it.Lecturer),
         (["应到人数", "应到"], static it => $"{it.Counts.Expected}"),
         (["实到人数", "实到"], static it => $"{it.Counts.Present}"),
-        (["请假人数"], static it => $"{it.Counts.Excused}"),
-        (["缺席人数"], static it => $"{it.Counts.Absent}"),
+        (["请假人数"], static it => it.CountsOnly ? "未记录" : $"{it.Counts.Excused}"),
+        (["缺席人数"], static it => it.CountsOnly ? "未记录" : $"{it.Counts.Absent}"),
         (["出席人员", "参会人员", "参加人员"], static it => it.Attended(Capacity.Member)),
         (["列席人员"], static it => it.Attended(Capacity.Observer)),
         (["来宾"], static it => it.Attended(Capacity.Guest)),
@@ -47,9 +47,10 @@ internal static class RecordFormFile
 
     public static string[] Placeholders => Array.ConvertAll(Fields, static it => it.Names[0]);
 
+    /// <summary>Also drops the path of the template from which the form was made.</summary>
     public static Refusal? Check(Stream file)
     {
-        if (WordPackage.Check(file) is var (fault, detail))
+        if (WordPackage.Admit(file) is var (fault, detail))
         {
             var link = string.Concat(PlainText.Clean(detail).EnumerateRunes().Take(LinkShownMost));
             return fault switch

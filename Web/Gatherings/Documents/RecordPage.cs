@@ -78,7 +78,9 @@ internal static class RecordPage
             [
                 (
                     "人　数",
-                    $"应到{counts.Expected}人，实到{counts.Present}人，请假{counts.Excused}人，缺席{counts.Absent}人"
+                    record.CountsOnly
+                        ? $"应到{counts.Expected}人，实到{counts.Present}人（名单未记录）"
+                        : $"应到{counts.Expected}人，实到{counts.Present}人，请假{counts.Excused}人，缺席{counts.Absent}人"
                 ),
             ],
             .. names.Where(static it => it.Value.Length > 0).Select(static it => new[] { it }),

@@ -75,6 +75,9 @@ public sealed record MinutesView(
     /// <summary>It was signed when <c>notJoined</c> was worded 还没加入, and keeps that text.</summary>
     public bool? EarlierWording { get; init; }
 
+    /// <summary>True where 应到 and 实到 were counted, and not everybody is named. Who of the rest had leave is not known.</summary>
+    public bool? CountsOnly { get; init; }
+
     /// <summary>What it said. Only for a version that is not the newest.</summary>
     public MinutesContent? Content { get; init; }
 }
@@ -197,6 +200,7 @@ public sealed class MinutesReader(
         )
         {
             EarlierWording = record.SaysNotActivated == true ? null : true,
+            CountsOnly = record.CountsOnly,
         };
     }
 
@@ -275,6 +279,7 @@ public sealed class MinutesReader(
             Place = text.Place ?? own.Place,
             Chairs = text.Chair is { Length: > 0 } chair ? [chair] : own.Chairs,
             Recorder = text.Recorder == "" ? null : text.Recorder ?? own.Recorder,
+            Lecturer = text.Lecturer.Length > 0 ? text.Lecturer : own.Lecturer,
             Items = text.Items(own.Items),
             Photos = await photos.Of(text),
         };

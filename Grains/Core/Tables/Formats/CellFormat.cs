@@ -6,7 +6,7 @@ namespace Grains.Core;
 
 /// <summary>
 /// How a cell shows a number: 2005.1 as 2005.10, 123 as 000123. Dates come out as <c>2016-03-01</c> whatever their format,
-/// or as <c>2016-03</c> where it shows no day.
+/// or as <c>2016-03</c> where it shows no day. A time of day that it shows comes out as <c>14:00</c>.
 /// </summary>
 internal sealed class CellFormat
 {
@@ -22,6 +22,7 @@ internal sealed class CellFormat
 
     private readonly NumberFormat? _number;
     private readonly string? _date;
+    private readonly bool _showsTime;
 
     private CellFormat(string code)
     {
@@ -35,6 +36,7 @@ internal sealed class CellFormat
             return;
         }
 
+        _showsTime = signs.Contains('H', StringComparison.Ordinal) || signs.StartsWith(":MM", StringComparison.Ordinal);
         if (signs.AsSpan().ContainsAny('Y', 'D'))
         {
             _date =
@@ -68,7 +70,9 @@ internal sealed class CellFormat
                     9 => "0%",
                     10 => "0.00%",
                     17 or 27 or 36 or 50 or 52 or 57 => "yyyy-mm",
-                    14 or 15 or 16 or 22 or (>= 28 and <= 31) or 51 or 53 or 54 or 58 => "yyyy-mm-dd",
+                    22 => "yyyy-mm-dd h:mm",
+                    (>= 18 and <= 21) or (>= 32 and <= 35) or 46 or 55 or 56 => "h:mm",
+                    14 or 15 or 16 or (>= 28 and <= 31) or 51 or 53 or 54 or 58 => "yyyy-mm-dd",
                     _ => "General",
                 }
         );
@@ -81,13 +85,30 @@ internal sealed class CellFormat
         : number == Math.Floor(number) ? number.ToString("F0", CultureInfo.InvariantCulture)
         : number.ToString("G15", CultureInfo.InvariantCulture);
 
-    public string Show(DateTime moment) => moment.ToString(_date ?? "yyyy-MM-dd", CultureInfo.InvariantCulture);
+    public string Show(DateTime moment)
+    {
+        // 14:00 may be stored as a hair less.
+        var rounded = _showsTime && moment.Year < DateTime.MaxValue.Year ? moment.AddMilliseconds(500) : moment;
+        var format =
+            _showsTime && _date is null && moment.Year <= 1904
+                ? "HH:mm"
+                : $"{_date ?? "yyyy-MM-dd"}{(_showsTime && rounded.TimeOfDay.TotalMinutes >= 1 ? " HH:mm" : "")}";
+        return rounded.ToString(format, CultureInfo.InvariantCulture);
+    }
 
     public string Show(double number, bool from1904)
     {
-        if (_date is not null && number + (from1904 ? DaysTo1904 : 0) is >= 1 and < SerialEnd and var serial)
+        if (_showsTime && _date is null && number is >= 0 and < 1)
         {
-            return Show(DateTime.FromOADate(Math.Floor(serial)));
+            return Show(DateTime.FromOADate(number));
+        }
+
+        if (
+            (_date is not null || _showsTime)
+            && number + (from1904 ? DaysTo1904 : 0) is >= 1 and < SerialEnd and var serial
+        )
+        {
+            return Show(DateTime.FromOADate(serial < SerialEnd - 1 && _showsTime ? serial : Math.Floor(serial)));
         }
 
         return _number is null || !(Math.Abs(number) < WholeMost)

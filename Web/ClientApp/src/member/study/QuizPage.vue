@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onMounted, shallowRef } from 'vue'
+import { computed, onMounted, shallowRef, watch } from 'vue'
 import { post } from '@/shared/api/http'
 import type { QuizView } from '@/shared/api/schema'
 import Icon from '@/shared/components/Icon.vue'
@@ -9,6 +9,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useCommand } from '@/shared/forms/useCommand'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { chosenOf, rightOf, toggled } from './options'
 
 /** Five questions a day, one after the other. Each answer is stored as it is tapped, and nobody else sees it. */
 const { t, day } = useFormat()
@@ -23,8 +24,11 @@ const { busy, refusal, submit } = useCommand(
 )
 const run = (work: () => Promise<QuizView>) => busy.value || submit(work)
 const deal = (again = false) => run(() => post('/api/study/quiz', { again }))
-const answer = (nth: number, choice: number) =>
-  run(() => post('/api/study/quiz/answer', { day: view.value!.day, nth, choice }))
+/** Of the open 多选题, until they are sent together. */
+const ticked = shallowRef<number[]>([])
+watch(open, () => (ticked.value = []))
+const answer = (nth: number, choice: number, choices?: number[]) =>
+  run(() => post('/api/study/quiz/answer', { day: view.value!.day, nth, choice, choices }))
 onMounted(() => deal())
 </script>
 
@@ -43,6 +47,7 @@ onMounted(() => deal())
       <section v-for="(it, nth) in shown" :key="it.nth" class="card stack" data-testid="quiz-card">
         <p class="small quiet">{{ t('study.quiz.nth', { n: nth + 1, all: cards.length }) }}</p>
         <h2>{{ it.text }}</h2>
+        <p v-if="it.multiple" class="small">{{ t('study.quiz.several') }}</p>
         <ul class="stack">
           <li v-for="(option, at) in it.options" :key="at">
             <button
@@ -50,17 +55,27 @@ onMounted(() => deal())
               type="button"
               class="option"
               data-testid="quiz-option"
-              @click="answer(it.nth, at)"
+              :aria-pressed="it.multiple && ticked.includes(at)"
+              @click="it.multiple ? (ticked = toggled(ticked, at)) : answer(it.nth, at)"
             >
               {{ option }}
             </button>
-            <p v-else class="spread option" :class="{ right: at === it.right }">
+            <p v-else class="spread option" :class="{ right: rightOf(it).includes(at) }">
               <span>{{ option }}</span>
-              <span v-if="at === it.choice" class="small">{{ t('study.quiz.yours') }}</span>
-              <Icon v-if="at === it.right" name="check" />
+              <span v-if="chosenOf(it).includes(at)" class="small">{{ t('study.quiz.yours') }}</span>
+              <Icon v-if="rightOf(it).includes(at)" name="check" />
             </p>
           </li>
         </ul>
+        <button
+          v-if="it.choice == null && ticked.length"
+          type="button"
+          class="button primary"
+          data-testid="quiz-send"
+          @click="answer(it.nth, ticked[0]!, ticked)"
+        >
+          {{ t('study.quiz.send') }}
+        </button>
         <div v-if="it.choice != null" role="status">
           <p><b>{{ t(it.correct ? 'study.quiz.right' : 'study.quiz.wrong') }}</b> {{ it.why }}</p>
           <RouterLink class="link small" :to="`/study/${it.item}`">{{
@@ -113,6 +128,10 @@ button.option {
 }
 .option > :not(:first-child) {
   flex: none;
+}
+.option[aria-pressed='true'] {
+  background: var(--ink);
+  color: var(--paper);
 }
 .option.right {
   background: var(--pine-soft);

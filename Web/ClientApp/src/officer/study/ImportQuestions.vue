@@ -2,6 +2,7 @@
 import { ref, watch } from 'vue'
 import TableImport from '@/member/core/tables/TableImport.vue'
 import { useTable } from '@/member/core/tables/useTable'
+import { rightWords } from '@/member/study/options'
 import { post } from '@/shared/api/http'
 import type { QuizQuestion } from '@/shared/api/schema'
 import Sheet from '@/shared/components/Sheet.vue'
@@ -49,7 +50,7 @@ function take() {
               :value="nth"
               :disabled="picked.length >= room && !picked.includes(nth)"
             />
-            <span>{{ it.text }} <span class="small quiet">{{ it.options[it.right] }}</span></span>
+            <span>{{ it.text }} <span class="small quiet">{{ rightWords(it) }}</span></span>
           </label>
         </div>
       </template>

@@ -25,6 +25,12 @@ function type(it: QuizQuestion, at: number, option: string) {
   it.options[at] = option
   while (it.options.length > 2 && !it.options.at(-1)) it.options.pop()
   it.right = Math.min(it.right, it.options.length - 1)
+  it.rightOnes &&= it.rightOnes.filter((nth) => nth < it.options.length)
+}
+
+function switchKind(it: QuizQuestion) {
+  it.right = it.rightOnes?.[0] ?? it.right
+  it.rightOnes = it.rightOnes ? undefined : [it.right]
 }
 </script>
 
@@ -37,10 +43,28 @@ function type(it: QuizQuestion, at: number, option: string) {
           <span>{{ t('study.desk.question', { n: nth + 1 }) }}</span>
           <input v-model="it.text" class="input" data-testid="question-text" />
         </label>
+        <label class="option">
+          <input
+            type="checkbox"
+            :checked="!!it.rightOnes"
+            data-testid="question-multiple"
+            @change="switchKind(it)"
+          />
+          <span>{{ t('study.desk.multiple') }}</span>
+        </label>
         <div class="field">
           <span>{{ t('study.desk.options') }}</span>
           <div v-for="at in Math.min(it.options.length + 1, OPTIONS)" :key="at" class="option">
             <input
+              v-if="it.rightOnes"
+              v-model="it.rightOnes"
+              type="checkbox"
+              :value="at - 1"
+              :disabled="!it.options[at - 1]"
+              :aria-label="t('study.desk.isRight', { n: at })"
+            />
+            <input
+              v-else
               v-model="it.right"
               type="radio"
               :name="it.id"

@@ -4,6 +4,7 @@ import type { TablePreview as Preview } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useForm } from '@/shared/forms/useForm'
+import TableDoubts from './TableDoubts.vue'
 import TablePreview from './TablePreview.vue'
 import TableSource from './TableSource.vue'
 import type { Table } from './useTable'
@@ -53,6 +54,7 @@ function change(step: Promise<void>) {
           {{ problems ? t('tables.problems', { n: count(problems) }) : t('tables.clean') }}
         </p>
       </div>
+      <TableDoubts :preview="preview" :choices="table.choices.value" @choose="change(table.choose($event))" />
       <slot name="above" />
       <TablePreview
         :preview="preview"

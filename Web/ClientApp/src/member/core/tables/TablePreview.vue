@@ -3,6 +3,7 @@ import { computed, nextTick, ref } from 'vue'
 import type { ColumnPreview, ProblemPlace, SheetPreview, TablePreview } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import SheetGrid from './SheetGrid.vue'
+import TableDoubts from './TableDoubts.vue'
 import TableNotes from './TableNotes.vue'
 import TableProblems from './TableProblems.vue'
 import type { Choices } from './useTable'
@@ -26,6 +27,12 @@ const wrong = computed(() =>
   props.preview.problems.flatMap((it) => it.places).filter((it) => it.sheet === sheet.value?.name),
 )
 const ofSheet = computed(() => props.choices?.sheets.find((it) => it.sheet === sheet.value?.name))
+// Other values answer questions that stand above the preview.
+const filled = computed(() =>
+  Object.entries(props.choices?.values ?? {}).filter(([id]) =>
+    props.preview.fields.some((it) => it.id === id),
+  ),
+)
 const page = computed(() => ofSheet.value?.page ?? 0)
 const label = (it: SheetPreview) =>
   `${it.name} · ${it.skipped ? t('tables.unread') : t('tables.lines', { n: count(it.records) })}`
@@ -78,6 +85,7 @@ async function show(place: ProblemPlace) {
 
 <template>
   <div ref="root" class="stack" data-testid="import-preview">
+    <TableDoubts v-if="!choices" :preview="preview" />
     <div v-if="sheet && sheets.length > 1" class="row">
       <select
         class="input sheets"
@@ -140,7 +148,7 @@ async function show(place: ProblemPlace) {
         @leave-out="leaveOut"
         @value="(field, text) => choose((was) => ({ values: { ...was.values, [field]: text } }))"
       />
-      <li v-for="(text, field) in choices?.values" :key="field">
+      <li v-for="[field, text] in filled" :key="field">
         <span class="tag">{{ t('tables.assumes') }}</span>
         <label class="row">
           {{ t('tables.fill') }}

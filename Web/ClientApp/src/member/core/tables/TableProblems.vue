@@ -16,7 +16,8 @@ const PLACES = 6
 const SPARE = ['phone', 'joined', 'department', 'seats', 'support']
 const sheetOf = (place: ProblemPlace) => props.preview.sheets.find((it) => it.name === place.sheet)
 const rowOf = (place: ProblemPlace) => sheetOf(place)?.rows.find((it) => it.line === place.line)
-const inRows = (group: ProblemGroup) => group.places.some(rowOf) && group.kind !== 'place-unknown'
+const inRows = (group: ProblemGroup) =>
+  group.places.some(rowOf) && !['place-unknown', 'all-doubtful'].includes(group.kind)
 const mayEmpty = (group: ProblemGroup) =>
   SPARE.includes(group.field ?? '') ||
   // Only in a roster. Elsewhere a post says who leads a measure, and a 工号 whom a line is about.

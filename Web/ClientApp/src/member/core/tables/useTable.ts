@@ -23,7 +23,16 @@ export interface Table<Checked> {
   settled: () => Promise<void>
 }
 
-const none = (): Choices => ({ columns: [], sheets: [], cells: [], lines: [], samePeople: [], values: {} })
+const none = (): Choices => ({
+  columns: [],
+  sheets: [],
+  cells: [],
+  lines: [],
+  samePeople: [],
+  taken: [],
+  shares: [],
+  values: {},
+})
 
 /** A file on its way into the hub. The hub keeps nothing, so each choice sends it again, one check after the other. */
 export function useTable<Checked>(check: (body: FormData) => Promise<Checked>): Table<Checked> {

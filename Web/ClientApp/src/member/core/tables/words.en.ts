@@ -57,6 +57,14 @@ export default {
     headings: 'The sheet “{name}” lacks the headings that are needed',
     chosen: 'You skipped the sheet “{name}”',
   },
+  doubts: {
+    title: 'Please check first',
+    how: 'These lines are left out unless you tick them. You can also correct them in the table.',
+    column: 'What is the column “{name}”?',
+    choose: 'Please choose',
+    ignore: 'It does not matter here',
+    all: 'Tick the lines above',
+  },
   namesake: {
     ask: 'Line {line}: {name}, who joined on {joined}, has a namesake on the roster. Is it the same person?',
     other: 'No, add a person',
@@ -64,7 +72,7 @@ export default {
   },
   questions: {
     title: 'Import from a question bank',
-    hint: 'The table needs the question, its options and the answer, and may have an explanation. Single choice and true or false can be imported.',
+    hint: 'The table needs the question, its options and the answer, and may have an explanation. Single choice, multiple choice and true or false can be imported.',
     read: '{n} question was read. Please check | {n} questions were read. Please check',
     room: 'There is room for {n} more. Tick the ones you want.',
     take: 'Add {n} question | Add {n} questions',

@@ -57,6 +57,14 @@ export default {
     headings: '工作表“{name}”里没有找到需要的表头',
     chosen: '你跳过了工作表“{name}”',
   },
+  doubts: {
+    title: '请先确认',
+    how: '下面这些行没有勾选就不导入。也可以在表格里改正。',
+    column: '“{name}”这一列是什么？',
+    choose: '请选择',
+    ignore: '与导入无关',
+    all: '勾选以上各行',
+  },
   namesake: {
     ask: '第 {line} 行的{name}（{joined} 入党）与名册上的人同名。是同一个人吗？',
     other: '不是，新增一人',
@@ -64,7 +72,7 @@ export default {
   },
   questions: {
     title: '从题库导入',
-    hint: '表格要有题干、选项和答案，可以有解析。可以导入单选题和判断题。',
+    hint: '表格要有题干、选项和答案，可以有解析。可以导入单选题、多选题和判断题。',
     read: '读到 {n} 道题，请核对',
     room: '这里还能加 {n} 道题，请勾选要用的。',
     take: '加入 {n} 道题',

@@ -2,14 +2,14 @@
 import VoteResult from '@/member/gatherings/votes/VoteResult.vue'
 import type { MinutesItem } from '@/shared/api/schema'
 
-/** The decisions and votes of an item. `computed` tells an editor that they can't be typed over. */
-defineProps<{ item?: MinutesItem; computed?: boolean }>()
+/** The decisions and votes of an item. `computed` tells an editor that they can't be typed over. A table does not say whether there was a vote. */
+defineProps<{ item?: MinutesItem; computed?: boolean; fromTable?: boolean }>()
 </script>
 
 <template>
   <div v-if="item && item.decisions.length + item.votes.length" class="outcomes" :class="{ computed }">
     <p v-for="it in item.decisions" :key="it.id" class="outcome lines">
-      {{ $t('minutes.noted', { text: it.text }) }}
+      {{ fromTable ? it.text : $t('minutes.noted', { text: it.text }) }}
     </p>
     <VoteResult v-for="vote in item.votes" :key="vote.id" class="outcome" :vote="vote" plain />
     <p v-if="computed && item.votes.length" class="small quiet">{{ $t('minutes.record.counted') }}</p>

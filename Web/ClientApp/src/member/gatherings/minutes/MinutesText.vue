@@ -7,21 +7,23 @@ import ItemOutcomes from './ItemOutcomes.vue'
 import MinutesExtras from './MinutesExtras.vue'
 import MinutesNames from './MinutesNames.vue'
 import PhotoList from './PhotoList.vue'
+import { useHeldTime } from './useHeldTime'
 
 /** One version of the minutes, as it is read and printed. */
 const props = defineProps<{ gathering: string; minutes: Minutes; content: MinutesContent }>()
 const MAX_NAMES_IN_TEXT = 300
-const { t, date, clock, count } = useFormat()
+const { t, date, count } = useFormat()
+const heldTime = useHeldTime()
 const hasAnnex = computed(() => props.minutes.people.length > MAX_NAMES_IN_TEXT)
 const facts = computed(() => {
   const { openedAt, closedAt, counts } = props.minutes
   return {
-    time: `${date(openedAt)} ${t('minutes.from', { from: clock(openedAt), to: clock(closedAt) })}`,
+    time: heldTime(openedAt, closedAt, props.content.backfill),
     place: props.content.place || '—',
     chair: props.content.chairs.join(t('minutes.comma')),
     ...(props.content.lecturer && { lecturer: props.content.lecturer }),
     recorder: props.content.recorder ?? '—',
-    attendance: t('minutes.invariant', {
+    attendance: t(props.minutes.countsOnly ? 'minutes.countsOnly' : 'minutes.invariant', {
       expected: count(counts.expected),
       present: count(counts.present),
       excused: count(counts.excused),
@@ -49,7 +51,7 @@ const facts = computed(() => {
       <p v-for="(it, nth) in item.speeches" :key="nth" class="lines" data-testid="minutes-speech">
         {{ it.name && it.text ? t('minutes.quote', { ...it }) : it.text || t('minutes.spoke', { ...it }) }}
       </p>
-      <ItemOutcomes :item="item" />
+      <ItemOutcomes :item="item" :from-table="content.backfill?.fromTable" />
     </section>
     <p v-if="!content.items.length" class="quiet">{{ t('minutes.noDecisions') }}</p>
     <MinutesExtras :gathering="gathering" :content="content" />

@@ -20,12 +20,15 @@ const isOpen = ref(false)
 const marked = (mark: string) =>
   inNameOrder(props.people ?? []).filter((it) => props.fields.textOf(`mark/${it.member}`) === mark)
 const away = computed(() => ({ excused: marked('Excused'), absent: marked('Absent') }))
+/** A 台账 gave figures, which stand until everybody has a mark. */
+const isCounted = computed(() => marked('').length > 0)
 const figures = computed(() => {
   const { people, counts } = props
   const [excused, absent] = [away.value.excused.length, away.value.absent.length]
-  const known = people
-    ? { expected: people.length, present: people.length - excused - absent, excused, absent }
-    : counts
+  const known =
+    people && !isCounted.value
+      ? { expected: people.length, present: people.length - excused - absent, excused, absent }
+      : counts
   return Object.fromEntries(
     (['expected', 'present', 'excused', 'absent'] as const).map((it) => [it, count(known?.[it] ?? 0)]),
   )
@@ -33,7 +36,7 @@ const figures = computed(() => {
 </script>
 
 <template>
-  <p data-testid="record-counts">{{ t('minutes.invariant', figures) }}</p>
+  <p data-testid="record-counts">{{ t(isCounted ? 'minutes.countsOnly' : 'minutes.invariant', figures) }}</p>
   <template v-for="(names, mark) in away" :key="mark">
     <p v-if="names.length && names.length <= NAMES_MOST">
       <span class="quiet">{{ t(`minutes.people.${mark}`) }}</span>

@@ -2,6 +2,7 @@
 import { computed, onUnmounted, shallowRef } from 'vue'
 import MinutesExtras from '@/member/gatherings/minutes/MinutesExtras.vue'
 import PhotoList from '@/member/gatherings/minutes/PhotoList.vue'
+import { useHeldTime } from '@/member/gatherings/minutes/useHeldTime'
 import { get, post } from '@/shared/api/http'
 import { RefusedError } from '@/shared/api/refusal'
 import type { RecordLine, RecordView } from '@/shared/api/schema'
@@ -21,7 +22,8 @@ const props = defineProps<{ brief: Brief; signed: boolean }>()
 const emit = defineEmits<{ saved: [] }>()
 /** So often the page looks for what others wrote, and for new speakers and results. */
 const REFRESH_MS = 10_000
-const { t, date, clock } = useFormat()
+const { t } = useFormat()
+const heldTime = useHeldTime()
 const { id } = props.brief
 const record = shallowRef<RecordView>()
 const people = shallowRef<RecordLine[]>()
@@ -51,8 +53,7 @@ const isSaved = computed(() => texts.isSaved.value && marks.isSaved.value)
 const photos = computed(() => record.value?.photos.filter((it) => texts.fields.textOf(`photo/${it.media}`)))
 const time = computed(() => {
   const { openedAt, opensAt, closedAt } = props.brief
-  const from = openedAt ?? opensAt
-  return `${date(from)} ${closedAt ? t('minutes.from', { from: clock(from), to: clock(closedAt) }) : clock(from)}`
+  return heldTime(openedAt ?? opensAt, closedAt, record.value?.own.backfill)
 })
 const marksNote = computed(() => {
   if (props.signed) return t('minutes.record.marksLater')
@@ -91,6 +92,7 @@ onUnmounted(() => clearInterval(timer))
     <RecordSheet
       :fields="texts.fields"
       :own="record.own.items"
+      :from-table="record.own.backfill?.fromTable"
       :chair="record.own.enteredLater ? undefined : record.own.chairs.join(t('minutes.comma'))"
     >
       <template #time>{{ time }}</template>

@@ -15,6 +15,8 @@ const props = defineProps<{
   chair?: string
   /** The meeting's own items, for their decisions and votes. */
   own?: MinutesItem[]
+  /** It comes from a table of past meetings. */
+  fromTable?: boolean
 }>()
 const { t } = useFormat()
 const root = ref<HTMLElement>()
@@ -54,14 +56,18 @@ async function add() {
       <dd v-else><FieldText :fields="fields" name="chair" :label="t('minutes.record.chair')" /></dd>
       <dt>{{ t('minutes.recorder') }}</dt>
       <dd><FieldText :fields="fields" name="recorder" :label="t('minutes.record.recorder')" /></dd>
+      <template v-if="fields.keys().includes('lecturer')">
+        <dt>{{ t('minutes.lecturer') }}</dt>
+        <dd class="whole"><FieldText :fields="fields" name="lecturer" :label="t('minutes.lecturer')" /></dd>
+      </template>
       <dt>{{ t('minutes.people.member') }}</dt>
       <dd class="plain"><slot name="attendance" /></dd>
     </dl>
     <RecordItem v-if="ownOf('0') || speechesOf(fields, '0').length" :fields="fields" item="0" :number="0">
-      <ItemOutcomes :item="ownOf('0')" computed />
+      <ItemOutcomes :item="ownOf('0')" :from-table="fromTable" computed />
     </RecordItem>
     <RecordItem v-for="(item, index) in items" :key="item" :fields="fields" :item="item" :number="index + 1">
-      <ItemOutcomes :item="ownOf(item)" computed />
+      <ItemOutcomes :item="ownOf(item)" :from-table="fromTable" computed />
     </RecordItem>
     <p>
       <button type="button" class="button soft slim" data-testid="record-add-item" @click="add">
@@ -100,6 +106,7 @@ dt {
   dl {
     grid-template-columns: auto minmax(0, 3fr) auto minmax(0, 2fr);
   }
+  .whole,
   dd:last-child {
     grid-column: 2 / -1;
   }

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { chosenOf, rightOf, rightWords, toggled } from '@/member/study/options'
 import { post } from '@/shared/api/http'
-import type { ClassPlan, ExamView } from '@/shared/api/schema'
+import type { ClassPlan, ExamQuestion, ExamView } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Countdown from '@/shared/components/Countdown.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -18,9 +19,17 @@ const lastTapped = ref<number>()
 const unanswered = computed(() => props.exam.questions.filter((it) => it.choice === undefined).length)
 
 const start = () => act(() => post('/api/training/classes/{id}/exam/start', {}, at))
-function answer(question: number, choice: number) {
+const isRight = (it: ExamQuestion) => chosenOf(it).join() === rightOf(it).join()
+/** By question: what was sent last, while it is on its way. A quick second tap builds on it. */
+const sent = new Map<number, number[]>()
+
+async function answer(question: number, choice: number) {
   lastTapped.value = question
-  return act(() => post('/api/training/classes/{id}/exam/answer', { question, choice }, at))
+  const it = props.exam.questions[question]!
+  const choices = it.multiple ? toggled(sent.get(question) ?? chosenOf(it), choice) : undefined
+  if (choices) sent.set(question, choices)
+  await act(() => post('/api/training/classes/{id}/exam/answer', { question, choice, choices }, at))
+  if (sent.get(question) === choices) sent.delete(question)
 }
 function handIn() {
   lastTapped.value = undefined
@@ -46,13 +55,14 @@ function handIn() {
     <fieldset v-for="(it, nth) in exam.questions" :key="nth" class="stack" data-testid="exam-question">
       <legend class="legend">{{ nth + 1 }}. {{ it.text }}</legend>
       <template v-if="exam.endsAt">
+        <p v-if="it.multiple" class="small">{{ t('training.exam.several') }}</p>
         <!-- An option shows as chosen only once the server has stored it. -->
         <button
           v-for="(option, choice) in it.options"
           :key="choice"
           type="button"
           class="button wide option"
-          :aria-pressed="it.choice === choice"
+          :aria-pressed="chosenOf(it).includes(choice)"
           @click="answer(nth, choice)"
         >
           {{ option }}
@@ -60,10 +70,10 @@ function handIn() {
         <RefusalNote v-if="lastTapped === nth" :refusal="fault" />
       </template>
       <p v-else class="small">
-        <span class="tag" :class="it.choice === it.right ? 'pine' : 'ochre'">{{
-          t(it.choice === it.right ? 'training.exam.right' : 'training.exam.wrong')
+        <span class="tag" :class="isRight(it) ? 'pine' : 'ochre'">{{
+          t(isRight(it) ? 'training.exam.right' : 'training.exam.wrong')
         }}</span>
-        {{ t('training.exam.key', { option: it.options[it.right!], why: it.why }) }}
+        {{ t('training.exam.key', { option: rightWords(it), why: it.why }) }}
       </p>
     </fieldset>
     <button

@@ -112,6 +112,7 @@ export default {
     start: 'Start (last attempt) | Start ({n} attempts left)',
     left: '{t} left',
     handIn: 'Hand in',
+    several: 'Choose all the right options',
     unanswered: '1 question is unanswered. | {n} questions are unanswered.',
     final: 'You can’t change your answers afterwards.',
     passed: 'You passed with {n}.',

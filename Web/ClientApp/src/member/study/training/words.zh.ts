@@ -112,6 +112,7 @@ export default {
     start: '开始答题（还有 {n} 次）',
     left: '还剩 {t}',
     handIn: '交卷',
+    several: '多选题：选出所有正确的选项',
     unanswered: '还有 {n} 题没有作答。',
     final: '交卷后不能再改答案。',
     passed: '{n} 分，已通过。',

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { toggled } from '@/member/study/options'
 import { post } from '@/shared/api/http'
 import type { CandidateStep, OwnApplication, ScorePart } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
@@ -14,7 +15,7 @@ import AmendmentList from '@/shared/pages/AmendmentList.vue'
 const props = defineProps<{ application: OwnApplication; link?: string }>()
 const emit = defineEmits<{ done: [] }>()
 const { t, date } = useFormat()
-const answers = ref<number[]>([])
+const choices = ref<number[][]>([])
 const text = ref('')
 const line = computed(() => {
   const { stage, result, post, questions, recommendedBy } = props.application
@@ -29,7 +30,8 @@ const take = (step: CandidateStep, part?: ScorePart) => () =>
     part,
     link: props.link,
     application: props.application.id,
-    answers: answers.value,
+    answers: choices.value.flatMap((it) => it.slice(0, 1)),
+    choices: choices.value,
     text: text.value,
   })
 </script>
@@ -78,9 +80,17 @@ const take = (step: CandidateStep, part?: ScorePart) => () =>
         <p class="small quiet">{{ t('selections.onlyOnce') }}</p>
         <fieldset v-for="(question, nth) in application.questions" :key="nth">
           <legend class="legend">{{ nth + 1 }}. {{ question.text }}</legend>
+          <p v-if="question.multiple" class="small">{{ t('selections.several') }}</p>
           <div class="choices">
             <label v-for="(option, at) in question.options" :key="at" class="choice">
-              <input v-model="answers[nth]" type="radio" :name="`question-${nth}`" :value="at" required />
+              <input
+                :type="question.multiple ? 'checkbox' : 'radio'"
+                :name="`question-${nth}`"
+                :value="at"
+                :checked="choices[nth]?.includes(at)"
+                :required="!choices[nth]?.length"
+                @change="choices[nth] = question.multiple ? toggled(choices[nth] ?? [], at) : [at]"
+              />
               <span>{{ option }}</span>
             </label>
           </div>

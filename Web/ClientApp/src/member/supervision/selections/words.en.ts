@@ -34,6 +34,7 @@ export default {
   agree: 'Take part',
   takeTest: 'Take the test',
   handIn: 'Hand in',
+  several: 'Choose all the right options',
   onlyOnce: 'You can hand in only once.',
   withdraw: 'Withdraw',
   withdrawAsk: "You can't return to this selection afterwards.",

@@ -34,6 +34,7 @@ export default {
   agree: '同意参选',
   takeTest: '参加考试',
   handIn: '交卷',
+  several: '多选题：选出所有正确的选项',
   onlyOnce: '只能交卷一次。',
   withdraw: '退出',
   withdrawAsk: '退出后不能再参加这次选聘。',

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { post, storeFile } from '@/shared/api/http'
-import type { SheetPerson, TransferMatch } from '@/shared/api/schema'
+import type { SheetPerson, TransferMatch, TransferShare } from '@/shared/api/schema'
 import TableImport from '@/member/core/tables/TableImport.vue'
 import { useTable } from '@/member/core/tables/useTable'
 import { useMoney } from '@/member/dues/money'
@@ -15,7 +15,8 @@ const table = useTable((body) => post('/api/nodes/{id}/dues/transfers', body, { 
 const { checked, choices } = table
 const isAbout = (line: TransferMatch) => (it: { sheet: string; line: number }) =>
   it.sheet === line.sheet && it.line === line.line
-const answerOf = (line: TransferMatch) => choices.value.samePeople.find(isAbout(line))?.member
+const answerOf = (line: TransferMatch) =>
+  [...choices.value.samePeople, ...choices.value.shares].find(isAbout(line))?.member
 
 // A line that was answered stays where it was asked.
 function groupOf(line: TransferMatch) {
@@ -32,10 +33,15 @@ const matched = computed(() => ({
   amount: amount(checked.value?.fen ?? 0),
 }))
 
-function answer(about: TransferMatch, member: string) {
+/** Whose the line is, or its shares; with neither, it is open again. */
+function answer(about: TransferMatch, member: string, parts: TransferShare[] = []) {
+  const { sheet, line } = about
   const samePeople = choices.value.samePeople.filter((it) => !isAbout(about)(it))
-  if (member) samePeople.push({ sheet: about.sheet, line: about.line, member })
-  void table.choose({ ...choices.value, samePeople })
+  const shares = choices.value.shares.filter((it) => !isAbout(about)(it))
+  const taken = choices.value.taken.filter((it) => !isAbout(about)(it))
+  if (member) samePeople.push({ sheet, line, member })
+  shares.push(...parts.map((it) => ({ sheet, line, member: it.member, fen: it.fen })))
+  void table.choose({ ...choices.value, samePeople, shares, taken })
 }
 
 function leaveOut({ sheet, line }: TransferMatch) {
@@ -45,7 +51,9 @@ function leaveOut({ sheet, line }: TransferMatch) {
 /** The officer's own lines are not booked yet. */
 function outcome(): string {
   const own = props.people.find((it) => it.own)?.member
-  const lines = checked.value!.lines.filter((it) => it.state === 'matched')
+  const lines = checked
+    .value!.lines.filter((it) => it.state === 'matched')
+    .flatMap<{ member?: string; fen: number }>((it) => it.shares ?? [it])
   const others = lines.filter((it) => it.member !== own)
   const fen = others.reduce((sum, it) => sum + it.fen, 0)
   return [
@@ -91,7 +99,9 @@ async function write() {
               :people="people"
               :asked="name === 'asked'"
               :answer="answerOf(it)"
+              :doubts="checked?.preview.doubts?.filter(isAbout(it)) ?? []"
               @answer="answer(it, $event)"
+              @split="answer(it, '', $event)"
               @leave-out="leaveOut(it)"
             />
           </ul>

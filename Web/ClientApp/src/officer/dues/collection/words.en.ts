@@ -62,6 +62,13 @@ export default {
     outOfTime: 'Its day is after today, or over a year ago.',
   },
   leaveOut: 'Leave out',
+  split: {
+    open: 'Split between people',
+    amount: 'Amount in yuan',
+    sum: '{sum} of {all} is shared out',
+    more: 'One more person',
+    done: 'Split it',
+  },
   whose: 'Enter for',
   enterFor: 'Enter for {name}',
   choose: 'Choose from the list',

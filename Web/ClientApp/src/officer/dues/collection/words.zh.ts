@@ -59,6 +59,13 @@ export default {
     outOfTime: '日期晚于今天，或早于一年前。',
   },
   leaveOut: '不登记',
+  split: {
+    open: '分给几个人',
+    amount: '金额（元）',
+    sum: '已分 {sum}，这一笔共 {all}',
+    more: '再加一人',
+    done: '这样分',
+  },
   whose: '登记给',
   enterFor: '登记给{name}',
   choose: '从名单里选',

@@ -64,7 +64,9 @@ const edit = useEdit(
       (all: QuizQuestion[]) =>
         all.map((it) => [
           it.text,
-          it.options.map((option, nth) => (nth === it.right ? `✓${option}` : option)),
+          it.options.map((option, nth) =>
+            (it.rightOnes ?? [it.right]).includes(nth) ? `✓${option}` : option,
+          ),
           it.why,
         ]),
     ],

@@ -1,0 +1,133 @@
+using Grains.Core;
+using Grains.Dues;
+using static Testing.DuesScene;
+
+namespace Grains.Tests.Dues;
+
+/// <summary>This part: statements in which not every line is somebody's dues.</summary>
+public abstract partial class DuesSuite
+{
+    [Fact]
+    public async Task A_statement_takes_only_what_came_in_as_dues_and_names_the_doubtful_lines()
+    {
+        await SixPayersAsync();
+        const string Bank = "交易日期,金额,余额,对方户名\n";
+        (string Source, string Result)[] cases =
+        [
+            ("43", "闻人夏 | "),
+            ("44", "闻人夏 岑溪 | twice:2 twice:3"),
+            ("45", "闻人夏 | returned:2"),
+            ("46", "闻人夏 | purpose:3 purpose:4 purpose:5"),
+            ("47", " | for-others:3"),
+            ("48", "闻人夏 岑溪 | "),
+            (Bank + "2026-12-12,50,900,沈砚\n2026-12-11,200,850,岑溪\n2026-12-10,50,1050,闻人夏", "沈砚 | direction:4"),
+            (Bank + "2026-12-10,50,150,闻人夏\n2026-12-11,50,700,岑溪", "闻人夏 | balance:3"),
+            ("交易日期,金额,来自,流水号\n2026-12-10,50,闻人夏,7\n2026-12-10,50,岑溪,7", "闻人夏 岑溪 | "),
+            ("交易日期,金额,对方户名,借贷\n2026-12-10,50,闻人夏,2", " | direction"),
+            (
+                "交易日期,收入,支出,对方户名\n2026-12-10,50,,岑溪\n2026-12-12,,50,岑溪\n合计,100,50,",
+                " | total:4 returned:2"
+            ),
+            ("收入：2笔 100.00元\n交易日期,金额,对方户名\n2026-12-10,50,岑溪", "岑溪 | total:1"),
+        ];
+        foreach (var (source, result) in cases)
+        {
+            Assert.Equal(result, TakenAndAsked(await ReadStatementAsync(source)));
+        }
+
+        await DecidingColumns.Hold(
+            "交易日期,收/支,金额,对方户名,交易状态,摘要\n2026-12-10,收入,50,闻人夏,成功,转账\n2026-12-11,支出,50,岑溪,成功,转账\n2026-12-11,收入,50,沈砚,交易失败,转账",
+            ["收/支", "金额", "对方户名", "交易状态"],
+            ["已退回", "支出", "工会会费", "乔木"],
+            async text =>
+            {
+                var read = await ReadStatementAsync(text);
+                return (TakenAndAsked(read), read.Preview);
+            }
+        );
+    }
+
+    [Fact]
+    public async Task One_payment_gives_one_receipt_however_it_came_in_unless_the_line_is_ticked()
+    {
+        var people = await SixPayersAsync();
+        await ReadStatementAsync("44", fen: 100_00);
+        await _scene.CashAsync(people["沈砚"]);
+        const string Again = "交易时间,交易对方,金额,交易单号\n2026-12-10,闻人夏,50,1.00005E+27\n2026-12-20,沈砚,50,";
+        Assert.Equal(" | receipt:2 receipt:3", TakenAndAsked(await ReadStatementAsync(Again)));
+        Assert.Equal(0, (await ReadStatementAsync("44")).Fen);
+
+        await ReadStatementAsync(Again, new() { Taken = [new("", 3)] }, 50_00);
+        Assert.Single((await _scene.Dues.Own(people["闻人夏"])).Receipts);
+        Assert.Equal(2, (await _scene.Dues.Own(people["沈砚"])).Receipts.Count);
+    }
+
+    [Fact]
+    public async Task One_payment_is_split_between_people_once()
+    {
+        var people = await SixPayersAsync();
+        string[] names = ["岑溪", "沈砚", "林望舒", "卫长风"];
+        ShareChoice[] shares =
+        [
+            .. names.Select((it, nth) => new ShareChoice("", 2 + (nth / 2), people[it].Member, 50_00)),
+        ];
+        Assert.Equal(
+            "shares",
+            (await ReadStatementAsync("47", new() { Shares = shares[1..] })).Preview.Problems.Single().Kind
+        );
+
+        await ReadStatementAsync("47", new() { Shares = shares }, 200_00);
+        foreach (var name in names)
+        {
+            Assert.Equal(50_00, Assert.Single((await _scene.Dues.Own(people[name])).Receipts).Covers.Total());
+        }
+
+        Assert.Equal(
+            [MatchState.Booked, MatchState.Booked],
+            (await ReadStatementAsync("47", new() { Shares = shares })).Lines.Select(static it => it.State)
+        );
+        Assert.Equal(
+            " | receipt:2",
+            TakenAndAsked(await ReadStatementAsync("交易时间,交易对方,金额\n2026-12-10,岑溪,100"))
+        );
+    }
+
+    private static string TakenAndAsked(TransferImport read) =>
+        string.Join(' ', read.Lines.Where(static it => it.State == MatchState.Matched).Select(static it => it.Party))
+        + " | "
+        + string.Join(
+            ' ',
+            (read.Preview.Doubts ?? [])
+                .Select(static it => $"{it.Kind}:{it.Line}")
+                .Concat(read.Preview.Problems.Select(static it => it.Kind))
+        );
+
+    private async Task<Dictionary<string, Actor>> SixPayersAsync()
+    {
+        var people = new Dictionary<string, Actor>();
+        foreach (var name in "闻人夏 岑溪 林望舒 沈砚 乔木 卫长风".Split(' '))
+        {
+            people[name] = await _scene.MemberAsync(name: name);
+        }
+
+        await _scene.OnAsync("2026-12-20");
+        return people;
+    }
+
+    /// <param name="source">The number of an office's file, or CSV.</param>
+    private async Task<TransferImport> ReadStatementAsync(string source, TableChoices? choices = null, long? fen = null)
+    {
+        using var file = source.Contains(',') ? TableFile.Of(source) : OfficeFiles.Open(source);
+        var (refusal, read) = await _scene
+            .Get<TransferImports>()
+            .Import(
+                Branch.Finance,
+                Branch.Id,
+                file,
+                choices ?? TableChoices.None,
+                fen is null ? null : new(NewId(), fen)
+            );
+        Done(refusal);
+        return read!;
+    }
+}

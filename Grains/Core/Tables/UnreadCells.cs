@@ -1,0 +1,111 @@
+using System.Text.RegularExpressions;
+
+namespace Grains.Core;
+
+/// <summary>Looks at what an import does not read of one sheet, for anything that could change a line's result.</summary>
+internal sealed class UnreadCells
+{
+    private const int CellMost = 200;
+    private const int QuotedMost = 30;
+
+    private readonly TableSheet _sheet;
+    private readonly TableSigns _signs;
+    private readonly TableNames _people;
+    private readonly (int Column, string Heading)[] _columns;
+    private readonly TableField[] _lacking;
+    private readonly string? _caption;
+
+    public UnreadCells(TableSheet sheet, TableSigns signs, TableNames people)
+    {
+        (_sheet, _signs, _people) = (sheet, signs, people);
+        _columns =
+        [
+            .. from it in sheet.OtherColumns(Table.ColumnsMost)
+            let read = sheet.FieldAt(it.Column)
+            where read?.IsRemark ?? !signs.Harmless.IsMatch(it.Heading)
+            select it,
+        ];
+        _lacking = Array.FindAll(sheet.Shape!.Takes, it => it.Resembles is not null && !sheet.Has(it));
+        _caption = sheet.IsAskedFor ? null : Array.Find([sheet.Name, sheet.Title], SpeaksAgainst);
+    }
+
+    public IEnumerable<DoubtCause> Against(TableRecord record)
+    {
+        if ((_sheet.Sections is [.., var section] && SpeaksAgainst(section) ? section : _caption) is { } caption)
+        {
+            yield return new DoubtCause(
+                "caption",
+                $"标题写着“{caption}”，可能不该导入",
+                $"it stands under “{caption}”, so it may not belong here"
+            );
+        }
+
+        foreach (var (column, heading) in _columns.TakeWhile(it => it.Column < record.Row.Cells.Length))
+        {
+            var cell = TableText.Squeeze(TableText.Shorten(record.Plain(column), CellMost));
+            if (cell.Length == 0 || (column == 0 && cell.Length < 4 && _sheet.IsNumbered(record.Row)))
+            {
+                continue;
+            }
+
+            if (IsState(heading, cell))
+            {
+                var (name, word) = (NameOf(column), TableText.Shorten(cell, QuotedMost));
+                yield return new DoubtCause(
+                    "state",
+                    $"“{name}”一列写着“{word}”",
+                    $"the column {name} says “{word}”",
+                    column
+                );
+            }
+            else if (Holding(record, heading, cell) is var (zh, en))
+            {
+                yield return new DoubtCause(
+                    "column-unread",
+                    $"“{NameOf(column)}”一列没有读取，里面却有{zh}",
+                    $"the column {NameOf(column)} is not read, but holds {en}",
+                    column
+                );
+            }
+        }
+    }
+
+    private string NameOf(int column) => _sheet.HeadingAt(column) is { Length: > 0 } text ? text : $"#{column + 1}";
+
+    private bool SpeaksAgainst(string caption) =>
+        !caption.Contains('含') && _signs.Captions.IsMatch(TableText.Squeeze(caption));
+
+    private bool IsState(string heading, string cell) =>
+        TableText.IsNo(cell)
+            ? AsksWhetherItCounts.IsMatch(heading)
+            : _signs.States.IsMatch(
+                TableText.IsYes(cell) ? heading.Replace("是否", "", StringComparison.Ordinal) : cell
+            );
+
+    private (string Zh, string En)? Holding(TableRecord record, string heading, string cell)
+    {
+        if (
+            Array.Find(_lacking, it => !it.Excludes(heading) && it.Rank(heading) is null && it.Resembles!(cell)) is
+            { } lacking
+        )
+        {
+            return (lacking.Zh, $"what looks like the {lacking.En}");
+        }
+
+        var own = _signs.Person is { } person ? TableText.Squeeze(record.Plain(person)) : "";
+        if (_people.Has(heading) || _people.In(cell).Any(it => !own.Contains(it, StringComparison.Ordinal)))
+        {
+            return ("党员的姓名", "members' names");
+        }
+
+        return _signs.IsAboutMoney && Amount.IsMatch(cell) ? ("金额", "amounts") : null;
+    }
+
+    private static Regex AsksWhetherItCounts =>
+        field ??= Regexes.Compile(
+            "^(是否)?已?(按期|如期)?(有效|启用|在用|导入|召开|举行|开展|到账|入账|成功|[交缴]纳?党费)$"
+        );
+
+    private static Regex Amount =>
+        field ??= Regexes.Compile(@"^[-+]?[¥￥]?[1-9]([0-9]{0,5}|[0-9,]*\.[0-9]{1,2}|[0-9]{0,2},[0-9]{3})元?$");
+}

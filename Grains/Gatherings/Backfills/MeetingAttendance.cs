@@ -1,0 +1,326 @@
+using System.Text.RegularExpressions;
+using static Grains.Gatherings.MeetingColumns;
+
+namespace Grains.Gatherings;
+
+/// <summary>Puts together who came to the meeting of one line, and holds that against the line's own counts.</summary>
+internal sealed class MeetingAttendance(
+    TableRecord line,
+    TableReading reading,
+    MeetingPeople people,
+    IReadOnlyList<RosterLine> roster
+)
+{
+    private readonly string[] _expected = [.. roster.Where(static it => it.Expected).Select(static it => it.Member)];
+    private readonly TableNames _names = new(roster.Select(static it => it.Name));
+    private readonly Dictionary<string, Presence> _marks = [];
+    private readonly List<AttendanceCell> _cells = [];
+    private readonly HashSet<string> _marked = [];
+
+    /// <param name="committee">Whom 全体委员 means; null where the line does not say so of a wider meeting.</param>
+    public EnterLate Read(EnterLate entry, IEnumerable<string>? committee)
+    {
+        var before = reading.Problems.Count;
+        ReadCells();
+        if (reading.Problems.Count > before)
+        {
+            return entry;
+        }
+
+        if (committee is not null)
+        {
+            Doubt(
+                "committee",
+                "写着只有委员参加，会议却不是支委会；勾选后其他党员记为缺席",
+                "only the committee came, although it is no meeting of the committee; if ticked, the others are absent"
+            );
+            MarkRest(committee.Intersect(_expected));
+        }
+
+        var counted = Settle(isEverybody: committee is null && _cells.Exists(static it => it.IsEverybody));
+        AskUnclear();
+        if (counted is not null)
+        {
+            reading.Note(
+                "counts",
+                "{n} 次会议只记人数，没有写到的人不记出席也不记缺席；以后可以在会议记录里补上",
+                "Meetings that are stored with counts; whoever is not named gets no mark until it is added in the record: {n}",
+                $"{entry.Topic} {counted.Present}/{counted.Expected}"
+            );
+        }
+
+        return entry with
+        {
+            Present = Marked(Presence.Present),
+            Excused = Marked(Presence.Excused),
+            Ledger = entry.Ledger! with
+            {
+                Counted = counted,
+                Absent = counted is null ? null : Marked(Presence.Absent),
+            },
+        };
+    }
+
+    private void ReadCells()
+    {
+        (TableField Field, Presence? Says)[] columns =
+        [
+            (Came, Presence.Present),
+            (Present, Presence.Present),
+            (Absent, Presence.Absent),
+            (Excused, Presence.Excused),
+            (Remark, null),
+        ];
+        foreach (var (column, says) in columns)
+        {
+            foreach (
+                var raw in line.Sheet.ColumnsOf(column).Select(it => line.Row[it]).DefaultIfEmpty(line.Plain(column))
+            )
+            {
+                var cell = new AttendanceCell(TableText.Shorten(raw, 10 * Table.CellMost), says, _names);
+                _cells.Add(cell);
+
+                // 缺席人员 乔木 beside 缺席原因 病假
+                if (
+                    says is Presence.Absent or Presence.Excused
+                    && cell is { Names: [], Counts.Count: 0 }
+                    && AttendanceCell.Away(raw) == Presence.Excused
+                )
+                {
+                    ExcuseAbsent(raw, cell);
+                }
+
+                foreach (
+                    var alike in cell
+                        .Names.Where(static it => it.Presence is not null)
+                        .GroupBy(static it => it.Presence!.Value, static it => it.Name)
+                )
+                {
+                    _marked.UnionWith(alike);
+                    foreach (var member in people.Named(line, column, alike, roster))
+                    {
+                        Mark(member, alike.Key);
+                    }
+                }
+            }
+        }
+    }
+
+    private void ExcuseAbsent(string reasons, AttendanceCell cell)
+    {
+        var absent = Marked(Presence.Absent);
+        if (
+            absent.Length == 1
+            || (
+                absent.Length > 1
+                && Separator.Split(reasons.Trim()).All(static it => AttendanceCell.Away(it) == Presence.Excused)
+            )
+        )
+        {
+            Array.ForEach(absent, it => _marks[it] = Presence.Excused);
+        }
+        else if (absent.Length > 1)
+        {
+            cell.Unclear.Add(reasons);
+        }
+    }
+
+    private void Mark(string member, Presence presence)
+    {
+        if (_marks.TryAdd(member, presence) || _marks[member] == presence)
+        {
+            return;
+        }
+
+        if (presence == Presence.Present || _marks[member] == Presence.Present)
+        {
+            reading.Problems.Add(
+                new TableProblem(
+                    line.Line,
+                    "present-and-away",
+                    "有人既写在出席里，又写在请假或缺席里",
+                    "somebody is listed as present and also as excused or absent"
+                ).In(Present)
+            );
+        }
+
+        _marks[member] = Presence.Excused;
+    }
+
+    /// <summary>Marks the others where the line leaves no doubt about them, and else answers the counts that stand for them.</summary>
+    private HeadCount? Settle(bool isEverybody)
+    {
+        var (named, away) = (Marked(Presence.Present).Length, _marks.Count(static it => it.Value != Presence.Present));
+        var (due, came) = (StatedDue(), StatedPresent(away));
+        var (all, excused, absent) = (due ?? _expected.Length, Stated(Presence.Excused), Stated(Presence.Absent));
+
+        // Some tables count the excused among the absent, and some beside them.
+        var missing = came is null ? away : all - came.Value;
+        var statedAway = absent >= excused && absent == missing ? absent : excused + absent;
+        var counts = new HeadCount(
+            all,
+            came ?? (all - Math.Max(away, statedAway)),
+            Math.Max(excused, Marked(Presence.Excused).Length)
+        );
+        if (named > 0 && !isEverybody)
+        {
+            if (came > named && line.Plain(Present).Contains('等'))
+            {
+                return counts;
+            }
+
+            if (
+                (came ?? named) != named
+                || all != _expected.Length
+                || statedAway > all - named
+                || excused > Marked(Presence.Excused).Length
+            )
+            {
+                DoubtCounts(counts with { Present = came ?? (statedAway > 0 ? counts.Present : named) }, named);
+            }
+
+            return came > named || excused > Marked(Presence.Excused).Length
+                ? counts with
+                {
+                    Present = came ?? named,
+                }
+                : null;
+        }
+
+        var listsAway = line
+            .Sheet.ColumnsOf(Excused)
+            .Concat(line.Sheet.ColumnsOf(Absent))
+            .Where(it => !line.Sheet.HeadingAt(it).Contains('数') && !int.TryParse(line.Plain(it), out _))
+            .ToList();
+        var fits = all == _expected.Length && counts.Present == all - away && statedAway <= away;
+        if (fits && (isEverybody || away > 0 || listsAway.Count > 0))
+        {
+            if (!isEverybody && came is null)
+            {
+                AssumeEverybody(
+                    isSilent: away == 0 && listsAway.TrueForAll(it => string.IsNullOrWhiteSpace(line.Row[it]))
+                );
+            }
+
+            MarkRest(_expected);
+            return null;
+        }
+
+        if (!isEverybody && came is null && away == 0 && _cells.TrueForAll(static it => it.Counts.Count == 0))
+        {
+            reading.Problems.Add(TableProblem.Blank(line.Line, Present));
+        }
+        else if (isEverybody || away > 0 || statedAway > all - counts.Present || all != _expected.Length)
+        {
+            DoubtCounts(
+                counts,
+                isEverybody || away + statedAway > 0
+                    ? _expected.Length - (isEverybody ? away : Math.Max(away, statedAway))
+                    : counts.Present
+            );
+        }
+
+        return counts;
+    }
+
+    private void AssumeEverybody(bool isSilent)
+    {
+        if (isSilent && (line.Sheet.Has(Present) || line.Sheet.Has(Came)))
+        {
+            Doubt(
+                "nobody-named",
+                "没有写谁参加；勾选后记为全体参加",
+                "it does not say who came; if ticked, everybody did"
+            );
+        }
+        else
+        {
+            reading.Note(
+                "everybody",
+                "{n} 次会议没有写出席的人，请假和缺席以外的人都记为实到",
+                "Meetings that don't say who came count everybody but the excused and the absent: {n}"
+            );
+        }
+    }
+
+    private int? StatedDue()
+    {
+        var cell = new AttendanceCell(line.Plain(Due), Presence.Present, _names);
+        return cell.Counts.TryGetValue(Presence.Present, out var due) ? due
+            : cell.Names.Count > 0 ? cell.Names.Count
+            : _cells.Max(static it => it.Expected);
+    }
+
+    // 全体党员（8人） may count those who are then named as away.
+    private int? StatedPresent(int away)
+    {
+        int[] stated =
+        [
+            .. _cells
+                .Where(it =>
+                    it.Counts.TryGetValue(Presence.Present, out var count)
+                    && !(it.IsEverybody && away > 0 && count == _expected.Length)
+                )
+                .Select(static it => it.Counts[Presence.Present])
+                .Distinct(),
+        ];
+        if (stated is [var first, var second, ..])
+        {
+            Doubt(
+                "counts",
+                $"实到人数一处写 {first}，一处写 {second}",
+                $"one cell says that {first} came, another {second}"
+            );
+        }
+
+        return stated.Length > 0 ? stated[0] : null;
+    }
+
+    private int Stated(Presence presence) => _cells.Sum(it => it.Counts.GetValueOrDefault(presence));
+
+    private void AskUnclear()
+    {
+        string[] words =
+        [
+            .. _cells.SelectMany(static it => it.Unclear),
+            .. _cells.SelectMany(static it => it.Names).Select(static it => it.Name).Except(_marked),
+            .. from column in new[] { Topic, MeetingColumns.Agenda, Content, Decisions, State }
+            from clause in Separator.Split(line.Plain(column))
+            where
+                AttendanceCell.Away(clause) is not null
+                && _names.In(clause).Except(_marked.Select(TableNames.Bare)).Any()
+            select clause,
+        ];
+        if (words.Length > 0)
+        {
+            var quoted = TableText.Shorten(string.Join('、', words), 60);
+            Doubt(
+                "attendance",
+                $"“{quoted}”可能与出勤有关，没有算进去；没来的人请写成“姓名（请假）”或“姓名（缺席）”",
+                $"“{quoted}” may be about attendance and was not counted; write those who were away as 姓名（请假） or 姓名（缺席）"
+            );
+        }
+    }
+
+    private void DoubtCounts(HeadCount stated, int present) =>
+        Doubt(
+            "counts",
+            $"表格的人数是应到 {stated.Expected}、实到 {stated.Present}、请假 {stated.Excused}，按名册和姓名却是 {_expected.Length}、{present}、{Marked(Presence.Excused).Length}",
+            $"the table counts {stated.Expected} expected, {stated.Present} present and {stated.Excused} excused, but the roster and the names give {_expected.Length}, {present} and {Marked(Presence.Excused).Length}"
+        );
+
+    private void Doubt(string kind, string zh, string en) => reading.Doubt(line, new DoubtCause(kind, zh, en));
+
+    private void MarkRest(IEnumerable<string> members)
+    {
+        foreach (var member in members)
+        {
+            _marks.TryAdd(member, Presence.Present);
+        }
+    }
+
+    private string[] Marked(Presence presence) =>
+        [.. _marks.Where(it => it.Value == presence).Select(static it => it.Key)];
+
+    private static Regex Separator => field ??= Regexes.Compile(@"[、,，;；。\s]+");
+}

@@ -1,0 +1,53 @@
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>What a 台账 says of a past meeting, and what it leaves open.</summary>
+/// <param name="Also">Further kinds that it was held as: 主题党日 of a 党员大会暨主题党日.</param>
+/// <param name="NoStart">Only its day is known.</param>
+/// <param name="NoEnd">Its length is not known.</param>
+/// <param name="Counted">Only where not everybody is named. Whoever is not gets no mark.</param>
+/// <param name="Absent">Beside counts: the members who are known to have been absent.</param>
+public sealed record PastMeetingFacts(
+    GatheringType[]? Also = null,
+    bool NoStart = false,
+    bool NoEnd = false,
+    HeadCount? Counted = null,
+    string[]? Absent = null
+);
+
+/// <summary>应到, 实到 and 请假 as figures.</summary>
+public sealed record HeadCount(int Expected, int Present, int Excused = 0)
+{
+    private const int Most = 100_000;
+
+    /// <summary>These figures are possible, and leave room for the people who are named.</summary>
+    internal bool Admits(int present, int away) =>
+        Expected is > 0 and <= Most
+        && Present >= Math.Max(1, present)
+        && Excused >= 0
+        && Math.Max(Excused, away) <= Expected - Present;
+
+    /// <summary>Where the marks that were added since say more than the figures, the marks count.</summary>
+    internal HeadCount With(HeadCount marked)
+    {
+        var expected = Math.Max(Expected, marked.Expected);
+        var present = Math.Clamp(Present, marked.Present, expected - (marked.Expected - marked.Present));
+        var absent = marked.Expected - marked.Present - marked.Excused;
+        return new HeadCount(expected, present, Math.Clamp(Excused, marked.Excused, expected - present - absent));
+    }
+
+    /// <summary>A member gets their first mark. With the last of them, the figures have done their work.</summary>
+    internal static Changes Mark(string gathering, string member) =>
+        new Changes()
+            .May(
+                $"update roster_line set expected = 1, unmarked = 0 where gathering = {gathering} and member = {member} and unmarked = 1"
+            )
+            .May(
+                $"""
+                update late_entry set counted_expected = null, counted_present = null, counted_excused = null
+                where gathering = {gathering}
+                    and not exists (select 1 from roster_line r where r.gathering = {gathering} and r.unmarked = 1)
+                """
+            );
+}
