@@ -19,7 +19,7 @@ public class RosterProblemTests
             { "hidden-sign", Other(name: "李\u202E四") },
             { "too-long", Other(name: new string('李', 51)) },
             { "too-long", Other(path: "示例集团党委/" + new string('研', 61) + "党委") },
-            { "name", Other(name: "李四2") },
+            { "name", Other(name: "李2四") },
             { "word", Other(category: "正氏党员") },
             { "word", Other(relation: "在侧") },
             { "word", Other(post: "书计") },

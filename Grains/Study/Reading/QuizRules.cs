@@ -7,12 +7,16 @@ namespace Grains.Study;
 /// <param name="Id">Chosen by the writer's device: a corrected question remains the same one.</param>
 /// <param name="Right">Which of the options, counted from 0.</param>
 /// <param name="Why">Shown once the question was answered.</param>
-public sealed record QuizQuestion(string Id, string Text, string[] Options, int Right, string Why)
+/// <param name="RightOnes">Only of a 多选题: all right options. An answer has to name exactly these.</param>
+public sealed record QuizQuestion(
+    string Id,
+    string Text,
+    string[] Options,
+    int Right,
+    string Why,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[]? RightOnes = null
+)
 {
-    /// <summary>Only of a 多选题: all right options, of which <see cref="Right"/> is the first. An answer has to name exactly these.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public int[]? RightOnes { get; init; }
-
     /// <summary>The right answer, as <see cref="ChosenOptions"/> stores one.</summary>
     internal int Key => ChosenOptions.Code(RightOnes ?? [Right]);
 

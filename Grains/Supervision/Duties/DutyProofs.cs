@@ -139,6 +139,7 @@ public sealed class DutyProofs(
             gathering.Type,
             [
                 .. Proceedings.Parse(gathering.Plan).Agenda.Select(static it => it.Title),
+                .. gathering.Words(versions.Running(calendar.DateOf(gathering.OpensAt))),
                 gathering.Topic,
                 .. (await proceedings.Gists(gathering.Id)).Select(static it => it.Text),
                 .. new RecordText([.. await records.Typed(gathering.Id)]).All(RecordKeys.Text),

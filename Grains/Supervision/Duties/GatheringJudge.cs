@@ -59,7 +59,7 @@ internal sealed record DutyGathering(
         Confirmed?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? Proposed(rules);
 
     // The meetings of a 台账 are signed together, so nobody would notice that 研究党课安排 was taken for a 党课.
-    private IEnumerable<string> Words(DutyRule[] rules) =>
+    public IEnumerable<string> Words(DutyRule[] rules) =>
         [
             .. from it in Serving.Within
             where AlsoKinds?.Split(' ').Contains($"{it.Kind}") == true
