@@ -112,8 +112,7 @@ public sealed class MeetingLedgerTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Null(await Get<BackfillBatches>().Sign(_by, _batch!));
         var meeting = (await Meetings())[1];
         var id = meeting.Charter.Id;
-        var duties = await hub.ReadAsync(Secretary!, $"/api/nodes/{_by.Node}/duties?year=2026");
-        Assert.Contains(id, duties.GetRawText(), StringComparison.Ordinal);
+        await Get<DutyBooks>().Settle();
         Assert.Equal(
             $"{DutyIds.BranchMeeting} {DutyIds.ThemeDay}",
             await Get<HubDatabase>().First<string>($"select duties from gathering where id = {id}")
@@ -125,6 +124,8 @@ public sealed class MeetingLedgerTests(HubServer hub) : IClassFixture<HubServer>
             ["7/8", "6/8"],
             ledger.EnumerateArray().Select(static it => $"{it.GetProperty("present")}/{it.GetProperty("expected")}")
         );
+        Assert.All(ledger.EnumerateArray(), static it => Assert.True(it.GetProperty("valid").GetBoolean()));
+        var duties = $"{await hub.ReadAsync(Secretary!, $"/api/nodes/{_by.Node}/duties?year=2026")}";
         Assert.Empty(await Get<MinutesRoll>().Of(meeting));
         Assert.Empty(await Get<AttendanceQueries>().Own(_by.Member));
         using (var word = await WordFile.GetAsync(hub, Secretary!, $"/api/gatherings/{id}/minutes.docx"))
@@ -155,6 +156,7 @@ public sealed class MeetingLedgerTests(HubServer hub) : IClassFixture<HubServer>
 
         Assert.Null((await Get<MinutesService>().Sign(_by, meeting, new(2, "", "补上名单", null))).Refusal);
         Assert.Equal("BranchMeeting 12-17 6/8 乔木Absent 沈砚Absent", await Described((await Meetings())[1]));
+        Assert.True(duties.Contains(id, StringComparison.Ordinal), duties);
     }
 
     [Theory]
