@@ -256,9 +256,14 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
             return Rulebook.NotFound;
         }
 
-        return (
-            await Dues.Get<MinutesService>().Sign(Above, meeting, new SignMinutes(1, "", null, null, null, null))
-        ).Refusal;
+        // A room whose branch was restored asks for the command again, as after any change of its path.
+        var refusal = await Send();
+        return refusal == Rulebook.Overtaken ? await Send() : refusal;
+
+        async Task<Refusal?> Send() =>
+            (
+                await Dues.Get<MinutesService>().Sign(Above, meeting, new SignMinutes(1, "", null, null, null, null))
+            ).Refusal;
     }
 
     private async Task<Refusal?> RestoreMeeting()

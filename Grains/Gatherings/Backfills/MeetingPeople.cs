@@ -98,19 +98,26 @@ internal sealed class MeetingPeople(TableReading reading)
 
         reading.Problems.Add(
             (
-                isUnknown
+                isUnknown && reading.People.Has(name)
+                    ? new TableProblem(
+                        line.Line,
+                        "name-unknown",
+                        "有人那一天不在应到名单里：还没有转入、已经离开，或不是这个会的成员。名册有误的，请先在其档案里改正转入日期；否则请选择是谁，或不计入",
+                        "somebody was not expected on that day: not yet here, gone, or no member of that meeting. If the roster is wrong, correct their day of arrival first; otherwise say who it is, or leave them out"
+                    )
+                : isUnknown
                     ? new TableProblem(
                         line.Line,
                         "name-unknown",
                         "有姓名不在应到名单里，请选择是谁",
                         "a name is not on the roster; say who it is"
                     )
-                    : new TableProblem(
-                        line.Line,
-                        "namesakes",
-                        "有重名的党员，请选择是哪一位",
-                        "several members have one of the names; say which it is"
-                    )
+                : new TableProblem(
+                    line.Line,
+                    "namesakes",
+                    "有重名的党员，请选择是哪一位",
+                    "several members have one of the names; say which it is"
+                )
             ).In(field)
         );
         return [];

@@ -13,13 +13,16 @@ public sealed class GroupBranches(HubDatabase database) : IFeature
         var rows = await database.Query<(string Member, string Branch)>(
             $"""
             select r.member, b.name from roster_line r
-            join membership s on s.member = r.member and s.kind = 'Home' and (s.until is null or s.until > {at})
-            join node home on home.id = s.node and home.kind = 'Group' and home.name = r.unit
+            join member m on m.id = r.member
+            join node home on home.id = {RosterAsItWas.NodeOf(
+                $"m",
+                $"{at}"
+            )} and home.kind = 'Group' and home.name = r.unit
             join node b on b.id = {TreeAsItWas.ParentOf($"home", $"{at}")}
-            where r.gathering = {charter.Id} order by s.since
+            where r.gathering = {charter.Id}
             """,
             cancellation
         );
-        return rows.DistinctBy(static it => it.Member).ToDictionary();
+        return rows.ToDictionary();
     }
 }

@@ -236,7 +236,8 @@ internal static class Rosters
     // The level above can give a vote to the 非在册 full members of a node.
     private static Sql Granted(GatheringCharter charter) =>
         $"""
-            m.category = 'Full' and m.relation <> 'Registered' and n.id = {charter.Node} and exists (
+            m.category = 'Full' and m.relation <> 'Registered' 
+            and (n.id = {charter.Node} or (n.parent = {charter.Node} and n.kind = 'Group')) and exists (
                 select 1 from vote_policy p
                 where p.node = {charter.Node} and p.allowed = 1 and p.since <= {charter.OpensAt}
                     and p.until > {charter.OpensAt}

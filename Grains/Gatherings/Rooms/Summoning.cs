@@ -113,6 +113,19 @@ public sealed class Summoning(
     public async Task<Refusal?> Ask(Actor by, NodeRow node, GatheringType type) =>
         Ask(by, node, type, type.IsCommittee() ? (await Committee(node.Id)).Length : 0);
 
+    /// <summary>The same for a meeting that is over, by the committee of its day or today's, whichever is larger.</summary>
+    public async Task<Refusal?> AskPast(Actor by, NodeRow node, GatheringType type, DateTimeOffset heldAt)
+    {
+        var refusal = await Ask(by, node, type);
+        if (refusal != GatheringRefusals.KindSmallCommittee)
+        {
+            return refusal;
+        }
+
+        var committee = Rosters.PastLines(Charter(by, node, type) with { OpensAt = heldAt });
+        return Ask(by, node, type, await database.First<int>($"select count(*) from ({committee}) past"));
+    }
+
     /// <summary>Refuses a meeting that another officer has planned already.</summary>
     public async Task<Refusal?> AskTwin(GatheringCharter charter) =>
         charter.OpensAt > charter.SummonedAt

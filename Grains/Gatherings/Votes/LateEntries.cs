@@ -46,6 +46,10 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
     /// <summary>Whether a meeting that began then can be entered as 补录.</summary>
     public static bool IsInReach(long heldAt, DateTimeOffset now) => heldAt >= Earliest(now).Ms() && heldAt <= now.Ms();
 
+    /// <summary>A time that is out of reach is refused later, and stands for now until then.</summary>
+    public static DateTimeOffset MomentInReach(long? heldAt, DateTimeOffset now) =>
+        heldAt is { } at && IsInReach(at, now) ? at.Moment() : now;
+
     /// <summary>Returns the meeting's id.</summary>
     public Task<CommandOutcome> Enter(Actor by, string node, EnterLate asked) =>
         commands.RunFor(by.Member, asked.RequestId, $"{node}/late/{asked.HeldAt}", async now =>
@@ -87,7 +91,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
 
     /// <summary>Everything but the people.</summary>
     internal async Task<Refusal?> Ask(Actor by, NodeRow place, EnterLate asked, bool isBackfill, DateTimeOffset now) =>
-        await summoning.Ask(AsOfficer(by, place), place, asked.Type)
+        await summoning.AskPast(AsOfficer(by, place), place, asked.Type, MomentInReach(asked.HeldAt, now))
         ?? Check(asked)
         ?? (asked.Ledger is null || isBackfill ? null : BackfillRefusals.Ledger)
         ?? AskTime(asked, isBackfill, now)
@@ -129,7 +133,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
 
         Sql twin = $"""
             select t.summoner_name from gathering t
-            where t.node_path = {place.Path} and t.type = {asked.Type} and t.state in ('Closed', 'Signed')
+            where t.node_path = {place.Path} and t.node = {place.Id} and t.type = {asked.Type} and t.state in ('Closed', 'Signed')
                 and ({isBackfill} = 1 or exists (select 1 from late_entry l where l.gathering = t.id))
                 and t.opens_at < {charter.OpensAt.AddMinutes(asked.Minutes)} and t.closed_at > {charter.OpensAt}
             """;

@@ -61,11 +61,11 @@ public sealed class VotePolicyService(CommandRunner commands, HubDatabase databa
     /// <summary>The last version; null: the node never had one, which is off.</summary>
     public Task<VotePolicy?> Latest(string node, CancellationToken cancellation) => LatestOf($"{node}", cancellation);
 
-    /// <summary>The same of a member's own node.</summary>
+    /// <summary>The same of a member's own branch.</summary>
     public Task<VotePolicy?> LatestAtHome(string member, CancellationToken cancellation) =>
         LatestOf(HomeOf(member), cancellation);
 
-    private static Sql HomeOf(string member) => $"(select node from member where id = {member})";
+    private static Sql HomeOf(string member) => $"(select {HomeBranch.IdOf($"m.node")} from member m where m.id = {member})";
 
     private Task<VotePolicy?> LatestOf(Sql node, CancellationToken cancellation) =>
         database.First<VotePolicy>(

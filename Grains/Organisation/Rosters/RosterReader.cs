@@ -262,7 +262,7 @@ internal sealed class RosterReader
         var (node, id) = (line.Node, _options.MintMember());
         var votes =
             line.Relation == Relation.Registered
-            || (line.Category == Category.Full && _book.Granting.Contains(node.Id));
+            || (line.Category == Category.Full && _book.Granting.Overlaps([node.Id, line.Branch.Id]));
         if (
             votes
             && _options.By is { } by

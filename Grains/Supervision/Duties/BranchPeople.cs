@@ -18,9 +18,6 @@ public sealed class BranchPeople(HubDatabase database) : IFeature
             union all select parent, id from node where parent in {branches} and kind = 'Group'
             """;
 
-    /// <inheritdoc cref="RosterAsItWas.BranchOf" />
-    internal static Sql BranchOf(Sql member, DateTimeOffset at) => RosterAsItWas.BranchOf(member, at);
-
     internal async Task<ILookup<string, BranchPerson>> At(string[] branches, DateTimeOffset at) =>
         (
             await database.Query<BranchPerson>(

@@ -216,7 +216,7 @@ public sealed class GatheringJudge(
         database.Query<Expected>(
             $"""
             select r.member, r.relation,
-                coalesce(({BranchPeople.BranchOf($"r.member", gathering.OpensAt)}), '') as branch
+                coalesce(({RosterAsItWas.BranchOf($"r.member", gathering.OpensAt)}), '') as branch
             from roster_line r where r.gathering = {gathering.Id} and r.expected = 1
             """
         );
@@ -247,7 +247,7 @@ public sealed class GatheringJudge(
         Sql linked =
             $"select branch from club_link where club = {gathering.Node} and since <= {gathering.OpensAt} and (until is null or until > {gathering.OpensAt})";
         Sql attending =
-            $"select distinct ({BranchPeople.BranchOf($"m.id", gathering.OpensAt)}) from member m where m.id in {came.ToArray()}";
+            $"select distinct ({RosterAsItWas.BranchOf($"m.id", gathering.OpensAt)}) from member m where m.id in {came.ToArray()}";
         var branches = await database.Query<string?>(gathering.Host == Hosted.Club ? linked : attending);
         return
         [

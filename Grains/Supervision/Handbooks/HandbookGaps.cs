@@ -76,9 +76,8 @@ public sealed class HandbookGaps(HubDatabase database, Summoning summoning, HubC
             $"""
             select count(*) from (select member from (
                 select member from ({await summoning.PastRoster(meeting)}) past where expected = 1
-                union all select member from roster_line where gathering = {meeting.Id} and expected = 1) listed
+                union all select member from roster_line where gathering = {meeting.Id} and 1 in (expected, unmarked)) listed
                 group by member having count(*) = 1) odd
-            where exists (select 1 from roster_line where gathering = {meeting.Id} and expected = 1)
             """
         );
         return differing == 0

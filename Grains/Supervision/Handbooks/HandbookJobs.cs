@@ -127,7 +127,7 @@ public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, H
     private static Sql Own(Actor by, string node) => $"requester = {by.Member} and node = {node}";
 
     private static string PostsOf(Actor by) =>
-        string.Join(' ', by.Offices.Select(static it => $"{it.Node}/{it.Role}").Order(StringComparer.Ordinal));
+        string.Join(' ', by.TrustedOffices.Select(static it => $"{it.Node}/{it.Role}").Order(StringComparer.Ordinal));
 
     private static Sql FilesOf(Sql jobs) => $"id in (select media from handbook_job where {jobs})";
 

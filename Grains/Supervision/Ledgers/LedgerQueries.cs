@@ -162,7 +162,7 @@ public sealed class LedgerQueries(
                     ]
                 )
                 {
-                    IsOwn = about.IsOwn,
+                    IsOwn = about.IsOwn, Also = [.. Serving.Within.Where(it => it.Kind != one.Kind && one.Serves(it.Duty)).Select(static it => it.Kind)],
                     Backfill = notes.GetValueOrDefault(one.Gathering),
                 }
             );

@@ -41,6 +41,7 @@ public sealed partial class SummonRoutes : IRoutes
         WithheldNames names,
         NamesakeHints namesakes,
         Looks looks,
+        TimeProvider clock,
         bool subtree = false,
         bool activists = false,
         long? heldAt = null,
@@ -57,7 +58,7 @@ public sealed partial class SummonRoutes : IRoutes
             (
                 node is null
                     ? Rulebook.NotFound
-                    : await summoning.Ask(by, node, kind)
+                    : await summoning.AskPast(by, node, kind, LateEntries.MomentInReach(heldAt, clock.Now()))
                         ?? await looks.NoteAsync(by.Actor.Member, RosterActions.Look, id, $"{kind}")
             ) is
             { } refusal

@@ -49,7 +49,7 @@ public sealed class MeRoutes : IRoutes
         }
 
         var now = clock.Now();
-        var policy = await policies.Latest(actor.Node, cancellation);
+        var policy = await policies.Latest(actor.Branch.Id, cancellation);
         var granted =
             policy?.HoldsAt(now) == true && actor is { Category: Category.Full, Relation: not Relation.Registered };
         var names = await tree.Names([actor.Branch.Id, .. actor.Memberships.Select(static m => m.Node)], cancellation);

@@ -51,8 +51,10 @@ const preview = useReader(
   },
   { key: () => [node.value, kind.value?.type] },
 )
+// The committee may have been larger on that day.
+const mayHaveMet = (it: KindOffer) => !it.refusal || it.refusal.rule === 'kind.small-committee'
 const kinds = computed(
-  () => offer.data.value?.filter((it) => !it.refusal && !LIVE_ONLY.includes(it.type)) ?? [],
+  () => offer.data.value?.filter((it) => mayHaveMet(it) && !LIVE_ONLY.includes(it.type)) ?? [],
 )
 const isBackfill = computed(
   () => !!start.value && start.value.slice(0, 10) < toField(now.value - RECENT_DAYS * DAY_MS).slice(0, 10),
