@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Demo.Simulate;
+using Grains.Organisation;
 using Microsoft.Extensions.Configuration;
 using Storage;
 
@@ -24,7 +25,7 @@ internal static class DemoPhones
             return null;
         }
 
-        var company = new Simulator(clock);
+        var company = new Simulator(clock) { SignsIn = new PrintedAccounts(database).AreOpen };
         foreach (
             var (user, staffNumber) in await database.Query<(string, string?)>(
                 $"""

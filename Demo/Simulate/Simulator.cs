@@ -75,6 +75,9 @@ internal sealed class Simulator(TimeProvider clock)
     /// <summary>Ends as soon as a call waits for an answer that does not come.</summary>
     public Task Stuck => _stuck.Task;
 
+    /// <summary>Asked before a sign-in page is shown, on which anybody can be anybody.</summary>
+    public Func<Task<bool>> SignsIn { get; init; } = static () => Task.FromResult(true);
+
     public AppTokens Tokens { get; } = new(clock);
 
     public WebPushPlayed Push { get; } = new();
@@ -105,11 +108,26 @@ internal sealed class Simulator(TimeProvider clock)
         );
         builder.Services.AddSingleton(simulator);
         var app = builder.Build();
+        app.Use(simulator.GuardSignIn);
         simulator.Map(app);
         await app.StartAsync(cancellation);
         simulator.Mail = MailPlayed.Start(simulator, app.Lifetime.ApplicationStopping);
         simulator.Directory = DirectoryPlayed.Start(simulator, app.Lifetime.ApplicationStopping);
         return app;
+    }
+
+    private async Task GuardSignIn(HttpContext context, RequestDelegate next)
+    {
+        var isSignIn =
+            context.Request.Query.ContainsKey("redirect_uri")
+            || context.Request.Path.StartsWithSegments(OidcPlayed.Path);
+        await (
+            isSignIn && !await SignsIn()
+                ? Results
+                    .Text("演示登录已关闭。The demo's sign-in is off.", statusCode: StatusCodes.Status410Gone)
+                    .ExecuteAsync(context)
+                : next(context)
+        );
     }
 
     private void Map(WebApplication app)

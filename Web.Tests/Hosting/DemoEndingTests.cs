@@ -25,6 +25,13 @@ public sealed class DemoEndingTests(HubServer hub) : IClassFixture<HubServer>
         using var importer = await hub.SignInAsync(Tenant.OfficerAbove);
         using var visitor = await hub.SignInAsync(Tenant.OfficerAbove);
 
+        var settings = new Microsoft.Extensions.Configuration.ConfigurationManager();
+        await using var company = await DemoPhones.StartAsync(settings, database, hub.Clock, default);
+        using var atCompany = new HubCaller(company!.Urls.First());
+        var discovery =
+            $"{new Uri(settings["Oidc:Issuer"]!).AbsolutePath.TrimEnd('/')}/.well-known/openid-configuration";
+        (await atCompany.GetAsync(discovery)).Expect(HttpStatusCode.OK);
+
         var report = (await SendAsync(importer, "/api/imports/check"))[^1].GetProperty("report");
         Assert.True(report.GetProperty("endsDemo").GetBoolean());
         (await visitor.GetAsync("/api/leavers")).Expect(HttpStatusCode.OK);
@@ -37,6 +44,8 @@ public sealed class DemoEndingTests(HubServer hub) : IClassFixture<HubServer>
         Assert.NotEqual(HttpStatusCode.OK, (await visitor.GetAsync("/api/leavers")).Status);
         Assert.Empty(await DemoTenant.RecogniseAsync(database, database.Folder));
         Assert.False(await new PrintedAccounts(database).AreOpen());
+        (await atCompany.GetAsync(discovery)).Expect(HttpStatusCode.Gone);
+        await company.StopAsync();
         var kept = lines.Single(static it => it.TryGetProperty("signIn", out _)).GetProperty("signIn");
         using var later = hub.Anonymous();
         (await later.SignInAsync(Tenant.OfficerAbove.Number, $"{kept.GetProperty("password")}")).Expect(

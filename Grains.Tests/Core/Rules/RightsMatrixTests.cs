@@ -169,7 +169,11 @@ public sealed class RightsMatrixTests
         .. Of("the 记录人, else Lead", typeof(WriteGist)),
         .. Of("the node's secretary", typeof(NameStandIn)),
         .. Of("Personnel", typeof(NameCentre)),
-        .. Of("Summon; for a 生活会, Lead; for kinds that vote, the secretary or a stand-in", "Summoning.Ask"),
+        .. Of(
+            "Summon; for a 生活会, Lead; for kinds that vote, the secretary or a stand-in",
+            "Summoning.Ask",
+            "Summoning.AskPast"
+        ),
         .. Of("a member of a node with a committee", typeof(Ask)),
         .. Of("the member who asked, else Desk", typeof(Say), typeof(Settle), typeof(MarkRead)),
         .. Of("the member who asked", typeof(Reopen), typeof(Rate)),

@@ -63,6 +63,26 @@ public abstract partial class DuesSuite
     }
 
     [Fact]
+    public async Task A_payment_that_a_statement_has_booked_is_entered_by_hand_only_as_another_one()
+    {
+        var payer = (await SixPayersAsync())["闻人夏"];
+        await ReadStatementAsync("交易时间,交易对方,金额\n2026-12-10,闻人夏,50", fen: 50_00);
+        var next = (await _scene.Dues.Own(payer)).Receipts[0].Covers.Lines[0].Month.AddMonths(1);
+
+        Assert.Equal(CollectionRefusals.MaybeBooked.Rule, (await Collect(isAnother: false))?.Rule);
+        Assert.Null(await Collect(isAnother: true));
+
+        Task<Refusal?> Collect(bool isAnother) =>
+            _scene
+                .Get<DuesCollections>()
+                .Collect(
+                    Branch.Finance,
+                    Branch.Id,
+                    new(NewId(), DuesWay.Transfer, [new(payer.Member, next, 50_00)], new(2026, 12, 10), isAnother)
+                );
+    }
+
+    [Fact]
     public async Task One_payment_is_split_between_people_once()
     {
         var people = await SixPayersAsync();

@@ -35,7 +35,8 @@ public sealed class Leavers(
     public Task<IReadOnlyList<Leaver>> Of(Actor officer, bool kept, CancellationToken cancellation) =>
         database.Query<Leaver>(
             $"""
-            select m.id as member, m.name, m.node, {HomeBranch.PlaceName($"n")} as node_name, l.left_at from leaver l
+            select m.id as member, m.name, m.node,
+                {BranchOfGroup.PlaceName($"n")} as node_name, l.left_at from leaver l
                 join member m on m.id = l.member join node n on n.id = m.node
             where l.left_at is not null and case when l.kept_at is null then 0 else 1 end = {kept}
                 and m.node = l.node and m.relation = 'Registered'

@@ -1,3 +1,4 @@
+using Grains.Organisation;
 using Storage;
 
 namespace Grains.Cases;
@@ -108,7 +109,8 @@ public sealed class DisclosureDesk(
                 null,
                 await database.Query<CheckedPerson>(
                     $"""
-                    select m.name, {HomeBranch.PlaceName(
+                    select m.name,
+                        {BranchOfGroup.PlaceName(
                         $"n"
                     )} as branch, m.category, m.joined_on as joined, m.phone from member m
                         join node n on n.id = m.node

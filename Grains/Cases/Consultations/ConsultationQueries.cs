@@ -96,7 +96,7 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
         ).Sum();
 
     private static Sql HomeOf(string member) =>
-        $"select {HomeBranch.IdOf($"m.node")} from member m where m.id = {member}";
+        $"select {BranchOfGroup.IdOf($"m.node")} from member m where m.id = {member}";
 
     private static Sql ParentOf(string node) => $"select parent from node where id = {node}";
 

@@ -1,3 +1,4 @@
+using Grains.Organisation;
 using Storage;
 using Storage.Queries;
 
@@ -106,7 +107,8 @@ public sealed class MediationQueries(
         var path = await database.First<string>($"select path from node where id = {file.Row.Node}") ?? "";
         return await database.Query<Namesake>(
             $"""
-            select m.id as member, m.name, {HomeBranch.PlaceName($"n")} as node_name
+            select m.id as member, m.name,
+                {BranchOfGroup.PlaceName($"n")} as node_name
             from node n join member m on m.node = n.id
                 and replace(m.name, ' ',
                 '') = {string.Concat(file.Party(side)!.Name.Where(static it => !char.IsWhiteSpace(it)))}

@@ -160,9 +160,8 @@ public sealed class DuesDesk(
         var found = (
             await database.Query<PayerLine>(
                 $"""
-                select m.id as member, m.name, {HomeBranch.PlaceName(
-                    $"n"
-                )} as branch, (select count(*) from dues_month where member = m.id
+                select m.id as member, m.name,
+                    {BranchOfGroup.PlaceName($"n")} as branch, (select count(*) from dues_month where member = m.id
                     and node || '' in {nodes} and {overdue}) as overdue
                 from member m join node n on n.id = m.node
                 where m.id in ({(filter == PayerFilter.All ? everybody : some)})

@@ -24,6 +24,11 @@ public static class CollectionRefusals
         400
     );
 
+    public static readonly Refusal MaybeBooked = new(
+        "dues.maybe-booked",
+        "账单里已经登记过同一天、同样金额的一笔。如果这是另一笔，请注明后再确认。",
+        "A statement has booked a payment of that day and amount. If this is another one, say so and confirm again."
+    );
     public static readonly Refusal LineChanged = new(
         "dues.line-changed",
         "应交金额刚刚有变化，这一批都没有登记。请核对后再确认。",

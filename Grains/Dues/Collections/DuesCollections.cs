@@ -17,7 +17,14 @@ public enum DuesWay
 public sealed record CollectedLine(string? Member, DateOnly? UpTo, long? Fen);
 
 /// <param name="Day">When the money was received. Absent: today.</param>
-public sealed record CollectDues(string? RequestId, DuesWay? Way, CollectedLine[]? Lines, DateOnly? Day = null);
+/// <param name="IsAnother">False refuses a payment whose day and amount a statement has booked for that member.</param>
+public sealed record CollectDues(
+    string? RequestId,
+    DuesWay? Way,
+    CollectedLine[]? Lines,
+    DateOnly? Day = null,
+    bool? IsAnother = null
+);
 
 /// <summary>One payment of a collection.</summary>
 /// <param name="Fen">All of it, with <paramref name="Extra"/>.</param>
@@ -34,6 +41,7 @@ internal sealed record Taking(
 /// <summary>Takes many people's dues in one commit: each gets a receipt, or nobody does.</summary>
 public sealed class DuesCollections(
     CommandRunner commands,
+    HubDatabase database,
     DuesAccounts accounts,
     BooksDirectory directory,
     HubCalendar calendar
@@ -50,6 +58,7 @@ public sealed class DuesCollections(
                 : asked.Lines!.Any(static it => it.UpTo is null || it.Fen is null) ? DuesRefusals.Amount
                 : !IsRecent(day, calendar.DateOf(now)) ? CollectionRefusals.Day
                 : null;
+            refusal ??= asked.IsAnother == false ? await AskBooked(scope!, asked.Lines!, day) : null;
             return refusal
                 ?? await Book(
                     scope!,
@@ -151,5 +160,21 @@ public sealed class DuesCollections(
         return new Changes()
             .Must(DuesRequests.Insert(request))
             .Then(await directory.TellDesks(account.Map, request.Desk));
+    }
+
+    private async Task<Refusal?> AskBooked(SheetScope scope, CollectedLine[] lines, DateOnly day)
+    {
+        var booked = await database.Query<(string Member, long Fen, string Name, string Node)>(
+            $"""
+            select member, fen, name, node from dues_receipt where member in {Array.ConvertAll(lines, static it =>
+                it.Member
+            )}
+                and received_on = {day} and line is not null and voided_at is null
+            """
+        );
+        return booked
+            .Where(it => scope.Has(it.Node) && lines.Any(line => (line.Member, line.Fen) == (it.Member, it.Fen)))
+            .Select(static it => CollectionRefusals.MaybeBooked.About(it.Name))
+            .FirstOrDefault();
     }
 }

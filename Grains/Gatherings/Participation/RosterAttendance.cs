@@ -120,9 +120,8 @@ public sealed class RosterAttendance(HubDatabase database) : IFeature, IRosterFo
             )
             .May(
                 $"""
-                insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible, on_site,
-                    not_joined)
-                select gathering, {kept}, name, unit, category, relation, expected, 0, on_site, not_joined
+                insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible, on_site, not_joined, unmarked)
+                select gathering, {kept}, name, unit, category, relation, expected, 0, on_site, not_joined, unmarked
                 from roster_line where member = {duplicate} and gathering in ({TouchedRows.Keys(id, Line)})
                 """
             )

@@ -60,7 +60,7 @@ public sealed class YearAttendance(
             $"""
             select g.id, g.topic, g.type, g.opened_at as at from gathering g
             where {await Counts(node, year, cancellation)} and g.id in (select r.gathering from member m
-                join roster_line r on r.member = m.id where {IsListed(node, year)} and r.expected = 1)
+                join roster_line r on r.member = m.id where {IsListed(node, year)} and 1 in (r.expected, r.unmarked))
             order by g.opened_at, g.id
             """,
             cancellation
@@ -113,6 +113,20 @@ public sealed class YearAttendance(
         );
     }
 
+    /// <summary>By member: the meetings that expected them, and whose records give only counts.</summary>
+    public async Task<ILookup<string, string>> Unrecorded(
+        IEnumerable<YearMeeting> meetings,
+        CancellationToken cancellation
+    )
+    {
+        string[] ids = [.. meetings.Where(static it => it.Backfill is not null).Select(static it => it.Id)];
+        var rows = await database.Query<(string Member, string Meeting)>(
+            $"select member, gathering from roster_line where gathering in {ids} and unmarked = 1",
+            cancellation
+        );
+        return rows.ToLookup(static it => it.Member, static it => it.Meeting);
+    }
+
     /// <summary>A condition on the gathering <c>g</c>.</summary>
     private async Task<Sql> Counts(NodeRow node, Period year, CancellationToken cancellation)
     {
@@ -143,7 +157,7 @@ public sealed class YearAttendance(
             m.id in (select p.id from ({RosterAsItWas.OnRoster(partsThen, last)}) p
                 union select was.member from roster_line was join gathering held on held.id = was.gathering
                 where was.member in ({RosterAsItWas.EverOn(parts)}) and {RosterAsItWas.IsReal($"was.member")}
-                    and was.expected = 1 and held.node in ({parts})
+                    and 1 in (was.expected, was.unmarked) and held.node in ({parts})
                     and held.state in ('Closed', 'Signed') and held.trial = 0
                     and held.opened_at >= {year.Begins(calendar)} and held.opened_at < {year.Ends(calendar)})
             """;

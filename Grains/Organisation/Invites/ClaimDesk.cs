@@ -159,7 +159,8 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Priv
             phones = [.. claims.Select(static it => it.Phone).Distinct()];
         return database.Query<Claimable>(
             $"""
-            select m.id, m.name, m.phone, n.path, {HomeBranch.PlaceName($"n")} as branch,
+            select m.id, m.name, m.phone, n.path,
+                {BranchOfGroup.PlaceName($"n")} as branch,
                 case when {HasPost($"m.id", now)} then 1 else 0 end as has_post,
                 case when {SignedIn.Ever($"m.id")} or {IsReserved($"m.id")} then 1 else 0 end as is_active
             from member m join node n on n.id = m.node

@@ -56,9 +56,8 @@ public sealed class Slips(
     {
         var slip = await database.First<SlipRow>(
             $"""
-            select s.id, s.member, s.issued_by, {HomeBranch.PlaceName(
-                $"n"
-            )} as branch from slip s join member m on m.id = s.member
+            select s.id, s.member, s.issued_by,
+                {BranchOfGroup.PlaceName($"n")} as branch from slip s join member m on m.id = s.member
                 join node n on n.id = m.node
             where s.id = {IdOf(code)} and s.until > {clock.Now()} and not {SignedIn.Ever($"s.member")}
                 and not exists (select 1 from credential c where c.member = s.member and c.locked_at is not null)

@@ -27,7 +27,8 @@ public sealed class BirthdayQueries(HubDatabase database) : IFeature
     public Task<IReadOnlyList<PartyBirthday>> In(string path, DateOnly month, CancellationToken cancellation) =>
         database.Query<PartyBirthday>(
             $"""
-            select m.id as member, m.name, {HomeBranch.PlaceName($"n")} as node_name, m.joined_on as joined,
+            select m.id as member, m.name,
+                {BranchOfGroup.PlaceName($"n")} as node_name, m.joined_on as joined,
                 {month.Year} - cast(substr(m.joined_on, 1, 4) as integer) as years, n.path
             from member m join node n on n.id = m.node
             where n.path >= {path} and n.path < {Paths.End(path)} and n.dissolved_at is null

@@ -93,9 +93,9 @@ public sealed class NamesakeHints(HubDatabase database, PrivacyService privacy) 
         var found = await database.Query<Placed>(
             $"""
             select distinct m.id as member, m.name, n.path, b.id as branch, n.name as unit,
-                {HomeBranch.PlaceName($"n")} as unit_in_full
+                {BranchOfGroup.PlaceName($"n")} as unit_in_full
             from member asked cross join node b cross join node n cross join member m
-            where asked.id in {members} and b.id = {HomeBranch.IdOf($"asked.node")}
+            where asked.id in {members} and b.id = {BranchOfGroup.IdOf($"asked.node")}
                 and (n.id = b.id or (n.parent = b.id and n.kind = 'Group')) and m.node = n.id and m.name = asked.name
             """,
             cancellation

@@ -17,9 +17,8 @@ public sealed class Secretaries(HubDatabase database, IJournal journal)
     public Task<IReadOnlyList<NamedMember>> Find(string who) =>
         database.Query<NamedMember>(
             $"""
-            select m.id as member, m.number, {HomeBranch.PlaceName(
-                $"n"
-            )} as branch from member m join node n on n.id = m.node
+            select m.id as member, m.number,
+                {BranchOfGroup.PlaceName($"n")} as branch from member m join node n on n.id = m.node
             where m.number = {who} or m.phone = {who} or m.name = {who} order by m.number
             """
         );

@@ -65,7 +65,8 @@ public sealed class VotePolicyService(CommandRunner commands, HubDatabase databa
     public Task<VotePolicy?> LatestAtHome(string member, CancellationToken cancellation) =>
         LatestOf(HomeOf(member), cancellation);
 
-    private static Sql HomeOf(string member) => $"(select {HomeBranch.IdOf($"m.node")} from member m where m.id = {member})";
+    private static Sql HomeOf(string member) =>
+        $"(select {BranchOfGroup.IdOf($"m.node")} from member m where m.id = {member})";
 
     private Task<VotePolicy?> LatestOf(Sql node, CancellationToken cancellation) =>
         database.First<VotePolicy>(

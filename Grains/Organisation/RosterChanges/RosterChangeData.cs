@@ -52,6 +52,19 @@ public sealed class RosterChangeData(HubDatabase database) : IFeature, IPersonal
 
     void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => Follow(changes, node, ParentOf(node));
 
+    /// <summary>Who had left the node is its former member again, and an undo brings them back to it.</summary>
+    Task<Changes> INodeEnds.Returns(NodeRow node, string? successor) =>
+        Task.FromResult(
+            new Changes().May(
+                $"""
+                update roster_change set node = {node.Id} where node = {successor ?? node.Parent} and (
+                    exists (select 1 from member m where m.id = roster_change.member and m.node = {node.Id})
+                    or exists (select 1 from organisation_change o where o.subject = roster_change.member
+                        and o.source = roster_change.id and o.from_node = {node.Id}))
+                """
+            )
+        );
+
     private static Sql ParentOf(string node) => $"(select parent from node where id = {node})";
 
     private static void Follow(Changes changes, string node, Sql successor) =>

@@ -212,7 +212,7 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
         return [.. changes.Select(ViewOf)];
 
         string InFull(NodeRow place) =>
-            place.Kind == NodeKind.Group ? HomeBranch.PlaceName(nodes[place.Parent!].Name, place.Name) : place.Name;
+            place.Kind == NodeKind.Group ? BranchOfGroup.PlaceName(nodes[place.Parent!].Name, place.Name) : place.Name;
 
         string PlaceName(RosterChange change, NodeRow place) => change.IsBranchCorrection ? InFull(place) : place.Name;
 

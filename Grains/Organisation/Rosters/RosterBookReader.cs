@@ -83,11 +83,15 @@ public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : 
     // A record that was removed as a mistake may be entered again. The files of a leaver follow their branch into a merge.
     private static Sql EarlierHomes =>
         $"""
-            select c.member, n.path, c.decided_at as until, case when c.kind = 'End' then c.wanted else c.kind end as why
-            from roster_change c join node n on n.id = c.node where c.kind in ('End', 'Merge') and c.state = 'Done'
+            with gone as (
+                select member, node, decided_at, case when kind = 'End' then wanted else kind end as why
+                from roster_change where kind in ('End', 'Merge', 'Remove') and state = 'Done')
+            select gone.member, n.path, gone.decided_at as until, gone.why from gone join node n on n.id = gone.node
+            where gone.why <> 'Remove'
             union all
-            select s.member, n.path, s.until, null from membership s join node n on n.id = s.node
-            where s.kind = 'Home' and s.until is not null and {RosterAsItWas.IsReal($"s.member")}
+            select s.member, n.path, s.until, gone.why from membership s join node n on n.id = s.node
+            left join gone on gone.member = s.member
+            where s.kind = 'Home' and s.until is not null and coalesce(gone.why, '') <> 'Remove'
             """;
 
     private static Sql Merged =>

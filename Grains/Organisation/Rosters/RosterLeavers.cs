@@ -22,7 +22,6 @@ internal sealed class RosterLeavers(RosterBook book, RosterOptions options, Rost
             static it => it.Member,
             static (person, home) => (person, home)
         )
-        .OrderBy(static it => it.home.Why is null)
         .ToLookup(static it => RosterMatches.Key(it.person.Actor.Name));
 
     /// <summary>True where the line is such a person's. The preview then names them.</summary>

@@ -349,7 +349,8 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
         Sql named = $" and m.name like {Like.Word(search ?? "")} escape '!'";
         return database.Query<VirtualMember>(
             $"""
-            select s.member, m.name, m.category, {HomeBranch.PlaceName($"h")} as unit, s.since
+            select s.member, m.name, m.category,
+                {BranchOfGroup.PlaceName($"h")} as unit, s.since
             from membership s join member m on m.id = s.member join node h on h.id = m.node
             where s.node = {node} and s.until is null and s.kind in ('Virtual', 'Life')
                 and (s.since, s.member) > ({since}, {member}){(string.IsNullOrEmpty(search) ? Nothing : named)}

@@ -81,7 +81,7 @@ public sealed record EndCard(string? RequestId, [Optional] string? Why);
 /// </summary>
 public sealed record CardsFollow(string Member, string Node, DateTimeOffset At) : RelationWrite
 {
-    private Sql Branch => HomeBranch.IdOf($"{Node}");
+    private Sql Branch => BranchOfGroup.IdOf($"{Node}");
 
     // Whoever leaves the organisation is a guest nowhere in it.
     internal override IEnumerable<RowWrite> Rows() =>
@@ -433,7 +433,7 @@ public sealed class CardService(
     // A stored card may name a 党小组 as its home, where nobody could give it.
     private static Sql Select(Sql which) =>
         $"""
-            select id, member, member_name, {HomeBranch.IdOf($"card.home")} as home,
+            select id, member, member_name, {BranchOfGroup.IdOf($"card.home")} as home,
                 coalesce((select b.name from node g join node b on b.id = g.parent
                     where g.id = card.home and g.kind = 'Group'), home_name) as home_name,
                 host, host_name, note, asked_at, until, state, version, since, given_name, ended_at, why

@@ -508,9 +508,8 @@ public sealed class CorrectionService(
         $"""
             select c.id, c.field, c.about, c.level, c.was, c.wanted, c.reason, c.filed_at, c.due_at, c.state, c.answer,
                 who.name as decided_by, c.decided_at,
-                m.name as member, {HomeBranch.PlaceName(
-                $"n"
-            )} as organisation, m.id as member_id, m.node, n.kind, n.path,
+                m.name as member,
+                    {BranchOfGroup.PlaceName($"n")} as organisation, m.id as member_id, m.node, n.kind, n.path,
                     d.path as decided_in, c.barred,
                 (select g.topic from gathering g where g.id = c.about) as meeting
             from correction c join member m on m.id = c.member join node n on n.id = m.node

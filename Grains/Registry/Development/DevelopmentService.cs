@@ -404,9 +404,8 @@ public sealed class DevelopmentService(
     private Task<IReadOnlyList<DevelopmentLine>> Lines(string path, CancellationToken cancellation) =>
         database.Query<DevelopmentLine>(
             $"""
-            select m.id as member, m.name, m.category as stage, m.node, {HomeBranch.PlaceName(
-                $"n"
-            )} as node_name, n.path,
+            select m.id as member, m.name, m.category as stage, m.node,
+                {BranchOfGroup.PlaceName($"n")} as node_name, n.path,
                 coalesce(d.since, case when m.category = 'Probationary' then m.joined_on end) as since, d.due,
                     coalesce(d.extended, 0) as extended
             from member m

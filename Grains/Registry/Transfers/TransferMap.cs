@@ -58,7 +58,7 @@ internal sealed record TransferMap(
     /// <summary>What a letter calls the first of a line.</summary>
     public static string NameOf(IReadOnlyList<NodeRow> line) =>
         line is [{ Kind: NodeKind.Group } group, var branch, ..]
-            ? HomeBranch.PlaceName(branch.Name, group.Name)
+            ? BranchOfGroup.PlaceName(branch.Name, group.Name)
             : line[0].Name;
 
     /// <summary>

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
+using Grains.Organisation;
 using Storage;
 
 namespace Grains.Services;
@@ -88,9 +89,8 @@ public sealed class ActivityPlaces(
                 host,
                 await database.Query<SignedUpPerson>(
                     $"""
-                    select p.member, m.name, {HomeBranch.PlaceName(
-                        $"n"
-                    )} as unit, p.choice as "option", p.placed from activity_place p
+                    select p.member, m.name,
+                        {BranchOfGroup.PlaceName($"n")} as unit, p.choice as "option", p.placed from activity_place p
                         join member m on m.id = p.member join node n on n.id = m.node
                     where p.activity = {id} order by p.choice, p.placed desc, p.nth
                     """

@@ -149,7 +149,8 @@ public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments
                 row.Unit!,
                 await database.Query<SignedUpPerson>(
                     $"""
-                    select p.member, m.name, {HomeBranch.PlaceName($"n")} as unit, 1 as placed from project_place p
+                    select p.member, m.name,
+                        {BranchOfGroup.PlaceName($"n")} as unit, 1 as placed from project_place p
                         join member m on m.id = p.member join node n on n.id = m.node
                     where p.project = {id} order by p.at, p.member
                     """

@@ -171,10 +171,11 @@ public sealed class BranchHours(
             $"""
             select g.id, g.topic, g.type,
                 case when {Hours.KindOfGathering} is null then 0 else 1 end as gives_hours,
-                g.opened_at as at, count(*) as expected,
-                count(case when exists (select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member
-                    and a.inside = 1) then 1 end) as attended
-            from gathering g join roster_line r on r.gathering = g.id and r.expected = 1
+                g.opened_at as at, coalesce(max(late.counted_expected), count(*)) as expected,
+                coalesce(max(late.counted_present), count(case when exists (select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member
+                    and a.inside = 1) then 1 end)) as attended
+            from gathering g join roster_line r on r.gathering = g.id and 1 in (r.expected, r.unmarked)
+            left join late_entry late on late.gathering = g.id
             where g.opened_at >= {calendar.At(month.First, TimeOnly.MinValue)}
                 and g.opened_at < {calendar.At(month.Add(1).First, TimeOnly.MinValue)}
                 and g.trial = 0

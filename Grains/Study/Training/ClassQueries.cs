@@ -139,7 +139,8 @@ public sealed class ClassQueries(
 
         var people = await database.Query<(string Id, string Name, string Unit, string Path, bool Placed)>(
             $"""
-            select m.id, m.name, {HomeBranch.PlaceName($"n")} as unit, n.path, e.placed from training_enrolment e
+            select m.id, m.name,
+                {BranchOfGroup.PlaceName($"n")} as unit, n.path, e.placed from training_enrolment e
                 join member m on m.id = e.member join node n on n.id = m.node
             where e.class = {id} order by e.nth
             """

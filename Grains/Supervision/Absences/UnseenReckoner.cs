@@ -41,7 +41,7 @@ public sealed class UnseenReckoner(HubDatabase database, HubCalendar calendar) :
                         select m.created_at as at
                         union all select ({Presences.Last($"m.id", $"p.branch")})
                         union all select max(g.closed_at) from roster_line l join gathering g on g.id = l.gathering
-                        where l.member = m.id and l.not_joined <> 0 and g.voided = 0
+                        where l.member = m.id and (l.not_joined <> 0 or l.unmarked = 1) and g.voided = 0
                         union all select max(u.until) from unseen_answer u where u.member = m.id and u.answer = 'Leave'
                         union all select max(c.at) from organisation_change c left join node f on f.id = c.from_node
                         where c.subject = m.id and c.kind = 'Standing' and (

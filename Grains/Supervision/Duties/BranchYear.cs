@@ -188,7 +188,8 @@ internal sealed record BranchYear(
 
     private bool HasCommittee(DutyLine line, Period period) =>
         BeganBeforeHub(period)
-            ? HasCommittee(Node.CreatedAt) || HasCommittee(FirstKnown) || Gatherings(line, period).Any()
+            ? CommitteePosts.Any(it => it.Since <= FirstKnown && HasCommittee(it.Since))
+                || Gatherings(line, period).Any()
             : HasCommittee(period.Begins(Calendar)) && HasCommittee(Moment(period, Calendar, Now));
 
     private bool HasCommittee(DateTimeOffset at) =>

@@ -69,6 +69,17 @@ public sealed class DutyBooks(
             {
                 await FollowTree();
                 await Judge(await database.Query<Touch>($"{gatherings} limit {Part}"));
+                // A whole year may have been entered at once.
+                await Judge(
+                    await database.Query<Touch>(
+                        $"""
+                        {gatherings} and exists (select 1 from gathering g
+                            where g.id = duty_touch.subject and g.node in (select node from ({BranchPeople.Parts(
+                            nodes
+                        )}) p))
+                        """
+                    )
+                );
                 return await Reckon(await database.Query<Touch>(touched), await database.Query<string>(due));
             });
         }

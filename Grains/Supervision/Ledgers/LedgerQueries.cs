@@ -162,7 +162,13 @@ public sealed class LedgerQueries(
                     ]
                 )
                 {
-                    IsOwn = about.IsOwn, Also = [.. Serving.Within.Where(it => it.Kind != one.Kind && one.Serves(it.Duty)).Select(static it => it.Kind)],
+                    IsOwn = about.IsOwn,
+                    Also =
+                    [
+                        .. Serving
+                            .Within.Where(it => it.Kind != one.Kind && one.Serves(it.Duty))
+                            .Select(static it => it.Kind),
+                    ],
                     Backfill = notes.GetValueOrDefault(one.Gathering),
                 }
             );

@@ -45,10 +45,10 @@ public sealed record LedgerGathering(
     public bool IsOwn { get; init; }
 
     /// <summary>The further kinds whose duties it does: 主题党日 of a 党员大会暨主题党日.</summary>
-[JsonIgnore]
-public GatheringType[] Also { get; init; } = [];
+    [JsonIgnore]
+    public GatheringType[] Also { get; init; } = [];
 
-/// <summary>补录</summary>
+    /// <summary>补录</summary>
     public BackfillNote? Backfill { get; init; }
 }
 

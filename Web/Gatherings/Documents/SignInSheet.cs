@@ -10,6 +10,7 @@ public sealed class SignInSheet(
     ExpectedPeople expected,
     WithheldNames names,
     NamesakeHints namesakes,
+    Backfills backfills,
     HubCalendar calendar
 ) : IFeature
 {
@@ -78,10 +79,11 @@ public sealed class SignInSheet(
             ),
             .. Enumerable.Repeat<string[]>(["", "", "", ""], withheld.Count + SpareRows),
         ];
-        return await OwnThread.Write(file => Write(file, entrance.Gathering, people.Count, rows));
+        var note = (await backfills.Among([entrance.Gathering])).GetValueOrDefault(entrance.Id);
+        return await OwnThread.Write(file => Write(file, entrance.Gathering, note, people.Count, rows));
     }
 
-    private void Write(Stream file, GatheringSummary meeting, int count, string[][] rows)
+    private void Write(Stream file, GatheringSummary meeting, BackfillNote? note, int count, string[][] rows)
     {
         var charter = meeting.Charter;
         var title = $"{charter.NodeName}{charter.Type.Word()}签到表";
@@ -90,7 +92,7 @@ public sealed class SignInSheet(
         word.Text(WordStyle.Subtitle, charter.Topic);
         word.Text(
             WordStyle.Note,
-            $"时间：{MeetingTime.Of(charter.OpensAt, meeting.Terms.ClosedAt ?? meeting.Terms.ClosesAt, calendar)}\n"
+            $"时间：{MeetingTime.Of(charter.OpensAt, meeting.Terms.ClosedAt ?? meeting.Terms.ClosesAt, calendar, note)}\n"
                 + $"地点：{charter.Place}　　应到{count}人　　实到＿＿＿人"
         );
         word.Table(Columns, rows.Select(static (cells, at) => (string[])[$"{at + 1}", .. cells]), RowHeight);

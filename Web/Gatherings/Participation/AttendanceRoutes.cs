@@ -110,6 +110,9 @@ public sealed record AttendanceSheet(
 public sealed record AttendanceRow(string Member, string Name, Dictionary<string, YearMark> Marks, string[] Disputed)
 {
     public NamesakeHint? Namesake { get; init; }
+
+    /// <summary>The meetings that expected the member, and of which only counts are known.</summary>
+    public string[]? Unrecorded { get; init; }
 }
 
 /// <summary>Reads the table for those who keep the organisation's roster.</summary>
@@ -153,6 +156,8 @@ public sealed class AttendanceSheets(
             ],
             cancellation
         );
+        var meetings = await attendance.Meetings(node, year, cancellation);
+        var unrecorded = await attendance.Unrecorded(meetings, cancellation);
         var hints = await namesakes.Among(
             people.Where(it => !withheld.Contains(it.Member)).Select(static it => (it.Member, it.Name)),
             cancellation
@@ -162,7 +167,7 @@ public sealed class AttendanceSheets(
             new AttendanceSheet(
                 node.Name,
                 year.First.Year,
-                await attendance.Meetings(node, year, cancellation),
+                meetings,
                 // A place in the order of names would say who it is.
                 [
                     .. people
@@ -183,6 +188,7 @@ public sealed class AttendanceSheets(
             )
             {
                 Namesake = hints.GetValueOrDefault(person.Member),
+                Unrecorded = unrecorded.Contains(person.Member) ? [.. unrecorded[person.Member]] : null,
             };
     }
 }

@@ -27,7 +27,8 @@ internal static class YearTable
             .. sheet.Meetings.Select(it =>
                 row.Marks.TryGetValue(it.Id, out var mark)
                     ? NameOf(mark) + (row.Disputed.Contains(it.Id) ? "（有异议）" : "")
-                    : ""
+                : row.Unrecorded?.Contains(it.Id) == true ? "未记录"
+                : ""
             ),
         ];
 

@@ -94,8 +94,10 @@ internal sealed class FigureChapters(WordWriter word, Handbook book)
             ],
             rows
         );
-if (book.Meetings.Count(static it => it.Record?.CountsOnly == true) is > 0 and var counted)
-{ word.Text(WordStyle.Note, $"另有{counted}次会议只记了人数，未记录到的人不计入。"); }
+        if (book.Meetings.Count(static it => it.Record?.CountsOnly == true) is > 0 and var counted)
+        {
+            word.Text(WordStyle.Note, $"另有{counted}次会议只记了人数，未记录到的人不计入。");
+        }
     }
 
     private void StudyHours((int Year, Dictionary<string, YearHours> People)[] years)

@@ -49,13 +49,18 @@ internal static class HandbookFile
             var meetings = Array.FindAll(book.Meetings, it => it.Line.Kind == kind);
             word.Chapter($"{kind.Word()}记录", onNewPage: !hasRoom);
             var within = Array.FindAll(book.Meetings, it => it.Line.Also.Contains(kind));
-foreach (var line in within.Select(static it => it.Line))
-{
-word.Text(WordStyle.Note, $"{WordText.Date(calendar.DateOf(line.At))}“{line.Topic}”与{line.Kind.Word()}合并举行，见{line.Kind.Word()}记录。");
-}
+            foreach (var line in within.Select(static it => it.Line))
+            {
+                word.Text(
+                    WordStyle.Note,
+                    $"{WordText.Date(calendar.DateOf(line.At))}“{line.Topic}”与{line.Kind.Word()}合并举行，见{line.Kind.Word()}记录。"
+                );
+            }
 
-if (meetings.Length > 0 || within.Length == 0) { WriteMeetings(word, meetings, calendar); }
-
+            if (meetings.Length > 0 || within.Length == 0)
+            {
+                WriteMeetings(word, meetings, calendar);
+            }
 
             hasRoom = Array.TrueForAll(meetings, static it => it.Record is null);
         }

@@ -14,6 +14,8 @@ const emit = defineEmits<{ done: [sentence: string]; stale: [] }>()
 const { t, amount } = useMoney()
 const way = ref<NonNullable<DuesWay>>('transfer')
 const day = ref(today())
+// Undefined until the hub has asked.
+const isAnother = ref<boolean>()
 const others = computed(() => props.people.filter((it) => !it.own))
 const own = computed(() => props.people.find((it) => it.own))
 const several = computed(() => others.value.filter((it) => it.bill!.lines.length > 1).length)
@@ -27,7 +29,7 @@ const { busy, refusal, submit, attach } = useForm(
     ]
     await post(
       '/api/nodes/{id}/dues/collections',
-      { way: way.value, day: day.value, lines },
+      { way: way.value, day: day.value, lines, isAnother: !!isAnother.value },
       { id: props.id },
     )
     emit('done', sentences.filter(Boolean).join(' '))
@@ -40,6 +42,8 @@ const { busy, refusal, submit, attach } = useForm(
   },
 )
 watch(refusal, (it) => ['dues.line-changed', 'request.changed'].includes(it?.rule ?? '') && emit('stale'))
+watch(refusal, (it) => it?.rule === 'dues.maybe-booked' && (isAnother.value = false))
+watch([day, () => props.people.map((it) => it.member).join()], () => (isAnother.value = undefined))
 </script>
 
 <template>
@@ -60,6 +64,11 @@ watch(refusal, (it) => ['dues.line-changed', 'request.changed'].includes(it?.rul
       <input v-model="day" class="input" type="date" :max="today()" required data-testid="sheet-day" />
     </label>
     <RefusalNote :refusal="refusal" />
+    <label v-if="isAnother !== undefined" class="choice"
+      ><input v-model="isAnother" type="checkbox" data-testid="sheet-another" /><span>{{
+        t('collection.another')
+      }}</span></label
+    >
     <button class="button primary" :aria-busy="busy" :disabled="!people.length" data-testid="sheet-confirm">
       {{ t('collection.confirm') }}
     </button>

@@ -28,6 +28,7 @@ export default {
   ownLine: 'Your own {amount} goes to the secretary to confirm, and holds nobody up.',
   way: 'How it was paid',
   confirm: 'Confirm receipt',
+  another: 'This is another payment',
   takeLine: 'Everybody gets a receipt. A wrong batch can be reversed as a whole.',
   taken:
     'Entered {amount} from {n} person, who has a receipt. | Entered {amount} from {n} people. Each has a receipt.',

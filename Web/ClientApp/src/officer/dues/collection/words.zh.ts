@@ -28,6 +28,7 @@ export default {
   ownLine: '你本人的 {amount}另由书记确认，不影响其他人。',
   way: '方式',
   confirm: '确认收到',
+  another: '这是另一笔',
   takeLine: '每人会收到收据。登记错了可以整批冲正。',
   taken: '已登记 {n} 人，共 {amount}，收据已发给本人。',
   ownAsked: '你本人的部分已交给书记确认。',

@@ -85,7 +85,10 @@ watch([table, sheet], ([it]) => it?.scrollTo(it.scrollWidth, 0), { flush: 'post'
                   <b v-if="row.marks[id]" :class="row.marks[id]" aria-hidden="true"
                     >{{ t(`attendance.signs.${row.marks[id]}`) }}{{ row.disputed.includes(id) ? '?' : '' }}</b
                   >
-                  <span class="sr-only"
+                  <span v-if="row.unrecorded?.includes(id)" class="tiny quiet">{{
+                    t('attendance.unrecorded')
+                  }}</span>
+                  <span v-else class="sr-only"
                     >{{ t(row.marks[id] ? `meetings.marks.${row.marks[id]}` : 'attendance.notExpected') }}
                     {{ row.disputed.includes(id) ? t('common.disputed') : '' }}</span
                   >

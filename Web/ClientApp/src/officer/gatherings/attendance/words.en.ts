@@ -7,6 +7,7 @@ const words: typeof zh = {
   export: 'Export',
   name: 'Name',
   notExpected: 'Not expected',
+  unrecorded: 'No record',
   signs: {
     present: '✓',
     excused: 'E',

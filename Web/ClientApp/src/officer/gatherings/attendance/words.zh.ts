@@ -5,6 +5,7 @@ export default {
   export: '导出表格',
   name: '姓名',
   notExpected: '不在应到之列',
+  unrecorded: '未记录',
   signs: {
     present: '✓',
     excused: '假',

@@ -87,7 +87,12 @@ watch(
   { immediate: true },
 )
 /** There is a choice only where people belong to the organisation itself and others to those below. */
-const layered = computed(() => !!node.value?.members && node.value.subtreeMembers > node.value.members && !node.value.children.some((it) => it.kind === 'group'))
+const layered = computed(
+  () =>
+    !!node.value?.members &&
+    node.value.subtreeMembers > node.value.members &&
+    !node.value.children.some((it) => it.kind === 'group'),
+)
 const below = computed(() => subtree.value || !layered.value)
 const members = computed(() => (below.value ? node.value?.subtreeMembers : node.value?.members) ?? 0)
 
