@@ -19,6 +19,10 @@ public abstract partial class DuesSuite
             ("45", "闻人夏 | returned:2"),
             ("46", "闻人夏 | purpose:3 purpose:4 purpose:5"),
             ("47", " | for-others:3"),
+            ("期初余额：1000.00\n" + Bank + "2026-12-10,200,800,岑溪\n2026-12-11,50,850,沈砚", "沈砚 | "),
+            ("慰问金发放表\n日期,姓名,金额\n2026-12-10,岑溪,100", " | caption:3"),
+            ("交易日期,对方户名,金额,摘要\n2026-12-10,岑溪,100,党费\n2026-12-11,岑溪,-50,退多交", " | returned:2"),
+            ("交易日期,对方户名,金额,是否党费\n2026-12-10,岑溪,100,否", " | state:2"),
             ("48", "闻人夏 岑溪 | "),
             (Bank + "2026-12-12,50,900,沈砚\n2026-12-11,200,850,岑溪\n2026-12-10,50,1050,闻人夏", "沈砚 | direction:4"),
             (Bank + "2026-12-10,50,150,闻人夏\n2026-12-11,50,700,岑溪", "闻人夏 | balance:3"),
@@ -80,6 +84,18 @@ public abstract partial class DuesSuite
                     Branch.Id,
                     new(NewId(), DuesWay.Transfer, [new(payer.Member, next, 50_00)], new(2026, 12, 10), isAnother)
                 );
+    }
+
+    [Fact]
+    public async Task A_number_that_is_booked_is_asked_about_under_the_day_of_its_posting()
+    {
+        await SixPayersAsync();
+        await ReadStatementAsync("交易日期,对方户名,金额,流水号\n2026-12-10,岑溪,50,A77", fen: 50_00);
+
+        Assert.Equal(
+            " | receipt:2",
+            TakenAndAsked(await ReadStatementAsync("记账日期,对方户名,金额,流水号\n2026-12-11,岑溪,50,A77"))
+        );
     }
 
     [Fact]

@@ -1,7 +1,9 @@
 using Grains.Core;
+using Grains.Dues;
 using Grains.Gatherings;
 using Grains.Notifications;
 using Grains.Organisation;
+using Grains.Supervision;
 using static Grains.Tests.Organisation.RosterRoom;
 using static Testing.DuesScene;
 
@@ -22,6 +24,7 @@ public abstract partial class RosterChangeSuite
         var again = await _room.CheckAsync(roster, _room.Branch.Id);
 
         Assert.Empty(again.Plan!.Members);
+        Assert.Empty((await _room.CheckAsync("所在支部,姓名\n原先的支部,乔木")).Plan!.Members);
         Assert.Equal(["乔木：去世"], again.Preview.Notes.Single(static it => it.Kind == "left-since").Items);
         Assert.Single(await Import($"姓名,转入时间\n乔木,{_room.Today:O}"));
     }
@@ -113,6 +116,52 @@ public abstract partial class RosterChangeSuite
 
         async Task<Refusal?> Merge() =>
             (await Dues.Get<TreeService>().Merge(Above, _room.Branch.Id, new(NewId(), other.Id))).Refusal;
+    }
+
+    [Fact]
+    public async Task A_month_stays_in_the_register_of_its_branch_through_merges_and_an_undo_and_a_receipt_can_be_voided()
+    {
+        var (other, duplicate, kept) = (
+            await Dues.UnitAsync(Dues.Committee, name: "二支部"),
+            await _room.MemberAsync(),
+            await _room.MemberAsync()
+        );
+        await Dues.CashAsync(duplicate);
+        await Dues.CashAsync(kept);
+        await Dues.OnAsync("2026-07-10");
+        Assert.Null((await Dues.Get<TreeService>().Merge(Above, _room.Branch.Id, new(NewId(), other.Id))).Refusal);
+        Outcome(await _room.MergeAsync(Above, duplicate, kept));
+        Assert.Null(await _room.UndoAsync(Above, duplicate));
+
+        Assert.Equal((100_00, 0), (await PaidTo(_room.Branch), await PaidTo(other)));
+
+        Outcome(await _room.MergeAsync(Above, duplicate, kept));
+        await Dues.EnterAsync(other, new(NewId(), FundKind.Void, Subject: (await Dues.MonthAsync(kept)).Receipt));
+        Assert.Equal((50_00, DuesState.Paid), (await PaidTo(_room.Branch), (await Dues.MonthAsync(kept)).State));
+
+        async Task<long> PaidTo(DuesUnit branch) =>
+            (await Dues.Get<DuesSheets>().Register(branch.Finance, branch.Id, 2026))
+                .Item2!.People.SelectMany(static it => it.Months)
+                .Sum(static it => it.Paid);
+    }
+
+    [Fact]
+    public async Task Dues_without_a_price_are_unrecorded_and_never_done()
+    {
+        var member = await _room.MemberAsync(pay: null);
+        await Dues.OnAsync("2026-07-10");
+        Assert.Equal(DutyState.Unrecorded, await OfJune());
+
+        await Dues.BaseAsync(member, 500_000, June);
+        Assert.Equal(DutyState.Unrecorded, await OfJune());
+
+        await Dues.CashAsync(member);
+        Assert.Equal(DutyState.Done, await OfJune());
+
+        async Task<DutyState> OfJune() =>
+            (await Dues.Get<DutyList>().Of([_room.Branch.Id], Period.Of(Cycle.Year, June)))
+                .Single(static it => it is { Duty: DutyIds.Dues, Period: "2026-06" })
+                .State;
     }
 
     private async Task<Actor[]> Import(string roster)

@@ -4,6 +4,7 @@ namespace Grains.Core;
 public sealed partial class TableReading
 {
     private const int DoubtsMost = 20_000;
+    private const int NamedMost = 5;
 
     private readonly Dictionary<(string Sheet, int Line, string Zh), TableDoubt> _doubts = [];
     private readonly HashSet<LineChoice> _taken;
@@ -58,6 +59,8 @@ public sealed partial class TableReading
         record.IsHeld = false;
     }
 
+    private IEnumerable<TableDoubt> FirstHeld => _doubts.Values.Where(static it => it.Taken == false).Take(NamedMost);
+
     private TableDoubt[]? Doubts()
     {
         TableDoubt[] all =
@@ -91,8 +94,8 @@ public sealed partial class TableReading
             ? new TableProblem(
                 first.Line,
                 "all-doubtful",
-                $"每一行都需要确认，例如：{first.Zh}",
-                $"every line has to be confirmed, for example because {first.En}"
+                $"每一行都需要确认。{string.Join('；', FirstHeld.Select(static it => $"第 {it.Line} 行：{it.Zh}"))}",
+                $"every line has to be confirmed. {string.Join("; ", FirstHeld.Select(static it => $"Line {it.Line}: {it.En}"))}"
             )
             {
                 Sheet = first.Sheet,

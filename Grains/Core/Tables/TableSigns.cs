@@ -25,7 +25,7 @@ public sealed class TableSigns(
 
     internal Regex States =>
         field ??= Regexes.Compile(
-            $"^([此本该][行条项题])?已?(作废|删除|无效|失效|取消|撤销|停用|废止|废弃|重复|误录|不导入)($|[,(。])|{states}"
+            $"^([此本该][行条项题])?已?(作废|删除|无效|失效|取消|撤销|停用|废止|废弃|重复|误录|不导入|(审核)?[不未]通过|驳回)($|[,(。])|{states}"
         );
 
     internal Regex Captions => field ??= Regexes.Compile($@"(^|[(已])(作废|删除|废止|停用|取消)|{captions}");

@@ -103,7 +103,7 @@ internal sealed class UnreadCells
 
     private static Regex AsksWhetherItCounts =>
         field ??= Regexes.Compile(
-            "^(是否)?已?(按期|如期)?(有效|启用|在用|导入|召开|举行|开展|到账|入账|成功|[交缴]纳?党费)$"
+            "^(是否)?已?(按期|如期)?(有效|启用|在用|导入|召开|举行|开展|到账|入账|成功|([交缴]纳?|[为是]|属于)?党费|(审核)?通过)$"
         );
 
     private static Regex Amount =>

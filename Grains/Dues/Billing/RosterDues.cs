@@ -11,7 +11,7 @@ public sealed class RosterDues(HubDatabase database, HubCalendar calendar) : IFe
 {
     private const string Receipt = "receipt";
 
-    internal static Sql Columns => $"month, node, fen, policy, first_due, due, paid, receipt";
+    internal static Sql Columns => $"month, node, fen, policy, first_due, due, paid, receipt, first_node";
 
     public Sql TookPart(Sql member) => $"exists (select 1 from dues_receipt paid where paid.member = {member})";
 
@@ -20,7 +20,7 @@ public sealed class RosterDues(HubDatabase database, HubCalendar calendar) : IFe
         var changes = new Changes().May(
             $"""
             insert into dues_month_kept (change, member, {Columns})
-            select c.id, d.member, d.month, d.node, d.fen, d.policy, d.first_due, d.due, d.paid, d.receipt
+            select c.id, d.member, d.month, d.node, d.fen, d.policy, d.first_due, d.due, d.paid, d.receipt, d.first_node
             from roster_change c join dues_month d on d.member = c.member
             where {step.Holds} and (d.receipt is null or c.other is not null)
             """
@@ -57,9 +57,19 @@ public sealed class RosterDues(HubDatabase database, HubCalendar calendar) : IFe
         changes.May(
             $"""
             update dues_month_kept set node = (select case when kind = 'Group' then parent else id end from node
-                where id = {into})
+                where id = {into}),
+                first_node = coalesce(first_node, case when month < {calendar.DateOf(
+                change.At
+            ).FirstOfMonth()} then node end)
             where node = {node}
             """
+        );
+
+    Task<Changes> INodeEnds.Returns(NodeRow node, string? successor) =>
+        Task.FromResult(
+            new Changes().May(
+                $"update dues_month_kept set node = first_node, first_node = null where first_node = {node.Id}"
+            )
         );
 
     /// <summary>A month that is not billed yet follows the member, so the open ones go to the corrected branch.</summary>
@@ -124,7 +134,7 @@ public sealed class RosterDues(HubDatabase database, HubCalendar calendar) : IFe
                 .Must(
                     $"""
                     insert into dues_month (member, {Columns}) values ({kept}, {after.Month}, {after.Node}, {after.Fen},
-                        {after.Policy}, {after.FirstDue}, {after.Due}, {after.Paid}, {after.Receipt})
+                        {after.Policy}, {after.FirstDue}, {after.Due}, {after.Paid}, {after.Receipt}, {after.FirstNode})
                     """
                 )
                 .TouchDuties(paid.Node, paid.Month.Year);

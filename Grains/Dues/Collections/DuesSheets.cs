@@ -11,7 +11,11 @@ public sealed record OpenDuesSheet(DateOnly? Month = null);
 
 /// <param name="Fen">What the month costs; absent without a base.</param>
 /// <param name="BeforeHub">It was paid before Hub, so the books hold nothing for it.</param>
-public sealed record SheetMonth(DateOnly Month, DuesState State, long? Fen, long Paid, bool BeforeHub);
+public sealed record SheetMonth(DateOnly Month, DuesState State, long? Fen, long Paid, bool BeforeHub)
+{
+    /// <summary>The branch, which may have been merged since.</summary>
+    internal string OwedTo { get; init; } = "";
+}
 
 /// <param name="Months">Those that belong to this sheet's organisations.</param>
 /// <param name="Bill">What is open up to the sheet's month; absent where nothing can be taken.</param>
@@ -85,11 +89,19 @@ public sealed class DuesSheets(
     public Task<(Refusal?, DuesSheet?)> Open(Actor by, string node, OpenDuesSheet asked) =>
         Read(by, node, asked.Month, DuesActions.Sheet);
 
-    /// <summary>January to December, for the 党费收缴登记表.</summary>
+    /// <summary>January to December, for the 党费收缴登记表. A month stands with the branch that it was owed to, also one that has ended.</summary>
     public async Task<(Refusal?, DuesSheet?)> Register(Actor by, string node, int? year)
     {
         var december = new DateOnly(Math.Clamp(year ?? calendar.DateOf(clock.Now()).Year, 1, 9999), YearMonths, 1);
-        var (refusal, sheet) = await Read(by, node, december, DuesActions.Register);
+        var map = await directory.Map();
+        var own = map.Find(node) is { Kind: NodeKind.Branch or NodeKind.JointBranch } branch ? branch : null;
+        var (refusal, sheet) = await Read(
+            by,
+            own is null ? node : map.Branch(node)?.Id ?? node,
+            december,
+            DuesActions.Register
+        );
+        sheet = sheet is null ? null : await AsItWas(sheet, own, map);
         return sheet is { TooMany: true } ? (CollectionRefusals.TooMany, null) : (refusal, sheet);
     }
 
@@ -158,6 +170,28 @@ public sealed class DuesSheets(
         );
     }
 
+    /// <param name="own">Null for the register of a committee.</param>
+    private async Task<DuesSheet> AsItWas(DuesSheet sheet, BooksNode? own, BooksMap map)
+    {
+        var last = calendar.At(sheet.Month.AddMonths(1), TimeOnly.MinValue).AddMilliseconds(-1);
+        string[] branches = own is null ? [.. sheet.Branches.Select(static it => it.Id)] : [own.Id];
+        var there = (
+            await database.Query<string>(
+                $"select id from ({RosterAsItWas.OnRoster(TreeAsItWas.IdsOfPartsAt(branches, last), last)}) listed"
+            )
+        ).ToHashSet();
+        var people =
+            from person in sheet.People
+            let months = Array.FindAll(person.Months, it => own is null || it.OwedTo == own.Id)
+            where months.Length > 0 || there.Contains(person.Member)
+            select person with
+            {
+                Months = months,
+                Branch = months is [.., var latest] ? map.Find(latest.OwedTo)!.Name : own?.Name ?? person.Branch,
+            };
+        return sheet with { Name = own?.Name ?? sheet.Name, People = [.. people] };
+    }
+
     private static SheetPerson PersonOf(SheetScope scope, DuesAccount account, DateOnly[] months, NamesakeHint? hint)
     {
         var here = scope.Has(account.Payer.Node) && !account.HasEnded;
@@ -169,7 +203,10 @@ public sealed class DuesSheets(
                 ?? "",
             [
                 .. own.Where(it => months.Contains(it.Month))
-                    .Select(it => new SheetMonth(it.Month, account.StateOf(it), it.Fen, it.Paid, it.IsBeforeHub)),
+                    .Select(it => new SheetMonth(it.Month, account.StateOf(it), it.Fen, it.Paid, it.IsBeforeHub)
+                    {
+                        OwedTo = it.FirstNode ?? it.Node,
+                    }),
             ],
             scope.Bills(account).LastOrDefault(it => it.UpTo <= months[^1]),
             account.PaidUntil,

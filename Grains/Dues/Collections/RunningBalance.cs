@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Grains.Dues;
 
 /// <summary>A line of a statement in either direction.</summary>
@@ -24,6 +26,15 @@ internal static class RunningBalance
 
     public static IEnumerable<Movement> Check(List<Movement> lines, TableReading reading)
     {
+        var opening =
+            TableTotals.Number(
+                Opening
+                    .Match(
+                        TableText.Tidy(string.Join(' ', lines[0].Row.Sheet.TitleRows.SelectMany(static it => it.Cells)))
+                    )
+                    .Groups[1]
+                    .Value
+            ) * 100;
         // Banks list the oldest or the newest first.
         var (down, up) = (Steps(-1), Steps(1));
         var newestFirst = Nullable.Compare(lines[0].Day, lines[^1].Day);
@@ -60,7 +71,8 @@ internal static class RunningBalance
                         lines.ElementAtOrDefault(nth + earlier) is { } before
                         && !reading.Choices.Lines.Contains(new LineChoice(it.Row.Sheet.Name, it.Row.Line + earlier))
                             ? it.Balance - before.Balance
-                            : null
+                        : nth == (earlier < 0 ? 0 : lines.Count - 1) ? it.Balance - opening
+                        : null
                 ),
             ];
 
@@ -70,4 +82,7 @@ internal static class RunningBalance
         int Agreeing(decimal?[] all) =>
             lines.Where((it, nth) => all[nth] is { } step && step == it.Fen * (it.Direction ?? 1)).Count();
     }
+
+    private static Regex Opening =>
+        field ??= Regexes.Compile("(?:期初|上[期月日]|月初|年初|承前)(?:余额|结[余转存])[: ¥￥]*(-?[0-9][0-9,.]*)");
 }

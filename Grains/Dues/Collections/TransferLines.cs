@@ -19,11 +19,16 @@ internal sealed record TransferLine(
     public string Sheet => Row.Sheet.Name;
 
     public int Line => Row.Line;
+
+    /// <summary>Its keys on the days around. One statement gives the day of paying, and another that of posting.</summary>
+    public IEnumerable<string> NearKeys { get; init; } = [];
 }
 
 /// <summary>Reads the incoming lines of a statement. The preview counts the others.</summary>
 internal sealed class TransferLines(TableReading reading, string books)
 {
+    private const int PostingDays = 9;
+
     private readonly Dictionary<string, int> _alike = [];
 
     public List<TransferLine> Read()
@@ -99,7 +104,7 @@ internal sealed class TransferLines(TableReading reading, string books)
             TransferWords.AccountNumber.Replace(row.Text(Party), ""),
             Money.Parse(Sign.Replace(cell, ""))
         );
-        return cell.Length == 0 || fen == 0
+        return (cell.Length == 0 && TransferWords.Direction(row.Plain(Direction)) != 1) || fen == 0
             ? new Movement(row, day, party, Money.Parse(Sign.Replace(row.Plain(Paid), "")), -1)
             : new Movement(row, day, party, fen, Negative.IsMatch(cell) ? -1 : DirectionOf(row, cell));
     }
@@ -167,6 +172,18 @@ internal sealed class TransferLines(TableReading reading, string books)
             );
         }
 
+        if (OtherUnit.IsMatch(row.Sheet.HeadingOf(AmountOf(row))))
+        {
+            reading.Doubt(
+                row,
+                new DoubtCause(
+                    "unit",
+                    "金额的单位不是元；勾选后按元登记",
+                    "the amounts are not in yuan; if ticked, they count as yuan"
+                )
+            );
+        }
+
         if (cells.Any(static it => it.IsByPayer && TransferWords.ForOthers.IsMatch(it.Text)))
         {
             reading.Doubt(
@@ -190,7 +207,7 @@ internal sealed class TransferLines(TableReading reading, string books)
         var returned = new HashSet<TableRecord>();
         foreach (var back in outgoing)
         {
-            var isRefund = IsRefund(back.Row) || back.Row.Plain(Remark).Contains('退');
+            var isRefund = IsRefund(back.Row) || $"{back.Row.Plain(Summary)}{back.Row.Plain(Remark)}".Contains('退');
             var theirs = byParty[TableNames.Key(back.Party)];
             var paid = (
                 isRefund && back.Direction == -1 && !theirs.Any() && !reading.People.Has(back.Party)
@@ -208,6 +225,20 @@ internal sealed class TransferLines(TableReading reading, string books)
                         "returned",
                         $"第 {back.Row.Line} 行把钱退了回去",
                         $"line {back.Row.Line} sends money back"
+                    )
+                );
+            }
+            else if (isRefund && reading.People.Has(back.Party))
+            {
+                back.Row.Sheet.Totals.Doubts.Add(
+                    new TableDoubt(
+                        "returned-earlier",
+                        $"有钱退给了{back.Party}。如果退的是已经登记的党费，请作废那张收据",
+                        $"money went back to {back.Party}. If it was dues that are booked, void that receipt",
+                        back.Row.Sheet.Name,
+                        back.Row.Line,
+                        TableSheet.Beginning(back.Row.Row),
+                        null
                     )
                 );
             }
@@ -292,16 +323,26 @@ internal sealed class TransferLines(TableReading reading, string books)
             fen,
             mark == party ? earlier : DuesCollections.Digest([identity, party]),
             earlier
-        );
+        )
+        {
+            NearKeys =
+                mark == party
+                    ? []
+                    : Enumerable
+                        .Range(-PostingDays, (2 * PostingDays) + 1)
+                        .Select(days => DuesCollections.Digest([$"{books} {day.AddDays(days):O} {fen} {mark}", party])),
+        };
     }
 
     private static Regex Negative => field ??= Regexes.Compile(@"^[¥￥]?[-−(]|-$");
 
     private static Regex Sign => field ??= Regexes.Compile(@"(?<=^[¥￥]?)[-−+(]|[-)]$");
 
+    private static Regex OtherUnit => field ??= Regexes.Compile("[(（:：]分|[万千美港欧日]元");
+
     private static Regex OfAccount => field ??= Regexes.Compile("户|行|方式|渠道|网点|场所");
 
-    private static Regex OfPurpose => field ??= Regexes.Compile("备注|附言|留言|用途|说明|事由|款项");
+    private static Regex OfPurpose => field ??= Regexes.Compile("备注|附言|留言|用途|说明|事由|款项|项目|科目");
 
     private static Regex StatedIncome =>
         field ??= Regexes.Compile("收入(?:合计|总额|金额)?:(?:[0-9]+笔,?)?([0-9][0-9,.]*)元");

@@ -165,6 +165,18 @@ internal sealed class TransferMatcher(
     /// <summary>True where the payment may have a receipt already, and nobody has said that it is another.</summary>
     private bool AskTwice(TransferLine line, string member, long fen)
     {
+        if (line.NearKeys.Any(it => known.HolderOf(it) == member))
+        {
+            return reading.Doubt(
+                line.Row,
+                new DoubtCause(
+                    "receipt",
+                    "单号和金额相同的一笔已经登记，只是日期不同",
+                    "a payment with this number and amount is booked, on another day"
+                )
+            );
+        }
+
         if (known.Has(member, line.Day, fen))
         {
             return reading.Doubt(

@@ -32,7 +32,7 @@ internal static class TransferWords
 
     public static Regex ForOthers =>
         field ??= Regexes.Compile(
-            "代(?![扣发收付理])|替|帮|[两二三四五六2-9]个?[人位]|俩|夫妻|我们|我[和与跟]|等人|一起|合[交缴]"
+            "代(?![扣发收付理])|替|帮|[两二三四五六2-9]个?[人位]|俩|夫妻|我们|我[和与跟]|等人|一起|合[交缴]|各[0-9]|每人|爱人|配偶|老[公婆伴]|[小老]\\p{L}的?党费"
         );
 
     public static Regex Unfinished => field ??= Regexes.Compile("退|关闭|失败|撤销|取消|作废|冲正|未|待|过期|处理中");
@@ -59,7 +59,7 @@ internal static class TransferWords
 
     private static Regex OtherPurpose =>
         field ??= Regexes.Compile(
-            "(?<!转账)红包|[会团餐车电水学]费|工会|饭|餐|捐|还[你款钱]|借款|报销|工资|奖金|[利结]息|房租|货款|礼金|份子|慰问|消费|支[取出]|[转汇]出|(特殊|非|不是)党费"
+            "(?<!转账)红包|[会团餐车电水学]费|工会|代发|伙食|饭|餐|捐|还[你款钱]|借款|报销|工资|奖金|[利结]息|房租|货款|礼金|份子|慰问|消费|支[取出]|[转汇]出|(特殊|非|不是)党费"
         );
 
     private static Regex BankWord =>
@@ -69,6 +69,6 @@ internal static class TransferWords
 
     private static Regex SaysNothing =>
         field ??= Regexes.Compile(
-            @"^(?>转账|备注|留言|收款方?|付款方?|收钱码?|二维码|微信|支付宝|财付通|手机银行|网上银行|网银|银联|跨行|谢谢|请?查收|季度|dues|[一二三四五六七八九十两第个本上下半全年月份至到和的补预交缴纳费代替帮元无]|\P{L})*$"
+            @"^(?>转账|备注|留言|收款方?|付款方?|收钱码?|二维码|微信|支付宝|财付通|手机银行|网上银行|超级网银|网银|银联|跨行|谢谢|请?查收|季度|dues|[一二三四五六七八九十两第个本上下半全年月份至到和的补预交缴纳费代替帮元无]|\P{L})*$"
         );
 }

@@ -206,7 +206,9 @@ internal sealed class AttendanceCell
         );
 
     private static Regex Narrowed =>
-        field ??= Regexes.Compile("(在职|在岗|在家|退休|正式|青年|部分|女)党员|组长|班子(?<!支委会?班子)");
+        field ??= Regexes.Compile(
+            "(在职|在岗|在家|退休|正式|青年|部分|[男女新老])党员|(?<=(全体|全部|所有)(入党)?)(预备|流动|积极|发展|申请|团员)\\p{L}*|组长|班子(?<!支委会?班子)"
+        );
 
     private static Regex Numeral =>
         field ??= Regexes.Compile("[一两二三四五六七八九十]+(?=[人名]($|[^\\p{L}]|[请病事缺因参同党]))");

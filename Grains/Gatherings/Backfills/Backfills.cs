@@ -14,6 +14,9 @@ public sealed record BackfillNote(string By, DateTimeOffset At)
 
     /// <summary>The same for its end.</summary>
     public bool? NoEnd { get; init; }
+
+    /// <summary>The further kinds that it was held as.</summary>
+    public GatheringType[]? Also { get; init; }
 }
 
 /// <summary>Says which meetings are 补录.</summary>
@@ -45,6 +48,9 @@ public sealed class Backfills(HubDatabase database) : IFeature
                     FromTable = it.Also is null ? null : true,
                     NoStart = it.NoStart ? true : null,
                     NoEnd = it.NoEnd ? true : null,
+                    Also = it.Also is { Length: > 0 } also
+                        ? Array.ConvertAll(also.Split(' '), Enum.Parse<GatheringType>)
+                        : null,
                 }
             );
 

@@ -284,6 +284,10 @@ internal sealed class MeetingAttendance(
         [
             .. _cells.SelectMany(static it => it.Unclear),
             .. _cells.SelectMany(static it => it.Names).Select(static it => it.Name).Except(_marked),
+            // 全体委员、乔木 names somebody whom this meeting does not expect.
+            .. reading
+                .People.In(_cells.Exists(static it => it.IsEverybody) ? line.Plain(Present) : "")
+                .Where(it => !_names.Has(it)),
             .. from column in new[] { Topic, MeetingColumns.Agenda, Content, Decisions, State }
             from clause in Separator.Split(line.Plain(column))
             where

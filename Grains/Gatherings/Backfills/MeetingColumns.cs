@@ -111,6 +111,12 @@ public static class MeetingColumns
         $"{Of}记录[人员者]{Called}|recorder"
     );
 
+    internal static readonly TableField Observers = new(
+        "observers",
+        "列席",
+        "observers",
+        $"列席({People}|领导)|observers"
+    );
     internal static readonly TableField Due = new(
         "due",
         "应到人数",
@@ -214,11 +220,14 @@ public static class MeetingColumns
 
     internal static readonly TableKind Kind = new(
         200,
-        new TableShape([Day], [Due, Came, End, Ticked, .. InTemplate, Branch, State, Lecturer, Decisions, Remark])
+        new TableShape(
+            [Day],
+            [Due, Came, End, Ticked, .. InTemplate, Branch, State, Lecturer, Observers, Decisions, Remark]
+        )
     )
     {
         Signs = new(
-            states: $"{MeetingCells.NotHeld}|(?<!无人?)([请病事]假|缺[席勤])|实到[0-9]",
+            states: $"{MeetingCells.NotHeld}|(?<!无人?)([请病事]假|缺[席勤])|实到[0-9]|^[0-9]{{1,2}}(\\.[0-9]+)?%$|^0\\.[0-9]+$",
             captions: "计划|安排表|预安排|[未拟待](召开|开展)",
             harmless: "[号次月年份度期页]$|[次页张份]数|学时|课时|分$|列席|签[字名]|审[批签阅]|领学|发言|书记$"
         ),

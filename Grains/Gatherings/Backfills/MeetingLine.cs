@@ -65,6 +65,7 @@ internal sealed class MeetingLine(TableRecord line, TableReading reading, HubCal
             );
         }
 
+        AskWhoseEverybody(host, groups);
         var titles = MeetingCells.Titles(Raw(MeetingColumns.Agenda));
         var topic = line.Text(Topic) is { Length: > 0 } named
             ? named
@@ -74,6 +75,7 @@ internal sealed class MeetingLine(TableRecord line, TableReading reading, HubCal
             new(RecordKeys.Chair, line.Text(Chair) is { Length: > 0 } chair ? chair : Unrecorded),
             new(RecordKeys.Recorder, line.Text(Recorder)),
             new(RecordKeys.Lecturer, line.Text(Lecturer)),
+            new(RecordKeys.Remarks, line.Text(Observers) is { Length: > 0 } observers ? $"列席：{observers}" : ""),
             new($"{RecordKeys.Text}1", line.Plain(Content).Length > 0 ? Raw(Content) : ""),
         ];
         return new PastMeeting(
@@ -178,6 +180,33 @@ internal sealed class MeetingLine(TableRecord line, TableReading reading, HubCal
             );
     }
 
+    /// <summary>第一党小组全体党员, or 全体 under that group's title, is not the whole branch.</summary>
+    private void AskWhoseEverybody(NodeRow host, IReadOnlyList<NodeRow> groups)
+    {
+        var named = WholeUnit
+            .Matches(line.Plain(Present))
+            .Select(static it => it.Groups["unit"].Value)
+            .Where(it =>
+                !it.Contains(host.Name, StringComparison.Ordinal)
+                && RosterPath.Likeness(it) != RosterPath.Likeness(host.Name)
+            );
+        var title = $"{line.Sheet.Name} {line.Sheet.Sections.LastOrDefault(line.Sheet.Title)}";
+        var above = groups
+            .Select(static it => it.Name)
+            .Where(it => host.Kind != NodeKind.Group && title.Contains(it, StringComparison.Ordinal));
+        if (named.Concat(above).FirstOrDefault() is { } unit)
+        {
+            reading.Doubt(
+                line,
+                new DoubtCause(
+                    "attendance",
+                    $"表格写着“{unit}”。小组的活动请在“党小组”一列写明；勾选后按{host.Name}的人记",
+                    $"the table says “{unit}”. A group's meeting names it in the column 党小组; if ticked, the people of {host.Name} count"
+                )
+            );
+        }
+    }
+
     private NodeRow? Host(GatheringType type, NodeRow place, IReadOnlyList<NodeRow> groups)
     {
         var cell = line.Plain(MeetingColumns.Group);
@@ -236,5 +265,10 @@ internal sealed class MeetingLine(TableRecord line, TableReading reading, HubCal
     private static Regex NoKind =>
         field ??= Regexes.Compile(
             "(中共|中国共产党|(单位|名称).{0,4}:).*?委员会|支部委员会(?=.*三会一课)|三会一课.?[及和与暨、+含].*|.*[及和与暨、+].?三会一课|(?<=三会一课.*)主题党日"
+        );
+
+    private static Regex WholeUnit =>
+        field ??= Regexes.Compile(
+            @"(?<![\p{L}0-9])(?!本|各|党?(支部|小组))(?<unit>[\p{L}0-9]{1,30}?(组|支部))的?(全体|全员|全部|所有)"
         );
 }

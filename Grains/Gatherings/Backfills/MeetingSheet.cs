@@ -162,6 +162,7 @@ where n.id = {place.Id} or n.parent = {place.Id}
                 entry,
                 committee?.Where(static it => it.Expected).Select(static it => it.Member)
             );
+            await AskLeavers(line, reading, entry, roster);
             if (reading.Problems.Count > before || line.IsHeld)
             {
                 return null;
@@ -179,6 +180,38 @@ where n.id = {place.Id} or n.parent = {place.Id}
         var problem = new TableProblem(line.Line, said.Rule, said.Zh, said.En);
         reading.Problems.Add(refusal == BackfillRefusals.Time ? problem.In(MeetingColumns.Day) : problem);
         return null;
+    }
+
+    /// <summary>A death or a leaving counts once it is confirmed, and must not be passed over until then.</summary>
+    private async Task AskLeavers(
+        TableRecord line,
+        TableReading reading,
+        EnterLate entry,
+        IReadOnlyList<RosterLine> roster
+    )
+    {
+        string[] expected = [.. roster.Select(static it => it.Member)];
+        var waiting = await database.Query<string>(
+            $"""
+            select member from roster_change where member in {expected} and state = 'Waiting'
+                and (kind = 'Remove' or (kind = 'End' and day < {calendar.DateOf(entry.HeldAt.Moment())}))
+            """
+        );
+        if (waiting.Count > 0)
+        {
+            var names = string.Join(
+                '、',
+                roster.IntersectBy(waiting, static it => it.Member).Select(static it => it.Name)
+            );
+            reading.Doubt(
+                line,
+                new DoubtCause(
+                    "leaver",
+                    $"{names}已登记在这之前离开，还在等待确认。请确认后再导入；勾选后仍算应到",
+                    $"that {names} had left by then waits for confirmation. Import it afterwards; if ticked, they are still expected"
+                )
+            );
+        }
     }
 
     private async Task<MeetingScope> Scope(NodeRow place, TableReading reading)

@@ -122,8 +122,17 @@ public sealed class Summoning(
             return refusal;
         }
 
-        var committee = Rosters.PastLines(Charter(by, node, type) with { OpensAt = heldAt });
-        return Ask(by, node, type, await database.First<int>($"select count(*) from ({committee}) past"));
+        var charter = Charter(by, node, type) with { OpensAt = heldAt };
+        var committee = Rosters.PastLines(charter);
+        refusal = Ask(by, node, type, await database.First<int>($"select count(*) from ({committee}) past"));
+        return refusal == GatheringRefusals.KindSmallCommittee && heldAt.AddDays(1) < charter.SummonedAt
+            ? refusal with
+            {
+                Zh = "那一天登记的委员不足 3 人。请先在“职务”里登记当时的委员和任职时间。",
+                En =
+                    "Fewer than 3 committee members are on file for that day. Enter them and the starts of their terms under Posts first.",
+            }
+            : refusal;
     }
 
     /// <summary>Refuses a meeting that another officer has planned already.</summary>

@@ -99,6 +99,9 @@ public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : 
             select n.parent, n.name, n.path, heir.name as successor_name
             from node n join organisation_change c on c.subject = n.id join node heir on heir.id = c.source
             where n.dissolved_at is not null and n.kind <> 'Group' and {NodeArchive.HandsOver}
+            union
+            select h.parent, h.name, n.path, n.name from node_history h join node n on n.id = h.node
+            where n.dissolved_at is null and n.kind <> 'Group' and h.parent is not null and h.name <> n.name
             """;
 
     private static async Task<List<RosterPerson>> PeopleAsync(DbTransaction snapshot)

@@ -8,7 +8,7 @@ namespace Grains.Organisation;
 [method: ExplicitConstructor]
 public sealed record EarlierHome(string Member, string Path, DateTimeOffset Until, string? Why);
 
-/// <summary>A branch or committee that has gone into another.</summary>
+/// <summary>A branch or committee that has gone into another, or has another name now.</summary>
 [method: ExplicitConstructor]
 public sealed record MergedNode(string Parent, string Name, string Path, string SuccessorName);
 
@@ -67,7 +67,12 @@ internal sealed class RosterLeavers(RosterBook book, RosterOptions options, Rost
         && (person.StaffNumber is null || line.StaffNumber is null)
         && (
             home.Path.StartsWith(line.Branch.Path, StringComparison.Ordinal)
-            || (tree.IsAdded(line.Branch) && home.Why is not null && RosterMatches.Compare(person, line) is (> 0, 0))
+            || (
+                tree.IsAdded(line.Branch)
+                && home.Why is not null
+                && RosterMatches.Compare(person, line) is (var same, 0)
+                && (same > 0 || TreeRules.IsWithin(home.Path, NodePaths.Above(line.Branch.Path) ?? line.Branch.Path))
+            )
         );
 
     private static string WordFor(EarlierHome home) =>

@@ -158,8 +158,8 @@ internal sealed class RosterPlaces
         {
             _reading.Note(
                 "merged-since",
-                $"“{merged.Name}”已并入“{merged.SuccessorName}”，写着它的 {{n}} 处不导入。要重新成立，请先在组织架构里新建",
-                $"{merged.Name} has gone into {merged.SuccessorName}. Unless it is founded again in the tree, what names it is not imported: {{n}}"
+                $"“{merged.Name}”已并入或更名为“{merged.SuccessorName}”，写着它的 {{n}} 处不导入。要重新成立，请先在组织架构里新建",
+                $"{merged.Name} has become {merged.SuccessorName}. Unless it is founded again in the tree, what names it is not imported: {{n}}"
             );
         }
 

@@ -59,7 +59,8 @@ public sealed class NodeRestoring(
         $"""
             not exists (select 1 from organisation_change later where later.subject = {member}
                 and later.kind = 'Standing' and later.seq > {end.Seq}
-                and (later.from_node <> later.to_node or later.to_node is null))
+                and (later.from_node <> later.to_node or later.to_node is null)
+                and not exists (select 1 from roster_change c where c.id = later.source and c.state = 'Undone'))
             """;
 
     private async Task<Refusal?> Obstacle(Actor by, NodeRow node, End end)

@@ -46,6 +46,9 @@ internal sealed record BranchYear(
     DateTimeOffset Now
 )
 {
+    /// <summary>With so many full members a branch is taken to have had a committee, whether or not its roster names one.</summary>
+    private const int NeedsCommittee = 7;
+
     /// <summary>A branch that is entered this early in a period has its duties still to do.</summary>
     private static readonly TimeSpan FirstWeek = TimeSpan.FromDays(7);
 
@@ -71,8 +74,8 @@ internal sealed record BranchYear(
     public Deed[] Evaluations { get; init; } = [];
     public Deed[] Bulletins { get; init; } = [];
 
-    /// <summary>Members and settled members, by the first day of the month.</summary>
-    public Dictionary<DateOnly, (int Members, int Settled)> Dues { get; init; } = [];
+    /// <summary>By the first day of the month. Unknown are those of the settled who have no price, or got it only afterwards.</summary>
+    public Dictionary<DateOnly, (int Members, int Settled, int Unknown)> Dues { get; init; } = [];
 
     /// <summary>By <see cref="Moment"/>.</summary>
     public Func<DateTimeOffset, IEnumerable<BranchPerson>> People { get; init; } = static _ => [];
@@ -135,20 +138,7 @@ internal sealed record BranchYear(
                     Entries,
                     period
                 ),
-                DutyIds.Dues => Dues.TryGetValue(period.First, out var dues)
-                    ? line with
-                    {
-                        Have = dues.Settled,
-                        Needs = dues.Members,
-                        State =
-                            100 * dues.Settled >= Versions.On(period.First).DuesPercent * dues.Members
-                                ? DutyState.Done
-                                : DutyState.Open,
-                    }
-                    : line with
-                    {
-                        State = DutyState.Unmeasured,
-                    },
+                DutyIds.Dues => ByDues(line, period),
                 _ => ByDeed(line, Gatherings(line, period)),
             };
         // A term has its own end, so it is owed also in the branch's first year.
@@ -161,6 +151,7 @@ internal sealed record BranchYear(
             && Versions.Applies(rule.Id);
         var state =
             !isOwed ? DutyState.NotOwed
+            : line.State == DutyState.NotOwed && line.EndsAt <= Node.CreatedAt ? DutyState.Unmeasured
             : line.State != DutyState.Open ? line.State
             : line.EndsAt > Now && Node.CreatedAt < since + FirstWeek ? DutyState.Open
             : isWhole ? DutyState.Missed
@@ -189,6 +180,8 @@ internal sealed record BranchYear(
     private bool HasCommittee(DutyLine line, Period period) =>
         BeganBeforeHub(period)
             ? CommitteePosts.Any(it => it.Since <= FirstKnown && HasCommittee(it.Since))
+                || People(Moment(Year, Calendar, Now)).Count(static it => it.Category == Category.Full)
+                    >= NeedsCommittee
                 || Gatherings(line, period).Any()
             : HasCommittee(period.Begins(Calendar)) && HasCommittee(Moment(period, Calendar, Now));
 
@@ -257,6 +250,28 @@ internal sealed record BranchYear(
             Have = done.Count(static it => it),
             Needs = done.Count,
         };
+    }
+
+    // Nobody is overdue without a price, but that shows no payment either.
+    private DutyLine ByDues(DutyLine line, Period month)
+    {
+        if (!Dues.TryGetValue(month.First, out var dues))
+        {
+            return line with { State = DutyState.Unmeasured };
+        }
+
+        line = line with { Have = dues.Settled, Needs = dues.Members };
+        var known = dues.Settled - dues.Unknown;
+        return IsEnough(known) ? line with { State = DutyState.Done }
+            : IsEnough(dues.Settled)
+                ? line with
+                {
+                    Have = known,
+                    State = line.EndsAt > Now ? DutyState.Open : DutyState.Unrecorded,
+                }
+            : line;
+
+        bool IsEnough(int settled) => 100 * settled >= Versions.On(month.First).DuesPercent * dues.Members;
     }
 
     private DutyLine ByElection(DutyLine line, Period year) =>

@@ -17,7 +17,7 @@ public enum DutyState
     /// <summary>未计量: the hub does not hold it.</summary>
     Unmeasured,
 
-    /// <summary>未记录: its period began before the hub had the branch, and nothing shows it as done. It is owed, and never late.</summary>
+    /// <summary>未记录: the hub has not seen its whole period or its dues, and nothing shows it as done. It is owed, and never late.</summary>
     Unrecorded,
 }
 

@@ -49,8 +49,8 @@ public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IF
         "duesSettled",
         "党费结清率",
         "Dues settled",
-        "已交、免交、减免待批、待核定或未到期的人月",
-        "members' months that are paid, waived, awaiting relief, not priced or not yet due",
+        "已交、免交、减免待批、待核定或未到期的人月；全靠待核定和事后核定才达标的月份，不计这两类",
+        "members' months that are paid, waived, awaiting relief, not priced or not yet due; without the unpriced and the late priced where only they would do the month's duty",
         "在 Hub 中计收党费的全部人月",
         "all members' months of dues in Hub"
     )

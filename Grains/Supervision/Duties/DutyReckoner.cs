@@ -97,10 +97,12 @@ public sealed class DutyReckoner(
     // entered in December would store millions.
     private static List<DutyLine> ToStore(BranchYear year)
     {
-        var lines = year.Lines().ToList();
+        var lines = year.Lines()
+            .Where(it => it.State != DutyState.Unmeasured || it.EndsAt > year.Node.CreatedAt)
+            .ToList();
         return lines.Exists(static it => it.State == DutyState.Done)
             ? lines
-            : lines.FindAll(static it => !it.IsUnrecorded);
+            : lines.FindAll(static it => !it.IsUnrecorded || it.Duty == DutyIds.Dues);
     }
 
     private static (string, DateTimeOffset, string, string) Key(DutyLine line) =>

@@ -103,6 +103,7 @@ public sealed class YearReader(
                 .Schedule(year)
                 .Where(it => it.Rule.Id is DutyIds.Talks or DutyIds.Reviews && it.Period.Begins(calendar) <= now)
                 .Select(it => BranchYear.Moment(it.Period, calendar, now))
+                .Append(BranchYear.Moment(year, calendar, now))
                 .Distinct()
         )
         {
@@ -134,7 +135,7 @@ public sealed class YearReader(
             Elections = [.. elections[node.Id]],
             Evaluations = [.. evaluations[node.Id]],
             Bulletins = [.. bulletins[node.Id]],
-            Dues = dues[node.Id].ToDictionary(static it => it.Month, static it => (it.Members, it.Settled)),
+            Dues = dues[node.Id].ToDictionary(static it => it.Month, static it => (it.Members, it.Settled, it.Unknown)),
             People = moment => rosters[moment][node.Id],
             Talks = talks,
             Entries = entries,
@@ -168,7 +169,7 @@ public sealed class YearReader(
         days.ToLookup(static it => it.Member, static it => it.Day);
 
     // The running month is judged as it would stand on the day after its last. Until then nobody is overdue, and every branch would be done.
-    private async Task<ILookup<string, (string Branch, DateOnly Month, int Members, int Settled)>> Dues(
+    private async Task<ILookup<string, (string Branch, DateOnly Month, int Members, int Settled, int Unknown)>> Dues(
         string[] ids,
         Period year,
         DateTimeOffset now
@@ -180,13 +181,15 @@ public sealed class YearReader(
             .. year.Parts(Cycle.Month).Where(it => it.First <= today).Select(static it => it.First.Text()),
         ];
         Sql ofParts =
-            $"select p.branch, d.month, d.receipt, d.due from ({BranchPeople.Parts(ids)}) p cross join dues_month d where d.month in {months}";
+            $"select p.branch, d.month, d.receipt, d.fen, d.first_due, d.due from ({BranchPeople.Parts(ids)}) p cross join dues_month d where d.month in {months}";
         // A month stays with the branch that it was owed to, also after a merge.
         return (
-            await database.Query<(string Branch, DateOnly Month, int Members, int Settled)>(
+            await database.Query<(string Branch, DateOnly Month, int Members, int Settled, int Unknown)>(
                 $"""
                 select d.branch, d.month, count(*), count(*) - count(case when d.receipt is null and d.due < case
-                    when d.month = {month.First} then {month.Next.First} else {today} end then 1 end)
+                    when d.month = {month.First} then {month.Next.First} else {today} end then 1 end),
+                    count(case when d.receipt is null and (d.fen is null
+                        or (d.due >= {today} and substr(d.first_due, 1, 7) > substr(d.month, 1, 7))) then 1 end)
                 from ({ofParts} and d.node = p.node and d.first_node is null
                     union all {ofParts} and d.first_node = p.node) d
                 group by d.branch, d.month

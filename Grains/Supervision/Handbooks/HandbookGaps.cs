@@ -41,6 +41,9 @@ public sealed record HandbookGap(HandbookGapKind Kind)
 
     public int? Count { get; init; }
 
+    /// <summary>The people in whom a record differs from the roster, as far as the reader may know them.</summary>
+    public NamedPerson[]? People { get; init; }
+
     /// <summary>The line of the year's list that it stands for.</summary>
     public LedgerDuty? Duty { get; init; }
 }
@@ -58,12 +61,13 @@ public sealed class HandbookGaps(HubDatabase database, Summoning summoning, HubC
         [DutyIds.Life] = GatheringType.OrganisationalLife,
     };
 
-    /// <summary>One for each line of the year's list that nothing does yet. Dues are told by the people who owe them.</summary>
+    /// <summary>One for each line of the year's list that nothing does yet. Overdue dues are told by the people who owe them.</summary>
     public IEnumerable<HandbookGap> OfDuties(YearLedger ledger) =>
         ledger
             .Duties.Where(static it =>
                 it
-                    is { State: DutyState.Open or DutyState.Missed or DutyState.Unrecorded, Duty: not DutyIds.Dues }
+                    is { State: DutyState.Open or DutyState.Missed, Duty: not DutyIds.Dues }
+                        or { State: DutyState.Unrecorded }
                         or { State: DutyState.ToSign, Duty: DutyIds.Evaluation }
             )
             .OrderBy(static it => Period.Parse(it.Period)!.Value.Last)
@@ -72,22 +76,23 @@ public sealed class HandbookGaps(HubDatabase database, Summoning summoning, HubC
     /// <summary>Null while the record expects exactly the people of its day. The roster may have been corrected since.</summary>
     public async Task<HandbookGap?> OfRoster(GatheringCharter meeting)
     {
-        var differing = await database.First<int>(
+        var differing = await database.Query<(string Member, string Name)>(
             $"""
-            select count(*) from (select member from (
+            select id, name from member where id in (select member from (
                 select member from ({await summoning.PastRoster(meeting)}) past where expected = 1
                 union all select member from roster_line where gathering = {meeting.Id} and 1 in (expected, unmarked)) listed
-                group by member having count(*) = 1) odd
+                group by member having count(*) = 1) order by name, id
             """
         );
-        return differing == 0
+        return differing.Count == 0
             ? null
             : new HandbookGap(HandbookGapKind.Roster)
             {
                 Gathering = meeting.Id,
                 Type = meeting.Type,
                 Topic = meeting.Topic,
-                Count = differing,
+                Count = differing.Count,
+                People = [.. differing.Select(static it => new NamedPerson(it.Member, it.Name))],
             };
     }
 

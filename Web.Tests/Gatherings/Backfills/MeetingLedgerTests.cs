@@ -66,6 +66,7 @@ public sealed class MeetingLedgerTests(HubServer hub) : IClassFixture<HubServer>
     [InlineData("全体党员（8人）,1人（乔木）,7,", "7/8 乔木Excused")]
     [InlineData("全体,,,请假：乔木、沈砚；岑溪无故缺席", "5/8 乔木Excused 岑溪Absent 沈砚Excused")]
     [InlineData("全体,,,岑溪领学，乔木请假", "7/8 乔木Excused")]
+    [InlineData("青禾党支部全体党员,,,", "8/8")]
     [InlineData("全体,无,8,无人请假", "8/8")]
     [InlineData("祁望川、岑溪等7人,,,", "7/8 counted")]
     [InlineData("应到8人，实到6人,2,,", "6/8 counted")]
@@ -82,6 +83,9 @@ public sealed class MeetingLedgerTests(HubServer hub) : IClassFixture<HubServer>
     [InlineData("全体,,,乔木出差", "attendance")]
     [InlineData("祁望川、乔木（出差）,,,", "attendance")]
     [InlineData("全体在职党员,,,", "attendance")]
+    [InlineData("第一党小组全体党员,,,", "attendance")]
+    [InlineData("白杨党支部全体党员,,,", "attendance")]
+    [InlineData("全体预备党员,,,", "attendance")]
     [InlineData("全体委员,,,", "committee")]
     [InlineData("全体,,,因雨改期", "not-held")]
     [InlineData(",,,", "nobody-named")]
@@ -96,7 +100,7 @@ public sealed class MeetingLedgerTests(HubServer hub) : IClassFixture<HubServer>
         DecidingColumns.Hold(
             "日期,类型,参加人员,请假,主持人\n2026-03-05,党课,全体,乔木,岑溪",
             ["类型", "参加人员", "请假", "主持人"],
-            ["沈砚", "未召开", "白杨党支部", "实到5人"],
+            ["沈砚", "未召开", "白杨党支部", "实到5人", "75%", "不通过"],
             async text =>
             {
                 await DisposeAsync();

@@ -19,7 +19,11 @@ internal sealed class PrintedRecord(GatheringSummary meeting, MinutesListView vi
 
     public string Organisation => meeting.Charter.NodeName;
 
-    public string Kind => meeting.Charter.Type.Word();
+    public string Kind =>
+        string.Join(
+            '暨',
+            (_content.Backfill?.Also ?? []).Prepend(meeting.Charter.Type).Distinct().Select(static it => it.Word())
+        );
 
     public string Topic => meeting.Charter.Topic;
 

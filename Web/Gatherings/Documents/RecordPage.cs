@@ -79,7 +79,7 @@ internal static class RecordPage
                 (
                     "人　数",
                     record.CountsOnly
-                        ? $"应到{counts.Expected}人，实到{counts.Present}人（名单未记录）"
+                        ? $"应到{counts.Expected}人，实到{counts.Present}人{(counts.Excused > 0 ? $"，请假{counts.Excused}人" : "")}（名单未记录）"
                         : $"应到{counts.Expected}人，实到{counts.Present}人，请假{counts.Excused}人，缺席{counts.Absent}人"
                 ),
             ],

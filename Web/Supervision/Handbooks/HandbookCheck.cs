@@ -22,6 +22,9 @@ public sealed record HandbookView(
 {
     /// <summary>The names of organisations that stood below it in the span and stand elsewhere now. Their books went with them.</summary>
     public IReadOnlyList<string>? MovedAway { get; init; }
+
+    /// <summary>When the branch was merged or dissolved. Nothing can be entered for it since.</summary>
+    public DateTimeOffset? EndedAt { get; init; }
 }
 
 /// <summary>Says what is missing before a handbook is made.</summary>
@@ -51,6 +54,7 @@ public sealed class HandbookCheck(HandbookReader reader, HandbookGaps gaps, Hand
             Records = book.Meetings.Count(static it => it.IsPrinted),
             Backfilled = book.Meetings.Count(static it => it.IsPrinted && it.Line.EnteredLate),
             Gaps = await Gaps(book),
+            EndedAt = place.Node.EndedAt,
         };
     }
 
@@ -95,7 +99,15 @@ public sealed class HandbookCheck(HandbookReader reader, HandbookGaps gaps, Hand
         var found = new List<HandbookGap?>();
         foreach (var meeting in book.Meetings.Where(static it => it is { Line.EnteredLate: true, Entrance: not null }))
         {
-            found.Add(await gaps.OfRoster(meeting.Entrance!.Gathering.Charter));
+            var gap = await gaps.OfRoster(meeting.Entrance!.Gathering.Charter);
+            found.Add(
+                gap is null
+                    ? null
+                    : gap with
+                    {
+                        People = Array.FindAll(gap.People!, it => book.Everybody.Contains((it.Member, it.Name))),
+                    }
+            );
         }
 
         return found;

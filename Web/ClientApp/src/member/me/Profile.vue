@@ -47,7 +47,18 @@ function changed(said: string) {
       </div>
       <div class="whole">
         <dt>{{ t(session.me.relation === 'registered' ? 'me.formal' : 'me.working') }}</dt>
-        <dd>{{ session.me.nodePath.map((it) => it.name).join(' › ') }}</dd>
+        <dd>
+          {{
+            session.me.nodePath
+              .filter((it) => it.kind !== 'group')
+              .map((it) => it.name)
+              .join(' › ')
+          }}
+        </dd>
+      </div>
+      <div v-if="session.me.nodePath.at(-1)?.kind === 'group'">
+        <dt>{{ term('kind', 'group') }}</dt>
+        <dd>{{ session.me.nodePath.at(-1)?.name }}</dd>
       </div>
       <div>
         <dt>{{ t('me.standing') }}</dt>

@@ -1,15 +1,25 @@
 <script setup lang="ts">
-import { watch } from 'vue'
+import { getActivePinia } from 'pinia'
+import { computed, watch } from 'vue'
 import { isLasting, isOutage, UNREACHABLE } from '@/shared/api/refusal'
 import { reconnects } from '@/shared/api/unreachable'
 import type { Refusal } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSaid } from '@/shared/reading/readings'
+import { useSession } from '@/shared/stores/session'
 
 /** What a screen shows when it has nothing to show: why, and what to do. */
 const props = defineProps<{ title?: string; text?: string; refusal?: Refusal; retry?: boolean }>()
 const emit = defineEmits<{ retry: [] }>()
 const { t, say } = useFormat()
+// The hub refuses a paused officer as it does anybody without the post.
+const PAUSED = {
+  zh: '员工目录显示你已离职，查看私密事项的权限已暂停，详见待办。',
+  en: 'The staff directory says that you have left, so your reading of private matters is paused. See To do.',
+}
+const isPaused = computed(
+  () => props.refusal && isLasting(props.refusal) && getActivePinia() && useSession().me?.paused,
+)
 useSaid(() => props.refusal)
 watch(reconnects, () => props.retry && isOutage(props.refusal) && emit('retry'))
 </script>
@@ -20,6 +30,7 @@ watch(reconnects, () => props.retry && isOutage(props.refusal) && emit('retry'))
       {{ title ?? t('common.errorTitle') }}
     </p>
     <p v-if="text || refusal" class="quiet">{{ refusal ? say(refusal) : text }}</p>
+    <p v-if="isPaused">{{ say(PAUSED) }}</p>
     <RouterLink v-if="refusal && isLasting(refusal)" class="button slim" to="/" data-testid="state-home">{{
       t('nav.home')
     }}</RouterLink>

@@ -17,6 +17,7 @@ const words: typeof zh = {
   lecturer: 'Lecturer',
   recorder: 'Recorder',
   attendance: 'Attendance',
+  countsDiffer: 'It said that {n} came. The marks say otherwise, and they count.',
   countsOnly: 'Expected {expected}, present {present} (names not recorded)',
   invariant: 'Expected {expected} = present {present} + excused {excused} + absent {absent}',
   names: 'Names',

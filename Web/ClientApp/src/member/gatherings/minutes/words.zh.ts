@@ -15,6 +15,7 @@ export default {
   lecturer: '主讲人',
   recorder: '记录人',
   attendance: '人数',
+  countsDiffer: '原来记的是实到 {n} 人，与现在标记的对不上，以标记为准。',
   countsOnly: '应到 {expected}，实到 {present}（名单未记录）',
   invariant: '应到 {expected} = 实到 {present} + 请假 {excused} + 缺席 {absent}',
   names: '名单',

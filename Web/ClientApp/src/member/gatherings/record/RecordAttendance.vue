@@ -22,13 +22,19 @@ const marked = (mark: string) =>
 const away = computed(() => ({ excused: marked('Excused'), absent: marked('Absent') }))
 /** A 台账 gave figures, which stand until everybody has a mark. */
 const isCounted = computed(() => marked('').length > 0)
+/** As the hub counts: marks that say more than the figures win. */
+const countedPresent = computed(() => {
+  const { expected = 0, present = 0 } = props.counts ?? {}
+  const most = expected - away.value.excused.length - away.value.absent.length
+  return Math.max(marked('Present').length, Math.min(present, most))
+})
 const figures = computed(() => {
   const { people, counts } = props
   const [excused, absent] = [away.value.excused.length, away.value.absent.length]
   const known =
     people && !isCounted.value
       ? { expected: people.length, present: people.length - excused - absent, excused, absent }
-      : counts
+      : counts && { ...counts, present: countedPresent.value }
   return Object.fromEntries(
     (['expected', 'present', 'excused', 'absent'] as const).map((it) => [it, count(known?.[it] ?? 0)]),
   )
@@ -37,6 +43,9 @@ const figures = computed(() => {
 
 <template>
   <p data-testid="record-counts">{{ t(isCounted ? 'minutes.countsOnly' : 'minutes.invariant', figures) }}</p>
+  <p v-if="isCounted && counts && countedPresent !== counts.present" class="small" role="status">
+    {{ t('minutes.countsDiffer', { n: count(counts.present) }) }}
+  </p>
   <template v-for="(names, mark) in away" :key="mark">
     <p v-if="names.length && names.length <= NAMES_MOST">
       <span class="quiet">{{ t(`minutes.people.${mark}`) }}</span>

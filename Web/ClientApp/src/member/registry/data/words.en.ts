@@ -43,7 +43,8 @@ const own: typeof zh = {
     codesFile: 'first-sign-in-codes',
     saveNote:
       'You can save the codes only now. Keep them safe and hand each one to its owner; they are gone once you leave this page.',
-    savedBefore: 'This import was done before; its sign-in codes were given out then.',
+    savedBefore:
+      'This import was done before; its sign-in codes were given out then. Lost codes are issued again on the roster. For a demo account’s lost new password, run hub account code on the server.',
   },
   export: {
     lead: 'The files can be imported into an empty hub as they are, with the same content. Every export is recorded, and the people listed can see it.',

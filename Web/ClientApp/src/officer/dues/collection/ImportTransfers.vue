@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { post, storeFile } from '@/shared/api/http'
+import { isDoubtful, refusalOf } from '@/shared/api/refusal'
 import type { SheetPerson, TransferMatch, TransferShare } from '@/shared/api/schema'
 import TableImport from '@/member/core/tables/TableImport.vue'
 import { useTable } from '@/member/core/tables/useTable'
@@ -69,7 +70,8 @@ async function write() {
   const asked = { id: props.id, write: true, fen: checked.value!.fen }
   const result = await storeFile('/api/nodes/{id}/dues/transfers', table.body(), asked).catch(
     async (error: unknown) => {
-      await table.choose(choices.value)
+      // After a lost answer the same request goes again, and tells whether it was saved.
+      if (!isDoubtful(refusalOf(error))) await table.choose(choices.value)
       throw error
     },
   )

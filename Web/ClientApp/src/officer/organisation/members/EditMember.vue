@@ -92,11 +92,6 @@ const save = () =>
       <span>{{ t('roll.kinds.joined') }}</span>
       <input v-model="typed.joined" class="input" type="date" :max="today()" data-testid="edit-joined" />
     </label>
-    <label class="field">
-      <span>{{ t('roll.kinds.arrived') }}</span>
-      <input v-model="typed.arrived" class="input" type="date" :max="today()" data-testid="edit-arrived" />
-      <small class="small quiet">{{ t('members.edit.arrived') }}</small>
-    </label>
     <TextField
       v-model="typed.department"
       :label="t('roll.kinds.department')"
@@ -104,6 +99,11 @@ const save = () =>
       optional
       testid="edit-department"
     />
+    <label class="field">
+      <span>{{ t('roll.kinds.arrived') }}</span>
+      <input v-model="typed.arrived" class="input" type="date" :max="today()" data-testid="edit-arrived" />
+      <small class="small quiet">{{ t('members.edit.arrived') }}</small>
+    </label>
     <details class="fold">
       <summary data-testid="edit-standing">{{ t('members.edit.standing') }}</summary>
       <div class="stack">

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { firstDay } from '@/officer/supervision/records/periods'
 import type { HandbookGap, HandbookView } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
 
 /** What a handbook would lack, each line with the way to mend it. */
 const props = defineProps<{ view: HandbookView; most?: number }>()
@@ -37,6 +38,7 @@ function wordsOf({ kind, period, type, topic, duty, count: people }: HandbookGap
 }
 
 function linkOf({ kind, period, type, gathering }: HandbookGap): string | undefined {
+  if (props.view.endedAt && !gathering) return undefined
   const node = props.view.node
   const month = [partsOf(period).lastMonth, firstDay('month').slice(0, 7)].sort()[0]
   return {
@@ -56,7 +58,7 @@ function linkOf({ kind, period, type, gathering }: HandbookGap): string | undefi
 <template>
   <ul class="list">
     <li v-for="(it, at) in lines" :key="at" class="spread" data-testid="handbook-gap" :data-kind="it.kind">
-      <span>{{ wordsOf(it) }}</span>
+      <span>{{ wordsOf(it) }} <b v-if="it.people?.length">{{ it.people.map(nameOf).join('、') }}</b></span>
       <RouterLink v-if="linkOf(it)" class="link" :to="linkOf(it)!">{{
         t(`handbook.mend.${it.kind}`)
       }}</RouterLink>

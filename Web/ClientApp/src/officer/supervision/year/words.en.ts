@@ -10,7 +10,7 @@ export default {
   backfilled: 'Backfill',
   backfilledBy: 'Backfilled by {name} on {day}',
   unrecorded:
-    'Not recorded: {n}. Their periods began before Hub had the branch, so they are not missed. Meetings that were held can be entered.',
+    'Not recorded: {n}. Hub has not seen all of their periods, so they are not missed. Past meetings and payments can be entered.',
   lastDay: 'Last day',
   daysLeft: '{n} d left',
   state: {
