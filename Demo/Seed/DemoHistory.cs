@@ -192,9 +192,8 @@ internal sealed class DemoHistory(HubDatabase database, RosterPlan plan, TimePro
                 insert into roster_change (id, kind, state, needs, member, node, was, wanted, reason, day, made_by, at,
                     changed_at, version, decided_at)
                 values ({change}, {RosterChangeKind.End}, {RosterChangeState.Done}, {Confirmation.Nobody}, {Leaver}, {_branch.Id}, '',
-                    {EndReason.TransferredOut}, '退休后转到居住地社区', {HubCalendar.Usual.DateOf(
-                    at
-                )}, {by}, {at}, {at}, 0, {at})
+                    {EndReason.TransferredOut}, '退休后转到居住地社区',
+                        {HubCalendar.Usual.DateOf(at)}, {by}, {at}, {at}, 0, {at})
                 """
             )
             .Must(

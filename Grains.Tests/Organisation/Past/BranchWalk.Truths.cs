@@ -18,9 +18,8 @@ internal sealed partial class BranchWalk
     private Task<IReadOnlyList<string>> FaultsOfToday() =>
         hub.Database.Query<string>(
             $"""
-            with own as ({Nodes}), people as (select * from member where id in ({RosterAsItWas.EverOn(
-                $"select id from own"
-            )})),
+            with own as ({Nodes}), people as (select * from member
+                where id in ({RosterAsItWas.EverOn($"select id from own")})),
                 listed as (select * from people where node <> 'x-outside')
             select 'listed twice: ' || joined_on from listed where joined_on is not null group by joined_on having count(*) > 1
             union all select 'brought back: ' || m.joined_on from listed m join people gone on gone.joined_on = m.joined_on

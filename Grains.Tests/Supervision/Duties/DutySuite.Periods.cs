@@ -362,7 +362,15 @@ public abstract partial class DutySuite
             (running, Unrecorded),
             (await year.State(DutyIds.Life, "2026"), await year.State(DutyIds.Life, "2025"))
         );
+        Assert.Equal(
+            (Unmeasured, NotOwed),
+            (
+                await year.State(DutyIds.CommitteeMeeting, "2025-12"),
+                await year.State(DutyIds.CommitteeMeeting, "2026-12")
+            )
+        );
         year.Go("2027-01-05 10:00");
+        Assert.Equal(NotOwed, await year.State(DutyIds.CommitteeMeeting, "2026-12"));
         Assert.Equal(over, await year.State(DutyIds.Life, "2026"));
 
         // Twelve theme days, three quarterly duties and four yearly ones.

@@ -117,7 +117,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         var year = await YearScene.Found(hub, Before);
         RosterNode[] groups = [.. Enumerable.Range(0, 3).Select(_ => YearScene.Node(year.Branch, NodeKind.Group))];
         Actor[][] people = [await year.Add(groups[0], 2), await year.Add(groups[1], 2), await year.Add(groups[2], 2)];
-        Assert.Equal(NotOwed, await year.State(DutyIds.CommitteeMeeting, "2025-12"));
+        Assert.Equal(Unrecorded, await year.State(DutyIds.CommitteeMeeting, "2025-12"));
         await year.Write(
             new RosterPlan(
                 [],

@@ -59,12 +59,13 @@ public sealed class DisclosureMatters(HubDatabase database, DisclosureRounds rou
         return await database.Query<Row>(
             $"""
             select k.node, d.unread, d.due from disclosure_key k join disclosure d on d.id = k.disclosure
-            where k.member = {officer.Member} and k.node in {DesksOf(officer)} and k.home = {officer.Node}
-                and d.arrived = 1
+            where k.member = {officer.Member} and k.node in {DesksOf(officer)} and d.arrived = 1
+                and {BranchOfGroup.IdOf($"k.home")} = {officer.Branch.Id}
                 and (d.unread = 1 or d.due is not null or d.destroy_on is null)
                 and (k.node = d.desk or d.due < {calendar.DateOf(now)} or not exists (
                     select 1 from disclosure_key h join office o on o.member = h.member and o.node = h.node
-                        join member m on m.id = h.member and m.node = h.home
+                        join member m on m.id = h.member
+                            and {BranchOfGroup.IdOf($"m.node")} = {BranchOfGroup.IdOf($"h.home")}
                     where h.disclosure = d.id and h.node = d.desk and {DeskFinder.Inspects}
                     and {DeskFinder.Runs(now)} and not {LeaverRows.IsPaused($"o.member")}))
             """,

@@ -284,6 +284,7 @@ internal sealed class MeetingAttendance(
         [
             .. _cells.SelectMany(static it => it.Unclear),
             .. _cells.SelectMany(static it => it.Names).Select(static it => it.Name).Except(_marked),
+            .. line.Sheet.ColumnsOf(Remark).Select(line.Plain).Where(static it => Rate.IsMatch(it)),
             // 全体委员、乔木 names somebody whom this meeting does not expect.
             .. reading
                 .People.In(_cells.Exists(static it => it.IsEverybody) ? line.Plain(Present) : "")
@@ -300,8 +301,8 @@ internal sealed class MeetingAttendance(
             var quoted = TableText.Shorten(string.Join('、', words), 60);
             Doubt(
                 "attendance",
-                $"“{quoted}”可能与出勤有关，没有算进去；没来的人请写成“姓名（请假）”或“姓名（缺席）”",
-                $"“{quoted}” may be about attendance and was not counted; write those who were away as 姓名（请假） or 姓名（缺席）"
+                $"“{quoted}”可能与出勤有关，没有算进去；没来的人请写成“姓名（请假）”或“姓名（缺席）”，列席的人写在“列席”一列",
+                $"“{quoted}” may be about attendance and was not counted; write those who were away as 姓名（请假） or 姓名（缺席）, and observers in a column 列席"
             );
         }
     }
@@ -327,4 +328,6 @@ internal sealed class MeetingAttendance(
         [.. _marks.Where(it => it.Value == presence).Select(static it => it.Key)];
 
     private static Regex Separator => field ??= Regexes.Compile(@"[、,，;；。\s]+");
+
+    private static Regex Rate => field ??= Regexes.Compile(@"(^|(出勤|[到参]会)率:?)[0-9]{1,2}(\.[0-9]+)?%");
 }

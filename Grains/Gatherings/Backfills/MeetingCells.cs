@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 public static class MeetingCells
 {
     internal const string NotHeld =
-        "(未|没有?|未能|未如期|待|拟于?|计划)(召开|举行|举办|开展|开会|开始|进行|完成)|[未没待拟]开$|取消|延期|改期|推迟|顺延|暂缓|停开|作废|^计划中?$|筹备中";
+        "(未|没有?|未能|未如期|待|拟于?|计划)(召开|举行|举办|开展|开会|开始|进行|完成)|[未没待拟]开$|取消|延期|改期|推迟|顺延|暂缓|停开|作废|^计划中?$|筹备中|^(审核)?[不未]通过$";
 
     /// <summary>The usual word comes first. A meeting of several kinds is stored as the first, which has the fewest readers.</summary>
     private static readonly (GatheringType Type, string[] Words)[] Kinds =

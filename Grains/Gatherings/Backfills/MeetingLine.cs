@@ -193,6 +193,7 @@ internal sealed class MeetingLine(TableRecord line, TableReading reading, HubCal
         var title = $"{line.Sheet.Name} {line.Sheet.Sections.LastOrDefault(line.Sheet.Title)}";
         var above = groups
             .Select(static it => it.Name)
+            .Concat(NumberedGroup.Matches(title).Select(static it => it.Value))
             .Where(it => host.Kind != NodeKind.Group && title.Contains(it, StringComparison.Ordinal));
         if (named.Concat(above).FirstOrDefault() is { } unit)
         {
@@ -200,7 +201,7 @@ internal sealed class MeetingLine(TableRecord line, TableReading reading, HubCal
                 line,
                 new DoubtCause(
                     "attendance",
-                    $"表格写着“{unit}”。小组的活动请在“党小组”一列写明；勾选后按{host.Name}的人记",
+                    $"表格写着“{unit}”，勾选后却按{host.Name}的人记。如果是本支部党小组的活动，请在“党小组”一列写明",
                     $"the table says “{unit}”. A group's meeting names it in the column 党小组; if ticked, the people of {host.Name} count"
                 )
             );
@@ -271,4 +272,6 @@ internal sealed class MeetingLine(TableRecord line, TableReading reading, HubCal
         field ??= Regexes.Compile(
             @"(?<![\p{L}0-9])(?!本|各|党?(支部|小组))(?<unit>[\p{L}0-9]{1,30}?(组|支部))的?(全体|全员|全部|所有)"
         );
+
+    private static Regex NumberedGroup => field ??= Regexes.Compile("第[0-9一二三四五六七八九十]+党?小组");
 }

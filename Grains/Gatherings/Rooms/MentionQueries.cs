@@ -32,9 +32,8 @@ public sealed class MentionQueries(HubDatabase database, PrivacyService privacy)
         var people = await database.Query<(string Member, string Name)>(
             $"""
             select m.id as member, m.name from member m
-            where m.node in ({MemberQueries.BranchPartsOf(
-                by.Branch.Id
-            )}) and m.id <> {by.Member} and exists ({takesPart})
+            where m.node in
+                ({MemberQueries.BranchPartsOf(by.Branch.Id)}) and m.id <> {by.Member} and exists ({takesPart})
             order by m.name limit {Most}
             """,
             cancellation

@@ -53,10 +53,8 @@ internal static class Rosters
                 charter.OpensAt
             )}) m on m.id = today.member
             join member own on own.id = m.id join node home on home.id = own.node
-            where {PartyMember} and (m.node = home.id or home.parent = ({RosterAsItWas.BranchOf(
-                $"m.id",
-                charter.OpensAt
-            )}))
+            where {PartyMember} and (m.node = home.id
+                or home.parent = ({RosterAsItWas.BranchOf($"m.id", charter.OpensAt)}))
             """;
         return lines;
     }
@@ -217,10 +215,8 @@ internal static class Rosters
         var below = TreeAsItWas.Below;
         Sql visitors = $"select member from visitor";
         Sql lines = $"""
-            {TreeAsItWas.Subtree(charter.Node, charter.OpensAt)}, visitor as ({RosterAsItWas.Visitors(
-                below,
-                charter.OpensAt
-            )})
+            {TreeAsItWas.Subtree(charter.Node, charter.OpensAt)}, visitor as
+                ({RosterAsItWas.Visitors(below, charter.OpensAt)})
             select m.id as member, m.name, n.name as unit, m.category, m.relation, 1 as expected,
                 {VotesAtHome} as eligible, case when {Granted(charter)} then 1 else 0 end as granted, 0 as tie
             from ({RosterAsItWas.OnRoster(below, charter.OpensAt)}) m join node n on n.id = m.node where {PartyMember}

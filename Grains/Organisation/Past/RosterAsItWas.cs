@@ -124,7 +124,9 @@ public static class RosterAsItWas
             (exists (select 1 from organisation_change made where made.subject = n.id and made.cause = 'founded')
             and not exists (select 1 from node part join membership stay on stay.node = part.id
                 join member who on who.id = stay.member
-                where (part.id = n.id or (part.parent = n.id and part.kind = 'Group'))
+                where part.id in (select n.id union select id from node where parent = n.id and kind = 'Group'
+                        union select node from node_history where parent = n.id and kind = 'Group')
+                    and n.id in (part.id, {TreeAsItWas.ParentOf($"part", $"stay.since")})
                     and stay.since = who.created_at and who.came_later = 0))
             """;
 
@@ -134,9 +136,8 @@ public static class RosterAsItWas
             select n.id from node n join node b on b.id = case when n.kind = 'Group' then n.parent else n.id end
             where n.id in {nodes} and {SmallestRoster} <= (
                 select count(*) from node part join member m on m.node = part.id
-                where (part.id = b.id or (part.parent = b.id and part.kind = 'Group')) and m.created_at < {now.AddDays(
-                -1
-            )})
+                where (part.id = b.id or (part.parent = b.id and part.kind = 'Group'))
+                    and m.created_at < {now.AddDays(-1)})
             """;
 
     private static Sql WasThereBefore(DateOnly day) =>

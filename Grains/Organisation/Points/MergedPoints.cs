@@ -23,9 +23,8 @@ public sealed class MergedPoints : IFeature, IRosterFollower
                     .May(
                         $"""
                         {Insert}
-                        select member, {Head(
-                            kept
-                        )} + row_number() over (order by seq), rule, rule_version, source, -points,
+                        select member,
+                            {Head(kept)} + row_number() over (order by seq), rule, rule_version, source, -points,
                             local_date, {now}, 1
                         from ledger l where member = {kept} and replace(source, {change.Id}, '') <> source and {Stands}
                         """

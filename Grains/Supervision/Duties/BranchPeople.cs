@@ -23,10 +23,8 @@ public sealed class BranchPeople(HubDatabase database) : IFeature
             await database.Query<BranchPerson>(
                 $"""
                 with parts as materialized ({TreeAsItWas.PartsAt(branches, at)}),
-                    people as materialized ({RosterAsItWas.People(
-                    RosterAsItWas.EverOn(TreeAsItWas.IdsOfPartsAt(branches, at)),
-                    at
-                )})
+                    people as materialized
+                        ({RosterAsItWas.People(RosterAsItWas.EverOn(TreeAsItWas.IdsOfPartsAt(branches, at)), at)})
                 select p.branch, m.id as member, m.name, m.category, m.relation from people m join parts p on p.node = m.node
                 """
             )

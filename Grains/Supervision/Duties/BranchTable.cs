@@ -94,9 +94,8 @@ public sealed class BranchTable(
             : year.Ends(calendar) <= now
                 ? await database.Query<string>(
                     $"""
-                    select n.id from node n where n.path > {from} and n.path >= {node.Path} and n.path < {Paths.End(
-                        node.Path
-                    )}
+                    select n.id from node n where n.path > {from} and n.path >= {node.Path}
+                        and n.path < {Paths.End(node.Path)}
                         and {DutyList.Ran(year.Begins(calendar), year.Ends(calendar))} order by n.path limit {Page + 1}
                     """,
                     cancellation

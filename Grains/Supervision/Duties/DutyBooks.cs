@@ -74,9 +74,8 @@ public sealed class DutyBooks(
                     await database.Query<Touch>(
                         $"""
                         {gatherings} and exists (select 1 from gathering g
-                            where g.id = duty_touch.subject and g.node in (select node from ({BranchPeople.Parts(
-                            nodes
-                        )}) p))
+                            where g.id = duty_touch.subject
+                                and g.node in (select node from ({BranchPeople.Parts(nodes)}) p))
                         """
                     )
                 );

@@ -15,8 +15,8 @@ public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IF
         "Duties done",
         "本期到期、已有事实证明完成的任务",
         "duties that end in the period and that a fact shows as done",
-        "本期到期的应完成任务（含未记录的，不含暂不统计的）",
-        "duties owed that end in the period, with the unrecorded and without those that are not measured"
+        "本期到期的应完成任务（不含暂不统计的）",
+        "duties owed that end in the period, without those that are not measured"
     )
     {
         Part = OptionalPart.Records,

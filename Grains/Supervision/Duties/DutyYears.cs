@@ -170,7 +170,7 @@ select min(at) from (select created_at as at from node where id = {node.Id}
         DutyCell Cell(DutyRule rule, Period period)
         {
             // A period that is still to come is expected to be like the running one.
-            var running = lines.LastOrDefault(it => it.Duty == rule.Id)?.State;
+            var running = lines.LastOrDefault(it => it.Duty == rule.Id && it.EndsAt > now)?.State;
             var line = plans.WithPlan(
                 lines.FirstOrDefault(it => it.Duty == rule.Id && it.Period == period.Id)
                     ?? new DutyLine(

@@ -93,9 +93,8 @@ public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, H
     public Task<IReadOnlyList<string>> MovedAway(NodeRow top, HandbookSpan span) =>
         database.Query<string>(
             $"""
-            select n.name from node n where n.kind <> 'Group' and (n.path < {top.Path} or n.path >= {Paths.End(
-                top.Path
-            )})
+            select n.name from node n where n.kind <> 'Group' and (n.path < {top.Path}
+                or n.path >= {Paths.End(top.Path)})
                 and n.id in (select h.node from node_history h join node p on p.id = h.parent
                     where h.until > {span.Begins(calendar)} and p.path >= {top.Path} and p.path < {Paths.End(top.Path)})
             order by n.path limit {Paging.Most}

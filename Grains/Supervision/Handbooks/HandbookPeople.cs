@@ -58,10 +58,8 @@ public sealed class HandbookPeople(HubDatabase database, HubCalendar calendar, T
             $"""
             select p.id as member, p.name, p.category, p.relation, m.joined_on, m.department, p.node,
                 case when n.kind = 'Group' then n.name else '' end as "group", home.path
-            from ({RosterAsItWas.OnRoster(
-                TreeAsItWas.IdsOfPartsAt([branch.Id], at),
-                at
-            )}) p join member m on m.id = p.id
+            from
+                ({RosterAsItWas.OnRoster(TreeAsItWas.IdsOfPartsAt([branch.Id], at), at)}) p join member m on m.id = p.id
             join ({TreeAsItWas.Nodes(at)}) n on n.id = p.node join node home on home.id = m.node
             """
         );

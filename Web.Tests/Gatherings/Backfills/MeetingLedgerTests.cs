@@ -55,6 +55,7 @@ public sealed class MeetingLedgerTests(HubServer hub) : IClassFixture<HubServer>
     )]
     [InlineData("白杨党支部2026年党课台账\n日期,参加人员\n3月5日,全体", "other-branch:3; all-doubtful")]
     [InlineData("日期,主题,参加人员\n2026-03-05,研究党课安排,祁望川、岑溪", "kind")]
+    [InlineData("第一党小组活动记录\n日期,类型,参加人员\n2026-03-05,党课,全体", "attendance:3; all-doubtful")]
     [InlineData("日期,类型,参加人员\n3月5日,党课,全体", "year")]
     [InlineData("日期,类型,实到\n2026-03-05,党课,7\n注：乔木长期病假", "Lesson 03-05 7/8 counted; note:3")]
     public async Task A_ledger_is_stored_as_it_is_written(string source, string stored) =>

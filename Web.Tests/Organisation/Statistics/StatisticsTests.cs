@@ -122,6 +122,9 @@ public sealed class StatisticsTests(HubServer hub) : IClassFixture<HubServer>
             hub.Services.GetRequiredService<HubDatabase>(),
             $"/api/nodes/{Tenant.Branch}/duties?year=2020"
         );
+        var entered = await database.First<long>($"select created_at from node where id = {Tenant.Branch}");
+        await hub.Services.GetRequiredService<Grains.Supervision.DutyBooks>().Settle();
+        await database.Execute($"update node set created_at = 1500000000000 where id = {Tenant.Branch}");
         await database.Execute(
             $"""
             insert into duty (node, ends_at, duty, period, state, have, needs, proof, reason, reason_by) values
@@ -153,6 +156,7 @@ public sealed class StatisticsTests(HubServer hub) : IClassFixture<HubServer>
         finally
         {
             await SectorAsync(null);
+            await database.Execute($"update node set created_at = {entered} where id = {Tenant.Branch}");
             await database.Execute(
                 $"delete from duty where node = {Tenant.Branch} and period in ('2020-02', '2020-03')"
             );

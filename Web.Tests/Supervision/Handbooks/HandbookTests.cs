@@ -113,6 +113,12 @@ public sealed partial class HandbookTests(HubServer hub) : IClassFixture<HubServ
             $"{path}?from={Today.AddDays(-400):O}&to={Today.AddDays(-1):O}"
         );
 
+        using var seen = await WordFile.GetAsync(hub, chair, $"{path}?from={Today:O}");
+
+        Assert.Equal(
+            (false, true),
+            (before.Lines.Contains("这段时间没有变动。"), seen.Lines.Contains("这段时间没有变动。"))
+        );
         Assert.DoesNotContain("今天的党课", before.Text, StringComparison.Ordinal);
         Assert.Equal(
             "handbook.span",

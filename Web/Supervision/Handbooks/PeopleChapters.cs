@@ -8,6 +8,8 @@ namespace Web.Supervision;
 /// <summary>The first chapters of a handbook: the committee, the groups, the roster and its changes.</summary>
 internal sealed class PeopleChapters(WordWriter word, Handbook book, HubCalendar calendar)
 {
+    private static string Inferred => "（当天的名册未记录，按已登记的转入、离开日期推算）";
+
     public static string NameOf(Handbook book, string member, string name) =>
         name.Length == 0 ? RollTable.Withheld : NamesakeHint.Name(name, book.Namesakes.GetValueOrDefault(member));
 
@@ -71,7 +73,7 @@ internal sealed class PeopleChapters(WordWriter word, Handbook book, HubCalendar
                 ),
         ];
         word.TableOr(
-            "没有登记党小组。",
+            "没有划分党小组。",
             [new("党小组", 20), new("组长", 15), new("人数", 9), new("成员", 56, IsText: true)],
             rows
         );
@@ -89,7 +91,7 @@ internal sealed class PeopleChapters(WordWriter word, Handbook book, HubCalendar
             WordStyle.Note,
             (
                 book.SeenFrom is { } seen && seen > book.RosterDay
-                    ? $"{WordText.Date(book.RosterDay)}的名册未记录，据{WordText.Date(seen)}的名册和已登记的入党、转入、离开日期推算"
+                    ? $"据{WordText.Date(seen)}的名册，不含{WordText.Date(book.RosterDay)}以后入党的{Inferred}"
                     : $"截至{WordText.Date(book.RosterDay)}"
             )
                 + $"，共{book.Roster.Length}人"

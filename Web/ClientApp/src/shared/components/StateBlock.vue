@@ -9,7 +9,14 @@ import { useSaid } from '@/shared/reading/readings'
 import { useSession } from '@/shared/stores/session'
 
 /** What a screen shows when it has nothing to show: why, and what to do. */
-const props = defineProps<{ title?: string; text?: string; refusal?: Refusal; retry?: boolean }>()
+const props = defineProps<{
+  title?: string
+  text?: string
+  refusal?: Refusal
+  retry?: boolean
+  /** The text says that the page is not for this reader. */
+  closed?: boolean
+}>()
 const emit = defineEmits<{ retry: [] }>()
 const { t, say } = useFormat()
 // The hub refuses a paused officer as it does anybody without the post.
@@ -18,7 +25,10 @@ const PAUSED = {
   en: 'The staff directory says that you have left, so your reading of private matters is paused. See To do.',
 }
 const isPaused = computed(
-  () => props.refusal && isLasting(props.refusal) && getActivePinia() && useSession().me?.paused,
+  () =>
+    (props.closed || (props.refusal && isLasting(props.refusal))) &&
+    getActivePinia() &&
+    useSession().me?.paused,
 )
 useSaid(() => props.refusal)
 watch(reconnects, () => props.retry && isOutage(props.refusal) && emit('retry'))

@@ -34,7 +34,7 @@ const desk = computed(() => desks.value.find((it) => it.id === route.query.node)
       <StateBlock v-if="desk" class="card" :text="t('funds.notOpen')">
         <RouterLink class="button" :to="`/org/funds?node=${desk.id}`">{{ t('funds.open') }}</RouterLink>
       </StateBlock>
-      <StateBlock v-else class="card" :text="t(data.locked ? 'funds.locked' : 'collection.noDesk')" />
+      <StateBlock v-else class="card" :text="t(data.locked ? 'funds.locked' : 'collection.noDesk')" closed />
     </Loaded>
   </div>
 </template>

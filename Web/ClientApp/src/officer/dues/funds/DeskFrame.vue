@@ -27,7 +27,12 @@ const go = (node: string, to: string) => router.replace({ query: { node, tab: to
       <p class="quiet">{{ desk?.name }}</p>
     </header>
     <Loaded v-slot="{ data }" :figures="own">
-      <StateBlock v-if="!desk" class="card" :text="data.locked ? $t('funds.locked') : $t('funds.noDesk')" />
+      <StateBlock
+        v-if="!desk"
+        closed
+        class="card"
+        :text="data.locked ? $t('funds.locked') : $t('funds.noDesk')"
+      />
       <template v-else>
         <SelectField
           v-if="desks.length > 1"

@@ -91,7 +91,7 @@ const layered = computed(
   () =>
     !!node.value?.members &&
     node.value.subtreeMembers > node.value.members &&
-    !node.value.children.some((it) => it.kind === 'group'),
+    !['branch', 'jointBranch'].includes(node.value.kind),
 )
 const below = computed(() => subtree.value || !layered.value)
 const members = computed(() => (below.value ? node.value?.subtreeMembers : node.value?.members) ?? 0)

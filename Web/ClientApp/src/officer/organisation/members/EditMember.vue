@@ -99,11 +99,6 @@ const save = () =>
       optional
       testid="edit-department"
     />
-    <label class="field">
-      <span>{{ t('roll.kinds.arrived') }}</span>
-      <input v-model="typed.arrived" class="input" type="date" :max="today()" data-testid="edit-arrived" />
-      <small class="small quiet">{{ t('members.edit.arrived') }}</small>
-    </label>
     <details class="fold">
       <summary data-testid="edit-standing">{{ t('members.edit.standing') }}</summary>
       <div class="stack">
@@ -118,6 +113,17 @@ const save = () =>
           <select v-model="typed.relation" class="input" data-testid="edit-relation">
             <option v-for="it in RELATIONS" :key="it" :value="it">{{ term('relation', it) }}</option>
           </select>
+        </label>
+        <label class="field">
+          <span>{{ t('roll.kinds.arrived') }}</span>
+          <input
+            v-model="typed.arrived"
+            class="input"
+            type="date"
+            :max="today()"
+            data-testid="edit-arrived"
+          />
+          <small class="small quiet">{{ t('members.edit.arrived') }}</small>
         </label>
       </div>
     </details>

@@ -24,7 +24,7 @@ export default {
     title: '修改{name}的资料',
     arrived: '到本支部的那一天，可以不填。补录此前的会议时，不算应到。',
     phoneInUse: '账号在用，新号码要由本人或另一位委员确认。',
-    standing: '类别和组织关系',
+    standing: '类别、组织关系和转入日期',
     votes: '这关系到表决权，可能要由上级确认。正在进行的会议不受影响。',
   },
   branch: {

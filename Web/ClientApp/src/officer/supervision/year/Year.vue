@@ -130,7 +130,7 @@ useEvent('news', load)
         >
       </nav>
       <p v-if="unrecorded" class="small quiet" data-testid="unrecorded">
-        {{ t('year.unrecorded', { n: unrecorded }) }}
+        {{ t('year.unrecorded', { n: unrecorded }) }} {{ data.keepsFiles ? t('year.enterThem') : '' }}
       </p>
       <Duties
         v-if="data.rows.length"

@@ -9,8 +9,8 @@ export default {
   of: '{n} of {all}',
   backfilled: 'Backfill',
   backfilledBy: 'Backfilled by {name} on {day}',
-  unrecorded:
-    'Not recorded: {n}. Hub has not seen all of their periods, so they are not missed. Past meetings and payments can be entered.',
+  unrecorded: 'Not recorded: {n}. Hub has not seen all of their periods, so they are not missed.',
+  enterThem: 'Past meetings and payments can be entered.',
   lastDay: 'Last day',
   daysLeft: '{n} d left',
   state: {

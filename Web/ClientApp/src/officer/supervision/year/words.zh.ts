@@ -9,7 +9,8 @@ export default {
   of: '{n}/{all}',
   backfilled: '补录',
   backfilledBy: '{name}于 {day} 补录',
-  unrecorded: '有 {n} 项未记录：系统里没有那一期的完整记录，不算未完成。开过的会、交过的党费可以补录。',
+  unrecorded: '有 {n} 项未记录：系统里没有那一期的完整记录，不算未完成。',
+  enterThem: '开过的会、交过的党费可以补录。',
   lastDay: '最后一天',
   daysLeft: '剩 {n} 天',
   state: {
