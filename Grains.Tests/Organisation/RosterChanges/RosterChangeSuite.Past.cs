@@ -30,6 +30,18 @@ public abstract partial class RosterChangeSuite
     }
 
     [Fact]
+    public async Task An_old_roster_leaves_out_a_merged_duplicate_whose_phone_the_kept_record_has_got()
+    {
+        const string Twice = "姓名,手机号,入党日期\n乔木,13900016602,2001-07-01\n乔木,,2002-07-01";
+        var both = await Import(Twice);
+        Outcome(await _room.MergeAsync(Above, both[0], both[1]));
+
+        var again = (await _room.CheckAsync(Twice, _room.Branch.Id)).Plan!;
+
+        Assert.Equal((0, 0), (again.Members.Count, again.Updates.Count));
+    }
+
+    [Fact]
     public async Task Messages_stop_when_a_death_is_entered_and_go_on_when_that_is_withdrawn()
     {
         var member = await _room.MemberAsync();

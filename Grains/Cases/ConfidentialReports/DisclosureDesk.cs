@@ -109,10 +109,8 @@ public sealed class DisclosureDesk(
                 null,
                 await database.Query<CheckedPerson>(
                     $"""
-                    select m.name,
-                        {BranchOfGroup.PlaceName(
-                        $"n"
-                    )} as branch, m.category, m.joined_on as joined, m.phone from member m
+                    select m.name, {BranchOfGroup.PlaceName($"n")} as branch,
+                        m.category, m.joined_on as joined, m.phone from member m
                         join node n on n.id = m.node
                     where m.name = {name} and substr(n.path, 1, length({path})) = {path}
                         order by n.name, m.id limit {NamesakesMost}

@@ -442,10 +442,8 @@ public sealed class EnterpriseService(
             .. await database.Query<Standing>(
                 $"""
                 select m.id as member, m.version, m.node, m.category, m.relation from member m
-                where
-                    {MemberQueries.OnOwnRoster(
-                    enterprise.Node
-                )} and m.category in ('Full', 'Probationary', 'Disciplined')
+                where {MemberQueries.OnOwnRoster(enterprise.Node)}
+                    and m.category in ('Full', 'Probationary', 'Disciplined')
                     and m.id in (select d.member from enterprise_member d where d.enterprise = {enterprise.Id}
                         and d.ended_at is null)
                 order by m.id

@@ -52,6 +52,18 @@ internal sealed class RosterLeavers(RosterBook book, RosterOptions options, Rost
         return false;
     }
 
+    /// <summary>
+    /// The record that a merge keeps may have got its duplicate's phone. A line that fits the duplicate and contradicts that
+    /// record is still the duplicate's.
+    /// </summary>
+    public bool LeavesOutAsDuplicateOf(RosterPerson kept, ListedPerson line) =>
+        RosterMatches.Compare(kept, line).Different > 0
+        && _byName[RosterMatches.Key(line.Name)]
+            .Any(it =>
+                it.Home.Why == nameof(RosterChangeKind.Merge) && RosterMatches.Compare(it.Person, line) is (> 0, 0)
+            )
+        && LeavesOut(line);
+
     private static bool IsSure(RosterPerson person, ListedPerson line) =>
         RosterMatches.SharesPhoneOrStaffNumber(person, line)
         || (

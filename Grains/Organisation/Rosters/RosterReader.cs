@@ -151,6 +151,11 @@ internal sealed class RosterReader
         if (_matches.Certain(line) is { Count: > 0 } certain)
         {
             var own = RosterMatches.Nearest(certain.FindAll(MayUpdate), line);
+            if (own is [var kept] && _leavers.LeavesOutAsDuplicateOf(kept, line))
+            {
+                return;
+            }
+
             if (own is [var person])
             {
                 Update(line, person);
