@@ -11,7 +11,8 @@ const contract = [
 const sharedWays = [
   ...floor.rules['no-restricted-syntax'],
   {
-    selector: 'MemberExpression[property.name="node"]:matches([object.name="me"], [object.property.name="me"])',
+    selector:
+      'MemberExpression[property.name="node"]:matches([object.name="me"], [object.property.name="me"])',
     message: '`me.node` may be a 党小组. Use `me.branch`.',
   },
   { selector: 'ImportSpecifier[imported.name="requestId"]', message: '`post` gives a command its id.' },
