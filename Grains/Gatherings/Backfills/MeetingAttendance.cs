@@ -44,7 +44,7 @@ internal sealed class MeetingAttendance(
             reading.Note(
                 "counts",
                 "{n} 次会议只记人数，没有写到的人不记出席也不记缺席；以后可以在会议记录里补上",
-                "Meetings that are stored with counts; whoever is not named gets no mark until it is added in the record: {n}",
+                "Meetings with headcounts only: {n}. Unnamed people count as neither present nor absent; you can mark them in the record later",
                 $"{entry.Topic} {counted.Present}/{counted.Expected}"
             );
         }

@@ -208,7 +208,7 @@ where n.id = {place.Id} or n.parent = {place.Id}
                 new DoubtCause(
                     "leaver",
                     $"{names}已登记在这之前离开，还在等待确认。请确认后再导入；勾选后仍算应到",
-                    $"that {names} had left by then waits for confirmation. Import it afterwards; if ticked, they are still expected"
+                    $"the earlier departure of {names} is not confirmed yet. Confirm it first, or tick this line to count them as expected"
                 )
             );
         }
