@@ -7,7 +7,7 @@ namespace Storage;
 /// <summary>Something that the hub asks of its database, and what came of trying it.</summary>
 /// <param name="Fault">In the database's own words; null: it works.</param>
 /// <param name="Skipped">It could not be tried, which says nothing against it.</param>
-public sealed record TriedConstruct(string Construct, string? Fault, bool Skipped = false);
+public sealed record TriedConstruct(string Zh, string Construct, string? Fault, bool Skipped = false);
 
 /// <summary>What a database says about itself.</summary>
 /// <param name="Schema">The last step of the schema that it has taken; 0: it is empty.</param>
@@ -31,38 +31,43 @@ public static class DatabaseTrial
         """;
 
     /// <summary>Each ends with a query that answers <c>ok</c>.</summary>
-    private static readonly (string Construct, string Sql)[] Shared =
+    private static readonly (string Zh, string Construct, string Sql)[] Shared =
     [
-        ("empty text is not null", "select case when '' is not null then 'ok' end"),
-        ("text in Chinese", "select case when length('党员𠮷') = 3 then 'ok' end"),
+        ("空字符串不等于 null", "empty text is not null", "select case when '' is not null then 'ok' end"),
+        ("中文文本", "text in Chinese", "select case when length('党员𠮷') = 3 then 'ok' end"),
         (
+            "insert … on conflict 语句",
             "insert … on conflict",
             Table
                 + "insert into hub_trial values (1, 'ok', 0) on conflict (id) do update set name = excluded.name; select name from hub_trial where id = 1"
         ),
-        ("returning", Table + "update hub_trial set name = 'ok' where id = 1 returning name"),
+        ("returning 子句", "returning", Table + "update hub_trial set name = 'ok' where id = 1 returning name"),
         (
+            "部分索引",
             "partial indexes",
             Table
                 + "create unique index hub_trial_name on hub_trial (name) where size is not null; insert into hub_trial values (3, 'a', null); select 'ok'"
         ),
         (
+            "递归查询",
             "recursive queries",
             "with recursive n (i) as (select 1 union all select i + 1 from n where i < 3) select 'ok' from n where i = 3"
         ),
-        ("materialized queries", "with n as materialized (select 'ok' as word) select word from n"),
+        ("物化查询", "materialized queries", "with n as materialized (select 'ok' as word) select word from n"),
         (
+            "窗口函数",
             "window functions",
             Table
                 + "select 'ok' from (select row_number() over (order by id desc) as nth, id from hub_trial) n where nth = 1 and id = 2"
         ),
     ];
 
-    private static readonly (string Construct, string Sql)[] Sqlite =
+    private static readonly (string Zh, string Construct, string Sql)[] Sqlite =
     [
-        ("write-ahead log", "select 'ok' from pragma_journal_mode where journal_mode = 'wal'"),
-        ("lists as JSON", "select value from json_each('[\"ok\"]')"),
+        ("预写日志", "write-ahead log", "select 'ok' from pragma_journal_mode where journal_mode = 'wal'"),
+        ("JSON 列表", "lists as JSON", "select value from json_each('[\"ok\"]')"),
         (
+            "全文检索",
             "full-text search",
             """
             create virtual table hub_trial using fts5 (keys, content = '', contentless_delete = 1, detail = none, tokenize = 'ascii');
@@ -71,50 +76,60 @@ public static class DatabaseTrial
         ),
     ];
 
-    private static readonly (string Construct, string Sql)[] Postgres =
+    private static readonly (string Zh, string Construct, string Sql)[] Postgres =
     [
         (
+            "PostgreSQL 14 或更高版本",
             "PostgreSQL 14 or newer",
             "select case when current_setting('server_version_num')::integer >= 140000 then 'ok' else 'it is ' || current_setting('server_version') end"
         ),
         (
+            "UTF8 编码",
             "encoding UTF8",
             "select case current_setting('server_encoding') when 'UTF8' then 'ok' else 'it is ' || current_setting('server_encoding') end"
         ),
         (
+            "文本按字节排序",
             "text ordered by its bytes",
             "create domain hub_trial as text collate \"C\"; select 'ok' where 'Z'::hub_trial < 'a'::hub_trial"
         ),
         (
+            "标识列",
             "identity columns",
             "create table hub_trial (id bigint generated always as identity, name text); insert into hub_trial (name) values ('ok') returning name"
         ),
         (
+            "无日志表",
             "unlogged tables",
             "create unlogged table hub_trial (bytes bytea); alter table hub_trial alter column bytes set storage external; select 'ok'"
         ),
         (
+            "数组",
             "arrays",
             "select word from unnest(array[1, 2], array['no', 'ok']) as given (id, word) where id = any(array[2])"
         ),
         (
+            "GIN 索引",
             "GIN indexes",
             """
             create table hub_trial (keys integer[]); create index on hub_trial using gin (keys); insert into hub_trial values (array[1, 2]);
             select 'ok' from hub_trial where keys @> array[1] and keys && array[2, 3]
             """
         ),
-        ("row locks", Table + "select 'ok' from hub_trial where id = 1 for update"),
-        ("advisory locks", "select 'ok' from (select pg_advisory_xact_lock(1, 1)) taken"),
+        ("行锁", "row locks", Table + "select 'ok' from hub_trial where id = 1 for update"),
+        ("咨询锁", "advisory locks", "select 'ok' from (select pg_advisory_xact_lock(1, 1)) taken"),
         (
+            "SHA-256 和随机 ID",
             "SHA-256 and random ids",
             "select 'ok' where encode(sha256(convert_to('', 'UTF8')), 'hex') like 'e3b0c442%' and gen_random_uuid() is not null"
         ),
         (
+            "标准 SQL 函数",
             "functions in standard SQL",
             "create function hub_trial(word text) returns text language sql immutable return word; select hub_trial('ok')"
         ),
         (
+            "视图上的触发器",
             "triggers on views",
             Table
                 + """
@@ -162,13 +177,14 @@ public static class DatabaseTrial
         var onPostgres = database.Product != "sqlite";
         using var lease = await database.WriteAsync(cancellation);
         var trials = new List<TriedConstruct>();
-        foreach (var (construct, sql) in (onPostgres ? Postgres : Sqlite).Concat(Shared))
+        foreach (var (zh, construct, sql) in (onPostgres ? Postgres : Sqlite).Concat(Shared))
         {
-            trials.Add(new TriedConstruct(construct, await TryAsync(transaction => AskAsync(transaction, sql))));
+            trials.Add(new TriedConstruct(zh, construct, await TryAsync(transaction => AskAsync(transaction, sql))));
         }
 
         trials.Add(
             new TriedConstruct(
+                "批量写入",
                 "rows in bulk",
                 await TryAsync(async transaction =>
                 {
@@ -187,12 +203,14 @@ public static class DatabaseTrial
             )
         );
 
-        const string Whole = "every step of the hub's schema",
+        const string WholeZh = "Hub 表结构的全部迁移",
+            Whole = "every step of the hub's schema",
             Apart = "create schema hub_trial; set local search_path = hub_trial; select 'ok'";
         trials.Add(
             onPostgres && await TryAsync(transaction => AskAsync(transaction, Apart)) is { } refused
-                ? new TriedConstruct(Whole, refused, Skipped: true)
+                ? new TriedConstruct(WholeZh, Whole, refused, Skipped: true)
                 : new TriedConstruct(
+                    WholeZh,
                     Whole,
                     await TryAsync(async transaction =>
                     {

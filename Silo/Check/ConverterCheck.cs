@@ -12,6 +12,11 @@ internal static class ConverterCheck
 {
     private static readonly TimeSpan MaxTime = TimeSpan.FromMinutes(2);
 
+    private static readonly Bilingual Converters = new("转换程序", "converters"),
+        Slides = new("课件", "slides"),
+        Heic = new("HEIC 照片", "HEIC"),
+        Hevc = new("HEVC 视频", "HEVC");
+
     public static async IAsyncEnumerable<Finding> RunAsync(
         string data,
         string libreOffice,
@@ -21,9 +26,9 @@ internal static class ConverterCheck
         if (CreateScratch(data) is not { } scratch)
         {
             yield return Finding.Warn(
-                "converters",
-                "not tried: the folder cannot be written",
-                "check again when it can"
+                Converters,
+                new("目录无法写入，未能检查", "not tried: the folder cannot be written"),
+                new("请在目录可写后重新检查", "check again when it can")
             );
             yield break;
         }
@@ -35,12 +40,12 @@ internal static class ConverterCheck
             using var office = new OfficeConverter(options, log);
             using var slides = new SlideTrial(spool, office, log);
             using var media = new MediaConverter(spool, options, TimeProvider.System, log);
-            (string Subject, Func<CancellationToken, Task<Finding>> Run)[] trials =
+            (Bilingual Subject, Func<CancellationToken, Task<Finding>> Run)[] trials =
             [
-                ("converters", async limit => Confinement(await slides.ConfinementAsync(limit))),
-                ("slides", limit => SlidesAsync(slides, office, libreOffice, limit)),
-                ("HEIC", limit => HeicAsync(media, limit)),
-                ("HEVC", limit => HevcAsync(media, limit)),
+                (Converters, async limit => Confinement(await slides.ConfinementAsync(limit))),
+                (Slides, limit => SlidesAsync(slides, office, libreOffice, limit)),
+                (Heic, limit => HeicAsync(media, limit)),
+                (Hevc, limit => HevcAsync(media, limit)),
             ];
             foreach (var (subject, run) in trials)
             {
@@ -50,7 +55,7 @@ internal static class ConverterCheck
                     ? finding
                     : finding with
                     {
-                        State = $"{finding.State} ({log.Last})",
+                        State = new($"{finding.State.Zh}（{log.Last}）", $"{finding.State.En} ({log.Last})"),
                     };
             }
         }
@@ -60,19 +65,37 @@ internal static class ConverterCheck
         }
     }
 
-    internal static Finding Confinement(Confined confined) =>
-        confined == Confined.Both
-            ? Finding.Ok("converters", "confined: they reach neither the network nor files outside their folder")
-            : Finding.Warn(
-                "converters",
-                confined switch
-                {
-                    Confined.Network => "not confined: they can read the hub's files",
-                    Confined.Files => "not confined: they can reach the network",
-                    _ => "not confined: they can read the hub's files and reach the network",
-                } + ", so SVG pictures are left out of slides",
-                "use Linux 5.13 or later with Landlock enabled, and a container that allows it; keep the tools patched"
+    internal static Finding Confinement(Confined confined)
+    {
+        if (confined == Confined.Both)
+        {
+            return Finding.Ok(
+                Converters,
+                new(
+                    "已隔离：不能访问网络，也不能访问工作目录以外的文件",
+                    "confined: they reach neither the network nor files outside their folder"
+                )
             );
+        }
+
+        Bilingual reach = confined switch
+        {
+            Confined.Network => new("读取 Hub 的文件", "read the hub's files"),
+            Confined.Files => new("访问网络", "reach the network"),
+            _ => new("读取 Hub 的文件，也能访问网络", "read the hub's files and reach the network"),
+        };
+        return Finding.Warn(
+            Converters,
+            new(
+                $"未隔离：它们能{reach.Zh}，因此课件中的 SVG 图片会被略去",
+                $"not confined: they can {reach.En}, so SVG pictures are left out of slides"
+            ),
+            new(
+                "请使用启用了 Landlock 的 Linux 5.13 或更高版本，容器也须允许使用它；并及时更新转换程序",
+                "use Linux 5.13 or later with Landlock enabled, and a container that allows it; keep the tools patched"
+            )
+        );
+    }
 
     private static async Task<Finding> SlidesAsync(
         SlideTrial trial,
@@ -81,13 +104,12 @@ internal static class ConverterCheck
         CancellationToken limit
     )
     {
-        const string Subject = "slides";
         if (!await trial.DrawsPdfAsync(limit))
         {
             return Finding.Fail(
-                Subject,
-                "a sample PDF was not drawn",
-                "let the hub's user start the hub's own program"
+                Slides,
+                new("PDF 样例未能转成图片", "a sample PDF was not drawn"),
+                new("请允许运行 Hub 的用户启动 Hub 程序本身", "let the hub's user start the hub's own program")
             );
         }
 
@@ -96,14 +118,26 @@ internal static class ConverterCheck
             return setting switch
             {
                 "" => Finding.Ok(
-                    Subject,
-                    "PDF and pictures only; for PPTX, PPT and DOCX install LibreOffice (libreoffice-impress, libreoffice-writer)"
+                    Slides,
+                    new(
+                        "只支持 PDF 和图片；要支持 PPTX、PPT 和 DOCX，请安装 LibreOffice（libreoffice-impress、libreoffice-writer）",
+                        "PDF and pictures only; for PPTX, PPT and DOCX install LibreOffice (libreoffice-impress, libreoffice-writer)"
+                    )
                 ),
-                OfficeConverter.Off => Finding.Ok(Subject, "PDF and pictures only: Uploads:LibreOffice is off"),
+                OfficeConverter.Off => Finding.Ok(
+                    Slides,
+                    new(
+                        "只支持 PDF 和图片：Uploads:LibreOffice 已设为 off",
+                        "PDF and pictures only: Uploads:LibreOffice is off"
+                    )
+                ),
                 _ => Finding.Fail(
-                    Subject,
-                    $"there is no program at {setting}",
-                    "set Uploads:LibreOffice to the full path of soffice, or leave it empty"
+                    Slides,
+                    new($"找不到程序 {setting}", $"there is no program at {setting}"),
+                    new(
+                        "请把 Uploads:LibreOffice 设为 soffice 的完整路径，或者留空",
+                        "set Uploads:LibreOffice to the full path of soffice, or leave it empty"
+                    )
                 ),
             };
         }
@@ -112,45 +146,87 @@ internal static class ConverterCheck
         return await trial.DocxLeaksAsync(limit) switch
         {
             true => Finding.Fail(
-                Subject,
-                "LibreOffice put a picture from this machine's disk on a sample's page",
-                "set Uploads:LibreOffice to off until converters are confined"
+                Slides,
+                new(
+                    "LibreOffice 把本机磁盘上的图片放进了样例页面",
+                    "LibreOffice put a picture from this machine's disk on a sample's page"
+                ),
+                new(
+                    "隔离转换程序之前，请把 Uploads:LibreOffice 设为 off",
+                    "set Uploads:LibreOffice to off until converters are confined"
+                )
             ),
-            null => Broken(Subject, "LibreOffice", "DOCX", "libreoffice-writer, and keep /tmp writable"),
-            _ when !await trial.DrawsPptxAsync(pptx.ToArray(), limit) => Broken(
-                Subject,
+            null => Broken(
+                Slides,
                 "LibreOffice",
-                "PPTX",
-                "libreoffice-impress"
+                new("DOCX", "DOCX"),
+                new("libreoffice-writer，并保持 /tmp 可写", "libreoffice-writer, and keep /tmp writable")
             ),
-            _ => Finding.Ok(Subject, "PDF and pictures; PPTX, PPT and DOCX through LibreOffice"),
+            _ when !await trial.DrawsPptxAsync(pptx.ToArray(), limit) => Broken(
+                Slides,
+                "LibreOffice",
+                new("PPTX", "PPTX"),
+                new("libreoffice-impress", "libreoffice-impress")
+            ),
+            _ => Finding.Ok(
+                Slides,
+                new(
+                    "支持 PDF 和图片；PPTX、PPT 和 DOCX 由 LibreOffice 转换",
+                    "PDF and pictures; PPTX, PPT and DOCX through LibreOffice"
+                )
+            ),
         };
     }
 
     private static async Task<Finding> HeicAsync(MediaConverter media, CancellationToken limit)
     {
-        const string Subject = "HEIC";
         using var photo = Sample("photo.heic");
-        return !media.HasLibheif ? Finding.Ok(Subject, "not converted; for iPhones' pictures install libheif-examples")
-            : await media.HeicToJpegAsync(photo, limit) is null ? Finding.Ok(Subject, "libheif converted a sample")
-            : Broken(Subject, "libheif", "picture", "its decoder for HEVC (libheif-plugin-libde265)");
+        return !media.HasLibheif
+                ? Finding.Ok(
+                    Heic,
+                    new(
+                        "不转换；要支持 iPhone 的照片，请安装 libheif-examples",
+                        "not converted; for iPhones' pictures install libheif-examples"
+                    )
+                )
+            : await media.HeicToJpegAsync(photo, limit) is null
+                ? Finding.Ok(Heic, new("libheif 已成功转换样例", "libheif converted a sample"))
+            : Broken(
+                Heic,
+                "libheif",
+                new("照片", "picture"),
+                new("HEVC 解码器（libheif-plugin-libde265）", "its decoder for HEVC (libheif-plugin-libde265)")
+            );
     }
 
     private static async Task<Finding> HevcAsync(MediaConverter media, CancellationToken limit)
     {
-        const string Subject = "HEVC";
         using var video = Sample("hevc.mp4");
-        return !media.HasFfmpeg ? Finding.Ok(Subject, "not converted; for iPhones' videos install ffmpeg")
+        return !media.HasFfmpeg
+                ? Finding.Ok(
+                    Hevc,
+                    new(
+                        "不转换；要支持 iPhone 的视频，请安装 ffmpeg",
+                        "not converted; for iPhones' videos install ffmpeg"
+                    )
+                )
             : await media.HevcToH264Async(video, "check", MediaRefusals.LessonSize, limit) is null
-                ? Finding.Ok(Subject, "ffmpeg converted a sample")
-            : Broken(Subject, "ffmpeg", "video", "an ffmpeg with libx264");
+                ? Finding.Ok(Hevc, new("ffmpeg 已成功转换样例", "ffmpeg converted a sample"))
+            : Broken(Hevc, "ffmpeg", new("视频", "video"), new("ffmpeg（须带 libx264）", "an ffmpeg with libx264"));
     }
 
-    private static Finding Broken(string subject, string tool, string sample, string package) =>
-        Finding.Warn(subject, $"{tool} is installed, but did not convert a sample {sample}", $"install {package}");
+    private static Finding Broken(Bilingual subject, string tool, Bilingual sample, Bilingual package) =>
+        Finding.Warn(
+            subject,
+            new(
+                $"已安装 {tool}，但未能转换样例（{sample.Zh}）",
+                $"{tool} is installed, but did not convert a sample {sample.En}"
+            ),
+            new($"请安装 {package.Zh}", $"install {package.En}")
+        );
 
     private static async Task<Finding> InTimeAsync(
-        string subject,
+        Bilingual subject,
         Func<CancellationToken, Task<Finding>> trial,
         CancellationToken cancellation
     )
@@ -165,8 +241,14 @@ internal static class ConverterCheck
         {
             return Finding.Warn(
                 subject,
-                $"a sample was not converted within {MaxTime.TotalMinutes} minutes",
-                "look at the machine's load, and whether it has the locale C.UTF-8"
+                new(
+                    $"样例在 {MaxTime.TotalMinutes} 分钟内没有转换完",
+                    $"a sample was not converted within {MaxTime.TotalMinutes} minutes"
+                ),
+                new(
+                    "请检查服务器的负载，以及是否有 C.UTF-8 区域设置",
+                    "look at the machine's load, and whether it has the locale C.UTF-8"
+                )
             );
         }
     }

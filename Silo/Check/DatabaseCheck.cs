@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Grains.Core;
 using Storage;
 using Storage.Postgres;
 
@@ -7,7 +8,7 @@ namespace Silo.Check;
 /// <summary>Asks the database without changing it: one that is older than this program stays as it is.</summary>
 internal static class DatabaseCheck
 {
-    private const string Subject = "database";
+    private static readonly Bilingual Subject = new("数据库", "database");
 
     /// <returns>One finding for each construct, or a single one where the database does not answer.</returns>
     public static async Task<(DatabaseFacts? Facts, List<Finding> Findings)> RunAsync(
@@ -26,7 +27,16 @@ internal static class DatabaseCheck
             {
                 return (
                     null,
-                    [Finding.Fail(Subject, $"it is behind a pooler in {mode.Name()}, which cannot work", Pooler.Advice)]
+                    [
+                        Finding.Fail(
+                            Subject,
+                            new(
+                                $"连接池处于 {mode} 模式，Hub 无法使用",
+                                $"it is behind a pooler in {mode.Name()}, which cannot work"
+                            ),
+                            new("请为 Hub 的数据库设置 pool_mode = session，或直接连接 PostgreSQL", Pooler.Advice)
+                        ),
+                    ]
                 );
             }
 
@@ -36,14 +46,14 @@ internal static class DatabaseCheck
             await using var own =
                 storage.Postgres is null && HubDatabase.MayExist(storage) ? HubDatabase.Connect(storage) : null;
             var facts = await DatabaseTrial.FactsAsync(own ?? tried, cancellation);
-            var named =
+            Bilingual version =
                 mode == PoolMode.Direct
-                    ? facts
-                    : facts with
-                    {
-                        Version = $"{facts.Version} behind a pooler in {mode.Name()}",
-                    };
-            return (facts, [Schema(named), .. (await DatabaseTrial.RunAsync(tried, cancellation)).Select(Of)]);
+                    ? new(facts.Version, facts.Version)
+                    : new(
+                        $"{facts.Version}（经连接池，{mode} 模式）",
+                        $"{facts.Version} behind a pooler in {mode.Name()}"
+                    );
+            return (facts, [Schema(facts, version), .. (await DatabaseTrial.RunAsync(tried, cancellation)).Select(Of)]);
         }
         catch (Exception fault)
             when (fault
@@ -60,11 +70,20 @@ internal static class DatabaseCheck
                     Finding.Fail(
                         Subject,
                         fault is DatabaseUnavailableException
-                            ? fault.Message
-                            : $"it does not answer or refuses: {fault.Message.Split('\n')[0]}",
+                            ? new($"无法打开：{fault.Message}", fault.Message)
+                            : new(
+                                $"没有应答或拒绝连接：{fault.Message.Split('\n')[0]}",
+                                $"it does not answer or refuses: {fault.Message.Split('\n')[0]}"
+                            ),
                         storage.Postgres is null
-                            ? "give the data folder and all in it to the user that runs the hub"
-                            : "check Database (Host=…;Username=…;Password=…;Database=…), the firewall, and pg_hba.conf on the server"
+                            ? new(
+                                "请把数据目录及其中所有文件的属主改为运行 Hub 的用户",
+                                "give the data folder and all in it to the user that runs the hub"
+                            )
+                            : new(
+                                "请检查 Database（Host=…;Username=…;Password=…;Database=…）、防火墙和数据库服务器上的 pg_hba.conf",
+                                "check Database (Host=…;Username=…;Password=…;Database=…), the firewall, and pg_hba.conf on the server"
+                            )
                     ),
                 ]
             );
@@ -78,33 +97,49 @@ internal static class DatabaseCheck
         }
     }
 
-    private static Finding Schema(DatabaseFacts facts) =>
-        facts.Schema == 0 ? Finding.Ok(Subject, $"{facts.Version}, empty: the first start fills it")
+    private static Finding Schema(DatabaseFacts facts, Bilingual version) =>
+        facts.Schema == 0
+            ? Finding.Ok(
+                Subject,
+                new($"{version.Zh}，还是空库，首次启动时建表", $"{version.En}, empty: the first start fills it")
+            )
         : facts.Schema < DatabaseFacts.KnownSchema
             ? Finding.Warn(
                 Subject,
-                $"{facts.Version}: the next start takes its schema from step {facts.Schema} to {DatabaseFacts.KnownSchema}",
-                "make a backup first"
+                new(
+                    $"{version.Zh}：下次启动会把表结构从第 {facts.Schema} 版升级到第 {DatabaseFacts.KnownSchema} 版",
+                    $"{version.En}: the next start takes its schema from step {facts.Schema} to {DatabaseFacts.KnownSchema}"
+                ),
+                new("请先备份", "make a backup first")
             )
         : facts.Schema > DatabaseFacts.KnownSchema
             ? Finding.Warn(
                 Subject,
-                $"{facts.Version}: a newer hub has written it, so this one may refuse to start",
-                "start the newer hub"
+                new(
+                    $"{version.Zh}：已被更高版本的 Hub 写入过，当前版本可能无法启动",
+                    $"{version.En}: a newer hub has written it, so this one may refuse to start"
+                ),
+                new("请启动更高版本的 Hub", "start the newer hub")
             )
-        : Finding.Ok(Subject, $"{facts.Version}, up to date");
+        : Finding.Ok(Subject, new($"{version.Zh}，表结构已是最新", $"{version.En}, up to date"));
 
     private static Finding Of(TriedConstruct trial) =>
-        trial.Fault is null ? Finding.Ok(Subject, trial.Construct)
+        trial.Fault is null ? Finding.Ok(Subject, new(trial.Zh, trial.Construct))
         : trial.Skipped
             ? Finding.Warn(
                 Subject,
-                $"{trial.Construct} was not tried: {trial.Fault}",
-                "to try it, run this as a user who may create a schema"
+                new($"未能检查“{trial.Zh}”：{trial.Fault}", $"{trial.Construct} was not tried: {trial.Fault}"),
+                new(
+                    "要检查这一项，请使用有权创建 schema 的数据库用户",
+                    "to try it, run this as a user who may create a schema"
+                )
             )
         : Finding.Fail(
             Subject,
-            $"{trial.Construct}: {trial.Fault}",
-            "the hub needs PostgreSQL 14 or newer in UTF8, and a user who may create tables and functions"
+            new($"{trial.Zh}：{trial.Fault}", $"{trial.Construct}: {trial.Fault}"),
+            new(
+                "Hub 需要 PostgreSQL 14 或更高版本、UTF8 编码，以及有权创建表和函数的用户",
+                "the hub needs PostgreSQL 14 or newer in UTF8, and a user who may create tables and functions"
+            )
         );
 }

@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Net;
 using System.Security.Cryptography;
 using Grains.Admin;
+using Grains.Core;
 using Microsoft.Extensions.Logging.Abstractions;
 using Silo.Commands;
 using Silo.Hosting;
@@ -29,7 +30,16 @@ internal static class HttpsCheck
         }
 
         var notice = SpeakingNotice.Of(settings, served, clock.GetUtcNow());
-        return [.. found, new(notice.Advice is null ? Verdict.Ok : Verdict.Warn, "speaking", notice.En, notice.Advice)];
+        return
+        [
+            .. found,
+            new(
+                notice.Advice is null ? Verdict.Ok : Verdict.Warn,
+                new("发言", "speaking"),
+                new(notice.Zh, notice.En),
+                notice.Advice
+            ),
+        ];
     }
 
     /// <summary>Whether the hub was given a certificate, so that an https address needs no proxy.</summary>
@@ -41,15 +51,23 @@ internal static class HttpsCheck
 
     private static Finding Certificate(RunSettings settings, ServedCertificate? served, TimeProvider clock)
     {
-        const string Subject = "certificate",
-            SelfMade = "self-made: the port answers both plain HTTP and HTTPS",
-            Advice = "browsers will warn of it; get one from a public authority (docs/https.md)";
+        Bilingual subject = new("证书", "certificate"),
+            selfMade =
+                new(
+                    "系统自签：同一端口同时提供 HTTP 和 HTTPS",
+                    "self-made: the port answers both plain HTTP and HTTPS"
+                ),
+            advice =
+                new(
+                    "浏览器会发出警告；请向公共机构申请证书（docs/https.zh-CN.md）",
+                    "browsers will warn of it; get one from a public authority (docs/https.md)"
+                );
         if (served is null && settings.UsesStoredCertificate)
         {
             // Only this machine, or a proxy on it, gets to such a port.
             return IPAddress.IsLoopback(settings.Listen) && settings.Url?.Scheme != Uri.UriSchemeHttp
-                ? Finding.Ok(Subject, SelfMade)
-                : Finding.Warn(Subject, SelfMade, Advice);
+                ? Finding.Ok(subject, selfMade)
+                : Finding.Warn(subject, selfMade, advice);
         }
 
         var finding = served is null
@@ -60,10 +78,14 @@ internal static class HttpsCheck
             return finding;
         }
 
-        var doubt = served.IsSelfSigned
-            ? "it is self-signed"
-            : "its chain leads to no authority that this machine knows";
-        return Finding.Warn(Subject, $"{finding.State}, but {doubt}", Advice);
+        Bilingual doubt = served.IsSelfSigned
+            ? new("它是自签名证书", "it is self-signed")
+            : new("本机不信任它的签发机构", "its chain leads to no authority that this machine knows");
+        return Finding.Warn(
+            subject,
+            new($"{finding.State.Zh}，但{doubt.Zh}", $"{finding.State.En}, but {doubt.En}"),
+            advice
+        );
     }
 
     /// <summary>Null also where they cannot be read, which <see cref="MachineCheck.Certificate"/> reports.</summary>

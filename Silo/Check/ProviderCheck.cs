@@ -13,7 +13,7 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
     private static readonly TimeSpan CallMost = TimeSpan.FromSeconds(10);
 
     /// <summary>How far this machine's clock is ahead of each server's that told its time.</summary>
-    public List<(string Other, TimeSpan Ahead)> Clocks { get; } = [];
+    public List<(Bilingual Other, TimeSpan Ahead)> Clocks { get; } = [];
 
     public async IAsyncEnumerable<Finding> RunAsync()
     {
@@ -30,18 +30,29 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         if (!any)
         {
             yield return Finding.Warn(
-                "channels",
-                "none is set up: a summons reaches only open pages, and browsers that allow notices",
-                "set up WeCom, DingTalk, Feishu, Mail or Sms"
+                new("通知渠道", "channels"),
+                new(
+                    "尚未配置：会议通知只能送到打开着的页面和允许通知的浏览器",
+                    "none is set up: a summons reaches only open pages, and browsers that allow notices"
+                ),
+                new(
+                    "请配置企业微信（WeCom）、钉钉（DingTalk）、飞书（Feishu）、邮件（Mail）或短信（Sms）",
+                    "set up WeCom, DingTalk, Feishu, Mail or Sms"
+                )
             );
         }
     }
 
     private async IAsyncEnumerable<Finding> AskAsync(Section section)
     {
+        var subject = new Bilingual(ChineseName(section.Name), section.Name);
         if (Faults(section) is { } faults)
         {
-            yield return Finding.Fail(section.Name, faults, "the hub does not start until this is corrected");
+            yield return Finding.Fail(
+                subject,
+                new($"设置有误：{faults}", faults),
+                new("改正之前 Hub 无法启动", "the hub does not start until this is corrected")
+            );
             yield break;
         }
 
@@ -63,22 +74,25 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         foreach (var address in addresses.Distinct())
         {
             var isHttp = address.Scheme is "http" or "https";
-            reached.Add(await (isHttp ? ReachAsync(section.Name, address) : ConnectAsync(section.Name, address)));
+            reached.Add(await (isHttp ? ReachAsync(subject, address) : ConnectAsync(subject, address)));
         }
 
         var tried =
             provider is null || reached.Exists(static it => it.Verdict == Verdict.Fail)
                 ? Tried.Untried
                 : await provider.Try();
-        foreach (var finding in tried.WasCalled ? [Of(section.Name, tried, provider is IChannel or SmsTrial)] : reached)
+        foreach (var finding in tried.WasCalled ? [Of(subject, tried, provider is IChannel or SmsTrial)] : reached)
         {
             yield return finding;
         }
     }
 
-    private static Finding Of(string subject, Tried tried, bool sends)
+    private static Finding Of(Bilingual subject, Tried tried, bool sends)
     {
-        var advice = $"compare the settings {subject}:… and the provider's console with its page in docs/providers";
+        Bilingual advice = new(
+            $"请按 docs/providers 中的说明，核对 {subject.En}:… 各项设置和服务商的管理后台",
+            $"compare the settings {subject.En}:… and the provider's console with its page in docs/providers"
+        );
         return tried switch
         {
             { Fault: { } fault } => Finding.Fail(subject, fault, advice),
@@ -86,10 +100,33 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
             { Done: { } done } => Finding.Ok(subject, done),
             _ => Finding.Ok(
                 subject,
-                "it lets the hub in" + (sends ? "; 发给自己 in the console sends a real message" : "")
+                sends
+                    ? new(
+                        "验证通过；可在“系统管理”里用“发给自己”实际发一条消息",
+                        "it lets the hub in; 发给自己 in the console sends a real message"
+                    )
+                    : new("验证通过", "it lets the hub in")
             ),
         };
     }
+
+    private static string ChineseName(string section) =>
+        section switch
+        {
+            "WeCom" => "企业微信",
+            "DingTalk" => "钉钉",
+            "Feishu" => "飞书",
+            "Mail" => "邮件",
+            "Sms" => "短信",
+            "Oidc" => "单点登录",
+            "Directory" => "员工目录",
+            "Payments" => "支付",
+            "S3" => "对象存储",
+            "Backups" => "备份",
+            "Audit" => "审计",
+            "Platforms" => "外部平台",
+            _ => section,
+        };
 
     // By name, because the other features need a database to be made.
     private ITriable? Provider(string section) =>
@@ -116,7 +153,7 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
     }
 
     /// <summary>For directories and syslog servers.</summary>
-    private static async Task<Finding> ConnectAsync(string subject, Uri address)
+    private static async Task<Finding> ConnectAsync(Bilingual subject, Uri address)
     {
         const int Ldaps = 636,
             Syslog = 6514;
@@ -129,20 +166,26 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         try
         {
             await socket.ConnectAsync(address.IdnHost, port, patience.Token);
-            return Finding.Ok(subject, $"{address.Host}:{port} takes connections; its certificate was not tried");
+            return Finding.Ok(
+                subject,
+                new(
+                    $"{address.Host}:{port} 可以连接；未检查它的证书",
+                    $"{address.Host}:{port} takes connections; its certificate was not tried"
+                )
+            );
         }
         catch (Exception fault) when (fault is SocketException or OperationCanceledException)
         {
             return Finding.Fail(
                 subject,
-                $"{address.Host}:{port} does not answer",
-                "check the address, and open the firewall for it"
+                new($"{address.Host}:{port} 没有应答", $"{address.Host}:{port} does not answer"),
+                new("请检查地址，并在防火墙上放行", "check the address, and open the firewall for it")
             );
         }
     }
 
     /// <summary>Any answer will do: it shows that the name, the way there and the certificate are right.</summary>
-    private async Task<Finding> ReachAsync(string subject, Uri address)
+    private async Task<Finding> ReachAsync(Bilingual subject, Uri address)
     {
         var origin = new UriBuilder(address.Scheme, address.Host, address.Port).Uri;
         using var http = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false }) { Timeout = CallMost };
@@ -155,15 +198,24 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
             }
 
             // MerchantCheck tries the merchants' keys.
-            var rest = subject == "Payments" ? "" : "; whether it takes the hub's key shows only with a real call";
-            return Finding.Ok(subject, $"{origin} answers{rest}");
+            Bilingual rest =
+                subject.En == "Payments"
+                    ? new("", "")
+                    : new(
+                        "；密钥是否有效，要实际调用才能确定",
+                        "; whether it takes the hub's key shows only with a real call"
+                    );
+            return Finding.Ok(subject, new($"{origin} 可以访问{rest.Zh}", $"{origin} answers{rest.En}"));
         }
         catch (HttpRequestException fault) when (fault.InnerException is AuthenticationException)
         {
             return Finding.Fail(
                 subject,
-                $"the certificate of {origin} is not trusted",
-                "name the company's own CA in SSL_CERT_FILE, and look at this machine's clock"
+                new($"{origin} 的证书不受信任", $"the certificate of {origin} is not trusted"),
+                new(
+                    "请用 SSL_CERT_FILE 指定单位的根证书，并检查本机的时钟",
+                    "name the company's own CA in SSL_CERT_FILE, and look at this machine's clock"
+                )
             );
         }
         catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException)
@@ -171,13 +223,19 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
             return fault is HttpRequestException { HttpRequestError: HttpRequestError.NameResolutionError }
                 ? Finding.Fail(
                     subject,
-                    $"the name {origin.Host} is not known",
-                    "check the address and this machine's DNS, or name the outgoing proxy in HTTPS_PROXY"
+                    new($"无法解析域名 {origin.Host}", $"the name {origin.Host} is not known"),
+                    new(
+                        "请检查地址和本机的 DNS，或用 HTTPS_PROXY 指定出口代理",
+                        "check the address and this machine's DNS, or name the outgoing proxy in HTTPS_PROXY"
+                    )
                 )
                 : Finding.Fail(
                     subject,
-                    $"{origin} does not answer",
-                    "open the firewall for it, or name the outgoing proxy in HTTPS_PROXY"
+                    new($"{origin} 没有应答", $"{origin} does not answer"),
+                    new(
+                        "请在防火墙上放行，或用 HTTPS_PROXY 指定出口代理",
+                        "open the firewall for it, or name the outgoing proxy in HTTPS_PROXY"
+                    )
                 );
         }
     }

@@ -19,27 +19,35 @@ namespace Silo.Commands;
 /// </summary>
 internal static class CheckCommand
 {
+    private const string English = "en";
+
     /// <summary>Codes of a second factor last 30 s, and payment providers refuse calls that are 5 min off.</summary>
     private static readonly TimeSpan ClockOff = TimeSpan.FromSeconds(5),
         ClockWrong = TimeSpan.FromSeconds(30);
 
-    public static Command Create(ServerSettings server) =>
-        RunCommand.Like(
+    public static Command Create(ServerSettings server)
+    {
+        var language = Language();
+        var check = RunCommand.Like(
             "check",
             "list what will not work with these settings",
             server,
-            static (settings, cancellation) =>
+            (settings, parsed, cancellation) =>
                 Finding.ReportAsync(
                     FindAsync(settings, settings.Clock, cancellation)
                         .Concat(ConverterCheck.RunAsync(settings.Data, LibreOffice(settings), cancellation)),
-                    settings.Output
+                    settings.Output,
+                    chinese: parsed.GetValue(language) != English
                 )
         );
+        check.Add(language);
+        return check;
+    }
 
     public static Command Database()
     {
-        var (data, database) = (DataOptions.Data(), DataOptions.Database());
-        var check = new Command("check", "try each construct that the hub uses") { data, database };
+        var (data, database, language) = (DataOptions.Data(), DataOptions.Database(), Language());
+        var check = new Command("check", "try each construct that the hub uses") { data, database, language };
         check.SetAction(
             async (parsed, cancellation) =>
                 await Finding.ReportAsync(
@@ -49,7 +57,8 @@ internal static class CheckCommand
                             cancellation
                         )
                     ).Findings.ToAsyncEnumerable(),
-                    Console.Out
+                    Console.Out,
+                    chinese: parsed.GetValue(language) != English
                 )
         );
         return new Command("database", "see whether a database will do") { check };
@@ -101,7 +110,7 @@ internal static class CheckCommand
             var now = TimeProvider.System.GetUtcNow();
             providers.Clocks.Add(
                 (
-                    "the database",
+                    new("数据库", "the database"),
                     facts.Now < asked ? asked - facts.Now
                     : facts.Now > now ? now - facts.Now
                     : TimeSpan.Zero
@@ -135,35 +144,61 @@ internal static class CheckCommand
     internal static Finding Clock(
         DateTimeOffset now,
         DateTimeOffset? lastEntry,
-        IReadOnlyList<(string Other, TimeSpan Ahead)> others
+        IReadOnlyList<(Bilingual Other, TimeSpan Ahead)> others
     )
     {
-        const string Subject = "clock",
-            Advice = "keep both clocks right with NTP (timedatectl set-ntp true)";
+        Bilingual subject = new("时钟", "clock"),
+            advice =
+                new(
+                    "请用 NTP 校准两边的时钟（timedatectl set-ntp true）",
+                    "keep both clocks right with NTP (timedatectl set-ntp true)"
+                );
         if (lastEntry - now > ClockWrong)
         {
             return Finding.Fail(
-                Subject,
-                $"it says {now:u}, but the hub has been at {lastEntry:u} already",
-                "set it right with NTP (timedatectl set-ntp true)"
+                subject,
+                new(
+                    $"本机时间是 {now:u}，但 Hub 已有 {lastEntry:u} 的记录",
+                    $"it says {now:u}, but the hub has been at {lastEntry:u} already"
+                ),
+                new("请用 NTP 校准（timedatectl set-ntp true）", "set it right with NTP (timedatectl set-ntp true)")
             );
         }
 
         if (others.Count == 0)
         {
-            return Finding.Ok(Subject, $"it says {now:u}; there is no other server to compare it with");
+            return Finding.Ok(
+                subject,
+                new(
+                    $"本机时间是 {now:u}；没有其他服务器可供比对",
+                    $"it says {now:u}; there is no other server to compare it with"
+                )
+            );
         }
 
         var (other, ahead) = others.MaxBy(static it => it.Ahead.Duration());
-        var state =
-            $"it is {ahead.Duration().TotalSeconds:F0} s {(ahead > TimeSpan.Zero ? "ahead of" : "behind")} that of {other}";
-        return ahead.Duration() > ClockWrong ? Finding.Fail(Subject, state, Advice)
-            : ahead.Duration() > ClockOff ? Finding.Warn(Subject, state, Advice)
+        Bilingual state = new(
+            $"比{other.Zh}的时钟{(ahead > TimeSpan.Zero ? "快" : "慢")} {ahead.Duration().TotalSeconds:F0} 秒",
+            $"it is {ahead.Duration().TotalSeconds:F0} s {(ahead > TimeSpan.Zero ? "ahead of" : "behind")} that of {other.En}"
+        );
+        return ahead.Duration() > ClockWrong ? Finding.Fail(subject, state, advice)
+            : ahead.Duration() > ClockOff ? Finding.Warn(subject, state, advice)
             : Finding.Ok(
-                Subject,
-                $"it agrees with that of {string.Join(", ", others.Select(static it => it.Other).Distinct())}"
+                subject,
+                new(
+                    $"与{string.Join("、", others.Select(static it => it.Other.Zh).Distinct())}的时钟一致",
+                    $"it agrees with that of {string.Join(", ", others.Select(static it => it.Other.En).Distinct())}"
+                )
             );
     }
+
+    // Never by the locale: scripts on Chinese systems read the English form too.
+    private static Option<string> Language() =>
+        new Option<string>("--lang")
+        {
+            Description = "language of the findings; 中文请用 --lang zh",
+            DefaultValueFactory = static _ => English,
+        }.AcceptOnlyFromAmong(English, "zh", "zh-CN");
 
     private static T? Valid<T>(ServiceProvider services)
         where T : class

@@ -15,7 +15,12 @@ internal static class ConfigCommand
 
     public static Command Create(ServerSettings server)
     {
-        var command = RunCommand.Like("config", "show every setting and where it comes from", server, ShowAsync);
+        var command = RunCommand.Like(
+            "config",
+            "show every setting and where it comes from",
+            server,
+            static (settings, _, cancellation) => ShowAsync(settings, cancellation)
+        );
         command.Subcommands.Add(Reset());
         return command;
     }

@@ -13,7 +13,9 @@ internal static class RunCommand
 
     public static Command Create(ServerSettings server)
     {
-        var command = Like("run", "serve until told to stop", server, HubHost.RunAsync);
+        var command = Like("run", "serve until told to stop", server, static (settings, _, cancellation) =>
+            HubHost.RunAsync(settings, cancellation)
+        );
         server.Options.AddRange(
             SettingKeys
                 .OptionsOf(command)
@@ -32,7 +34,7 @@ internal static class RunCommand
         string name,
         string description,
         ServerSettings server,
-        Func<RunSettings, CancellationToken, Task<int>> action
+        Func<RunSettings, ParseResult, CancellationToken, Task<int>> action
     )
     {
         var port = Port("--port", DefaultPort, "port of pages, API and hub; 0 takes a free one", least: 0);
@@ -163,6 +165,7 @@ internal static class RunCommand
                         Key = parsed.GetValue(key) is { Length: > 0 } keyFile ? keyFile : null,
                         Server = server,
                     },
+                    parsed,
                     cancellation
                 )
         );

@@ -175,7 +175,7 @@ public sealed class CheckTests : IDisposable
         var now = new FakeClock().GetUtcNow();
         Assert.Equal(
             verdict,
-            $"{CheckCommand.Clock(now, now.AddSeconds(auditAhead), [("the database", TimeSpan.FromSeconds(ahead))]).Verdict}"
+            $"{CheckCommand.Clock(now, now.AddSeconds(auditAhead), [(new("数据库", "the database"), TimeSpan.FromSeconds(ahead))]).Verdict}"
         );
     }
 
@@ -187,7 +187,7 @@ public sealed class CheckTests : IDisposable
         var (_, findings) = await DatabaseCheck.RunAsync(storage, default);
 
         Assert.True(findings.Count > 12);
-        Assert.All(findings, static finding => Assert.True(finding.Verdict == Verdict.Ok, finding.State));
+        Assert.All(findings, static finding => Assert.True(finding.Verdict == Verdict.Ok, finding.State.En));
         Assert.Empty(Directory.GetFileSystemEntries(_folder.Path));
         await using (var database = HubDatabase.Connect(storage))
         {

@@ -80,7 +80,11 @@ public sealed record ProviderError(ProviderErrorKind Kind, string Code, string Z
             requestId
         );
 
-    /// <summary>One line for the log and for <c>hub check</c>.</summary>
+    /// <summary>One line for <c>hub check</c>.</summary>
+    public Bilingual Line() =>
+        new($"{Code}{(RequestId.Length > 0 ? $"（请求编号 {RequestId}）" : "")}：{Zh}", ToString());
+
+    /// <summary>One line for the log.</summary>
     public override string ToString() => $"{Code}{(RequestId.Length > 0 ? $" (request {RequestId})" : "")}: {En}";
 
     private static string Printable(string text) =>

@@ -40,7 +40,7 @@ public interface ITriable
 /// <summary>What came of trying a provider. Neither text holds a secret.</summary>
 /// <param name="Fault">What will not work; null: nothing was found.</param>
 /// <param name="Doubt">What works less well than it could, or could not be tried.</param>
-public sealed record Tried(string? Fault, string? Doubt = null)
+public sealed record Tried(Bilingual? Fault, Bilingual? Doubt = null)
 {
     public static Tried Well { get; } = new(Fault: null);
 
@@ -48,7 +48,7 @@ public sealed record Tried(string? Fault, string? Doubt = null)
     public static Tried Untried { get; } = new(Fault: null) { WasCalled = false };
 
     /// <summary>What was done, where it was more than signing in.</summary>
-    public string? Done { get; init; }
+    public Bilingual? Done { get; init; }
 
     public bool WasCalled { get; private init; } = true;
 }

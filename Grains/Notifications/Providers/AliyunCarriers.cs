@@ -16,29 +16,33 @@ internal static class AliyunCarriers
             .Select(static it => (Name: NameOf($"{it["OperatorCode"]}"), Status: $"{it["RegisterStatus"]}"))
             .Where(static it => it.Status is not ("1" or "3"))
             .ToList();
-        var states = string.Join(", ", carriers.Select(static it => $"{it.Name} ({StateOf(it.Status)})"));
-        var finding = $"the signature in Sms:Sign is approved, but not registered (报备) with {states}";
+        var zh = string.Join("、", carriers.Select(static it => $"{it.Name.Zh}（{StateOf(it.Status).Zh}）"));
+        var en = string.Join(", ", carriers.Select(static it => $"{it.Name.En} ({StateOf(it.Status).En})"));
+        Bilingual finding = new(
+            $"Sms:Sign 中的签名已通过审核，但尚未在这些运营商完成报备：{zh}",
+            $"the signature in Sms:Sign is approved, but not registered (报备) with {en}"
+        );
         return carriers.Count == 0 ? Tried.Well
             : carriers.Exists(static it => it.Status is "0" or "2" or "-2") ? new Tried(finding)
             : new Tried(null, finding);
     }
 
-    private static string NameOf(string code) =>
+    private static Bilingual NameOf(string code) =>
         code switch
         {
-            "mobile" => "中国移动",
-            "unicom" => "中国联通",
-            "telecom" => "中国电信",
-            _ => "another carrier",
+            "mobile" => new("中国移动", "中国移动"),
+            "unicom" => new("中国联通", "中国联通"),
+            "telecom" => new("中国电信", "中国电信"),
+            _ => new("其他运营商", "another carrier"),
         };
 
-    private static string StateOf(string status) =>
+    private static Bilingual StateOf(string status) =>
         status switch
         {
-            "0" => "failed",
-            "2" => "lapsed after six months without an SMS",
-            "-1" => "under way",
-            "-2" => "not applied for",
-            _ => "state unknown",
+            "0" => new("报备失败", "failed"),
+            "2" => new("六个月未发短信，已失效", "lapsed after six months without an SMS"),
+            "-1" => new("报备中", "under way"),
+            "-2" => new("未报备", "not applied for"),
+            _ => new("状态未知", "state unknown"),
         };
 }

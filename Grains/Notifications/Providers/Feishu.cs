@@ -225,7 +225,13 @@ public sealed class Feishu(
         var listed = await Get("application/v6/scopes");
         if (bot.Status == HttpStatusCode.NotFound || listed.Status == HttpStatusCode.NotFound)
         {
-            return new Tried(null, "it takes the secret, but this server does not list the app's permissions");
+            return new Tried(
+                null,
+                new Bilingual(
+                    "密钥有效，但该服务器不提供应用的权限列表",
+                    "it takes the secret, but this server does not list the app's permissions"
+                )
+            );
         }
 
         Checked(bot);
@@ -236,19 +242,33 @@ public sealed class Feishu(
         string[][] needed = [SendToOne, [SendToMany]];
         if (needed.Where(any => !granted.Overlaps(any)).Select(static any => any[0]).ToList() is [_, ..] lacking)
         {
-            return new Tried($"the app lacks the permission {string.Join(" and ", lacking)}");
+            return new Tried(
+                new Bilingual(
+                    $"应用缺少权限 {string.Join("、", lacking)}",
+                    $"the app lacks the permission {string.Join(" and ", lacking)}"
+                )
+            );
         }
 
         if (_app.Tenant.Length == 0)
         {
-            return new Tried(null, "it takes messages, but without Feishu:Tenant nobody signs in from there");
+            return new Tried(
+                null,
+                new Bilingual(
+                    "可以发消息，但没有设置 Feishu:Tenant，无法从飞书登录",
+                    "it takes messages, but without Feishu:Tenant nobody signs in from there"
+                )
+            );
         }
 
         return granted.Overlaps(ReadEmployee)
             ? Tried.Well
             : new Tried(
                 null,
-                $"without the permission {ReadEmployee[0]} it tells no 工号, so each member types the password once"
+                new Bilingual(
+                    $"缺少权限 {ReadEmployee[0]}，读不到工号，每位成员须输入一次密码",
+                    $"without the permission {ReadEmployee[0]} it tells no 工号, so each member types the password once"
+                )
             );
     }
 

@@ -158,7 +158,9 @@ public sealed class Mail(
         }
         catch (Exception fault) when (IsAway(fault))
         {
-            return new Tried($"{options.Value.Host}:{options.Value.Port}: {MailErrors.Of(fault, certificates)}");
+            var server = $"{options.Value.Host}:{options.Value.Port}";
+            var error = MailErrors.Of(fault, certificates).Line();
+            return new Tried(new Bilingual($"{server}：{error.Zh}", $"{server}: {error.En}"));
         }
     }
 

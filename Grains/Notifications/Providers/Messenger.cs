@@ -107,7 +107,7 @@ public abstract class Messenger : IChannel, IProvider, ITriable
         }
         catch (Exception fault) when (IsProviders(fault))
         {
-            return new Tried($"{ErrorOf(fault)}");
+            return new Tried(ErrorOf(fault).Line());
         }
     }
 

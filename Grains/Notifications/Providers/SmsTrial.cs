@@ -21,13 +21,16 @@ public sealed class SmsTrial(IOptions<SmsOptions> options, TimeProvider clock) :
             return refused.Error.En == SmsErrors.Unpermitted.En
                 ? new Tried(
                     null,
-                    $"it knows the key, but does not let it read the signature and the templates: {refused.Error}"
+                    new Bilingual(
+                        $"密钥有效，但无权读取签名和模板：{refused.Error.Line().Zh}",
+                        $"it knows the key, but does not let it read the signature and the templates: {refused.Error}"
+                    )
                 )
-                : new Tried($"{refused.Error}");
+                : new Tried(refused.Error.Line());
         }
         catch (Exception fault) when (ISmsSender.IsUnanswered(fault))
         {
-            return new Tried($"{ProviderError.Unanswered(fault)}");
+            return new Tried(ProviderError.Unanswered(fault).Line());
         }
     }
 }

@@ -48,7 +48,12 @@ internal sealed partial class TencentSms(SmsOptions options, TimeProvider clock)
                 .Any(sign => (string?)sign["SignName"] == options.Sign && (int?)sign["StatusCode"] == Usable)
         )
         {
-            return new Tried("the signature in Sms:Sign is unknown or not approved");
+            return new Tried(
+                new Bilingual(
+                    "Sms:Sign 中的签名不存在或未通过审核",
+                    "the signature in Sms:Sign is unknown or not approved"
+                )
+            );
         }
 
         foreach (var (setting, id) in new[] { ("Summons", options.Summons), ("Code", options.Code) })
@@ -58,12 +63,22 @@ internal sealed partial class TencentSms(SmsOptions options, TimeProvider clock)
             var template = Items(found, "DescribeTemplateStatusSet").FirstOrDefault();
             if ((int?)template?["StatusCode"] != Usable)
             {
-                return new Tried($"the template in Sms:{setting} is unknown or not approved");
+                return new Tried(
+                    new Bilingual(
+                        $"Sms:{setting} 中的模板不存在或未通过审核",
+                        $"the template in Sms:{setting} is unknown or not approved"
+                    )
+                );
             }
 
             if (Variable().Count($"{template["TemplateContent"]}") != 1)
             {
-                return new Tried($"the template in Sms:{setting} has to have one variable, {{1}}");
+                return new Tried(
+                    new Bilingual(
+                        $"Sms:{setting} 中的模板必须有且只有一个变量：{{1}}",
+                        $"the template in Sms:{setting} has to have one variable, {{1}}"
+                    )
+                );
             }
         }
 

@@ -108,13 +108,18 @@ public sealed class WeCom(
         var app = Checked(await Get("agent/get", $"agentid={_app.Agent}")).Body;
         if ((int?)app["close"] == 1)
         {
-            return new Tried("the app is disabled in 企业微信");
+            return new Tried(new Bilingual("应用已在企业微信中停用", "the app is disabled in 企业微信"));
         }
 
         return
             (string?)app["redirect_domain"] is { } domain
             && !domain.Equals(Back.Authority, StringComparison.OrdinalIgnoreCase)
-            ? new Tried($"the app's 可信域名 is \"{domain}\", and links open only if it is {Back.Authority}")
+            ? new Tried(
+                new Bilingual(
+                    $"应用的可信域名是“{domain}”，须改为 {Back.Authority} 才能打开链接",
+                    $"the app's 可信域名 is \"{domain}\", and links open only if it is {Back.Authority}"
+                )
+            )
             : Tried.Well;
     }
 

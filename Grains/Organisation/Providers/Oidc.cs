@@ -165,7 +165,7 @@ public sealed class Oidc(
         }
         catch (Exception fault) when (ErrorOf(fault) is { } error)
         {
-            return fault is OidcException { IsAboutTheRequest: true } ? Tried.Well : new Tried($"{error}");
+            return fault is OidcException { IsAboutTheRequest: true } ? Tried.Well : new Tried(error.Line());
         }
     }
 

@@ -98,7 +98,7 @@ public sealed class HttpsTests : IAsyncLifetime
         Assert.Equal("max-age=86400", (await UploadAsync(it, Hub.Secure, second)).Expect(OK).Header(Hsts));
         await Hub.StartAsync();
         Assert.Equal(second.Thumbprint, await ShownAsync());
-        Assert.StartsWith("CN=hub.test", (await CheckAsync("certificate")).State, StringComparison.Ordinal);
+        Assert.StartsWith("CN=hub.test", (await CheckAsync("certificate")).State.En, StringComparison.Ordinal);
 
         Assert.Equal(
             "max-age=0",
@@ -223,7 +223,7 @@ public sealed class HttpsTests : IAsyncLifetime
     }
 
     private async Task<Finding> CheckAsync(string subject) =>
-        (await HttpsCheck.RunAsync(Hub.Settings, TimeProvider.System, default)).Single(it => it.Subject == subject);
+        (await HttpsCheck.RunAsync(Hub.Settings, TimeProvider.System, default)).Single(it => it.Subject.En == subject);
 
     private Task<Reply> UploadAsync(NamedCaller caller, string origin, X509Certificate2 own, string step = "") =>
         caller.PostAsync($"{origin}/api/admin/certificate{step}", new { files = new[] { _issuer.NginxZip(own) } });

@@ -24,7 +24,7 @@ public sealed class BucketDialectTests
 
         var tried = await new S3Trial(bucket).Try();
         Assert.Equal(Tried.Well, tried with { Done = null });
-        Assert.StartsWith("wrote, read and deleted a trial object in ", tried.Done, StringComparison.Ordinal);
+        Assert.StartsWith("wrote, read and deleted a trial object in ", tried.Done?.En, StringComparison.Ordinal);
 
         Assert.Equal(names, await bucket.ListAsync("", default).Select(static it => it.Name).ToListAsync());
         Assert.Equal([1, 2, 3], store.Objects["media/a"]);
@@ -36,13 +36,17 @@ public sealed class BucketDialectTests
     {
         Assert.Contains(
             "403 PathStyleDomainForbidden, request r-1",
-            (await TryAsync(static it => it.Settings.PathStyle = true)).Fault,
+            (await TryAsync(static it => it.Settings.PathStyle = true)).Fault?.En,
             StringComparison.Ordinal
         );
-        Assert.Contains("private", (await TryAsync(static it => it.IsPublic = true)).Fault, StringComparison.Ordinal);
+        Assert.Contains(
+            "private",
+            (await TryAsync(static it => it.IsPublic = true)).Fault?.En,
+            StringComparison.Ordinal
+        );
         Assert.Contains(
             "versions",
-            (await TryAsync(static it => it.KeepsVersions = true)).Doubt,
+            (await TryAsync(static it => it.KeepsVersions = true)).Doubt?.En,
             StringComparison.Ordinal
         );
 

@@ -102,7 +102,7 @@ public sealed class MediaToolTests : IDisposable
                 "libheif converted a sample",
                 "ffmpeg converted a sample",
             ],
-            findings.Skip(1).Select(static it => it.State)
+            findings.Skip(1).Select(static it => it.State.En)
         );
         Assert.Empty(data.GetFileSystemInfos());
     }

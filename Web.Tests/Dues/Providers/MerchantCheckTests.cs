@@ -51,7 +51,7 @@ public sealed class MerchantCheckTests(PayingHub paying) : PayingSuite(paying), 
 
         Assert.Contains(findings, finding =>
             $"{finding.Verdict}" == verdict
-            && $"{finding.State} {finding.Advice}".Contains(text, StringComparison.Ordinal)
+            && $"{finding.State.En} {finding.Advice?.En}".Contains(text, StringComparison.Ordinal)
         );
         Assert.DoesNotMatch($"BEGIN|{Bank.Secret}|{Bank.AppSecret}", string.Join(' ', findings));
     }
@@ -61,7 +61,7 @@ public sealed class MerchantCheckTests(PayingHub paying) : PayingSuite(paying), 
     [InlineData("https://hub.example.cn", "set Proxies")]
     public async Task A_hub_that_the_cashier_would_refuse_is_told_what_to_set(string? url, string advice) =>
         Assert.Contains(await CheckAsync("WeChat", url: url, hasProxy: false), finding =>
-            finding.Advice?.Contains(advice, StringComparison.Ordinal) == true
+            finding.Advice?.En.Contains(advice, StringComparison.Ordinal) == true
         );
 
     private async Task<List<Finding>> CheckAsync(
@@ -108,7 +108,7 @@ public sealed class MerchantCheckTests(PayingHub paying) : PayingSuite(paying), 
 
         return await CheckCommand
             .FindAsync(settings, Paying.Hub.Clock, default)
-            .Where(static finding => finding.Subject == "merchant")
+            .Where(static finding => finding.Subject.En == "merchant")
             .ToListAsync();
     }
 
