@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Grains.Admin;
+using Grains.Core;
 using Silo.Commands;
 using Silo.Hosting;
 using Storage;
@@ -10,7 +11,7 @@ namespace Silo.Check;
 /// <summary>Whether the next daily backup can be made, and whether the last one was. It makes no folder and no key.</summary>
 internal static class BackupCheck
 {
-    private const string Subject = "backups";
+    private static readonly Bilingual Subject = new("备份", "backups");
 
     /// <returns>Null where the database cannot be asked, which has a finding of its own.</returns>
     public static async Task<Finding?> RunAsync(
@@ -28,20 +29,34 @@ internal static class BackupCheck
             {
                 DailyState.Off when options.Daily is false || settings.Demo => Finding.Ok(
                     Subject,
-                    "the hub makes none by itself"
+                    new("系统不自动备份", "the hub makes none by itself")
                 ),
                 DailyState.Off => Finding.Warn(
                     Subject,
-                    "the hub makes none by itself",
-                    (storage.Postgres is null ? "set Backups:Daily=true" : "set Backups:Folder and Backups:Secret")
-                        + ", or Backups:Daily=false if you make them another way"
+                    new("系统不自动备份", "the hub makes none by itself"),
+                    new(
+                        (
+                            storage.Postgres is null
+                                ? "请设置 Backups:Daily=true"
+                                : "请设置 Backups:Folder 和 Backups:Secret"
+                        ) + "；如果另有备份办法，请设置 Backups:Daily=false",
+                        (storage.Postgres is null ? "set Backups:Daily=true" : "set Backups:Folder and Backups:Secret")
+                            + ", or Backups:Daily=false if you make them another way"
+                    )
                 ),
                 DailyState.Held => Finding.Warn(
                     Subject,
-                    "a restored hub makes none until it is confirmed",
-                    "if this is the real system: hub restore confirm"
+                    new("恢复的系统在确认之前不做备份", "a restored hub makes none until it is confirmed"),
+                    new(
+                        "如果这就是正式系统，请运行 hub restore confirm",
+                        "if this is the real system: hub restore confirm"
+                    )
                 ),
-                DailyState.Blocked => Finding.Fail(Subject, "no daily backup can be made", plan.Obstacle!.En),
+                DailyState.Blocked => Finding.Fail(
+                    Subject,
+                    new("无法进行每日备份", "no daily backup can be made"),
+                    new(plan.Obstacle!.Zh, plan.Obstacle.En)
+                ),
                 _ => await OnAsync(plan, options, database, cancellation),
             };
         }
@@ -63,26 +78,39 @@ internal static class BackupCheck
         {
             return Finding.Fail(
                 Subject,
-                $"{plan.Folder} cannot be written by the user {Environment.UserName}",
-                "give the folder to the user that runs the hub, or set Backups:Folder to another"
+                new(
+                    $"用户 {Environment.UserName} 无法写入 {plan.Folder}",
+                    $"{plan.Folder} cannot be written by the user {Environment.UserName}"
+                ),
+                new(
+                    "请把目录的属主改为运行 Hub 的用户，或更换 Backups:Folder",
+                    "give the folder to the user that runs the hub, or set Backups:Folder to another"
+                )
             );
         }
 
-        var state = $"daily at {options.At:HH:mm} into {plan.Folder}, keeping {options.Keep}";
+        Bilingual state = new(
+            $"每天 {options.At:HH:mm} 备份到 {plan.Folder}，保留 {options.Keep} 份",
+            $"daily at {options.At:HH:mm} into {plan.Folder}, keeping {options.Keep}"
+        );
         if (database is null || !await database.HasTableAsync("daily_backup", cancellation))
         {
             return Finding.Ok(Subject, state);
         }
 
         return await plan.RoomAsync(options, database, there, cancellation) is { } noRoom
-                ? Finding.Fail(Subject, state, noRoom.En)
+                ? Finding.Fail(Subject, state, new(noRoom.Zh, noRoom.En))
             : await DailyBackups.LastFailure(database, cancellation) is { } failure
-                ? Finding.Warn(Subject, $"{state}; the try at {failure.At:u} failed", failure.En)
+                ? Finding.Warn(
+                    Subject,
+                    new($"{state.Zh}；{failure.At:u} 的备份失败了", $"{state.En}; the try at {failure.At:u} failed"),
+                    new(failure.Zh, failure.En)
+                )
             : await KeyAsync(state, options, database, cancellation);
     }
 
     private static async Task<Finding> KeyAsync(
-        string state,
+        Bilingual state,
         BackupOptions options,
         HubDatabase database,
         CancellationToken cancellation
@@ -101,11 +129,14 @@ internal static class BackupCheck
         return isMissing
                 ? Finding.Warn(
                     Subject,
-                    $"{state}; {own} is missing",
-                    "put your copy back, or the next backup makes another key"
+                    new($"{state.Zh}；找不到 {own}", $"{state.En}; {own} is missing"),
+                    new(
+                        "请放回另存的那一份，否则下次备份会生成新密钥",
+                        "put your copy back, or the next backup makes another key"
+                    )
                 )
             : await BackupKeyWatch.Changed(database, cancellation) is { } changed
-                ? Finding.Warn(Subject, state, changed.En)
+                ? Finding.Warn(Subject, state, new(changed.Zh, changed.En))
             : Finding.Ok(Subject, state);
     }
 }
