@@ -158,9 +158,9 @@ public sealed class Mail(
         }
         catch (Exception fault) when (IsAway(fault))
         {
-            var server = $"{options.Value.Host}:{options.Value.Port}";
+            var place = $"{options.Value.Host}:{options.Value.Port}";
             var error = MailErrors.Of(fault, certificates).Line();
-            return new Tried(new Bilingual($"{server}：{error.Zh}", $"{server}: {error.En}"));
+            return new Tried(new Bilingual($"{place}：{error.Zh}", $"{place}: {error.En}"));
         }
     }
 
