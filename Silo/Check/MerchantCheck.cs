@@ -202,7 +202,7 @@ internal sealed class MerchantCheck(IServiceProvider services, RunSettings setti
                     Finding.Fail(
                         Subject,
                         new($"找不到组织 {books}", $"there is no organisation {books}"),
-                        new("请先完成初始设置", "set up the hub first")
+                        new("请先打开设置链接，完成设置", "set up the hub first")
                     ),
                 ];
             }

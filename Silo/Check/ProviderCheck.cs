@@ -30,7 +30,7 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         if (!any)
         {
             yield return Finding.Warn(
-                new("通知渠道", "channels"),
+                new("消息渠道", "channels"),
                 new(
                     "尚未配置：会议通知只能送到打开着的页面和允许通知的浏览器",
                     "none is set up: a summons reaches only open pages, and browsers that allow notices"
@@ -118,13 +118,13 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
             "Feishu" => "飞书",
             "Mail" => "邮件",
             "Sms" => "短信",
-            "Oidc" => "单点登录",
+            "Oidc" => "公司账号登录",
             "Directory" => "员工目录",
             "Payments" => "支付",
             "S3" => "对象存储",
             "Backups" => "备份",
-            "Audit" => "审计",
-            "Platforms" => "外部平台",
+            "Audit" => "审计外送",
+            "Platforms" => "其他平台",
             _ => section,
         };
 

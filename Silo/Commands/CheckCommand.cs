@@ -194,7 +194,7 @@ internal static class CheckCommand
 
     // Never by the locale: scripts on Chinese systems read the English form too.
     private static Option<string> Language() =>
-        new Option<string>("--lang")
+        new Option<string>("--lang", "--language")
         {
             Description = "language of the findings; 中文请用 --lang zh",
             DefaultValueFactory = static _ => English,

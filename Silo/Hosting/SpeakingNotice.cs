@@ -9,7 +9,7 @@ namespace Silo.Hosting;
 internal sealed record SpeakingNotice(string En, string Zh, Bilingual? Advice)
 {
     private static readonly Bilingual GetOne = new(
-        "在初始设置或 /admin/https 上传正式证书（docs/https.zh-CN.md）",
+        "在设置页或 /admin/https 上传正式证书（docs/https.zh-CN.md）",
         "upload a public certificate in the set-up or at /admin/https (docs/https.md)"
     );
 

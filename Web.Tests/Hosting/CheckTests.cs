@@ -197,6 +197,40 @@ public sealed class CheckTests : IDisposable
         await TestDatabase.DropAsync(storage.Postgres);
     }
 
+    [Theory]
+    [InlineData("--lang=zh", "失败  企业微信     设置有误：WeCom:Corp", @"^1 项失败，\d+ 项需要注意$")]
+    [InlineData("--quiet", "FAIL  WeCom        WeCom:Corp is missing; ", @"^1 failed, \d+ to look at$")]
+    public async Task Check_speaks_Chinese_on_request_and_never_by_the_locale(string option, string finding, string sum)
+    {
+        await using var check = HubProcess.Start(
+            new Dictionary<string, string> { ["LANG"] = "zh_CN.UTF-8", ["HUB__Language"] = "zh" },
+            "check",
+            option,
+            "--port=0",
+            $"--data={_folder["data"]}",
+            $"--WeCom:Secret={Hush}",
+            "--Uploads:LibreOffice=off",
+            "--Uploads:FreeMegabytes=1"
+        );
+
+        var lines = (await check.ReadAllAsync()).TrimEnd().Split(Environment.NewLine);
+
+        Assert.Contains(lines, line => line.StartsWith(finding, StringComparison.Ordinal));
+        Assert.Matches(sum, lines[^1]);
+        Assert.Equal(ExitCode.CheckFailed, (await check.EndAsync()).Code);
+    }
+
+    [Fact]
+    public async Task Database_check_names_every_construct_in_Chinese()
+    {
+        await using var check = HubProcess.Start("database", "check", "--lang", "zh-CN", "--data", _folder.Path);
+
+        var lines = (await check.ReadAllAsync()).TrimEnd().Split(Environment.NewLine);
+
+        Assert.All(lines[..^1], static line => Assert.Matches(@"^正常  数据库 .*\p{IsCJKUnifiedIdeographs}", line));
+        Assert.Equal("0 项失败，0 项需要注意", lines[^1]);
+    }
+
     internal static async Task<(int Code, string Lines)> CheckAsync(RunSettings settings, params string[] given)
     {
         foreach (var pair in given.Select(static it => it.Split('=', 2)))
