@@ -28,6 +28,7 @@ missing_packages() {
   command -v slapd /usr/sbin/slapd >/dev/null || missing+=(slapd)
   command -v ffmpeg >/dev/null || missing+=(ffmpeg)
   command -v heif-dec heif-convert >/dev/null || missing+=(libheif-examples)
+  [[ $OSTYPE != linux* ]] || command -v bwrap >/dev/null || missing+=(bubblewrap)
   command -v exiftool >/dev/null || missing+=(libimage-exiftool-perl)
   command -v soffice >/dev/null || missing+=(libreoffice-impress-nogui libreoffice-writer-nogui)
   if [[ -z $fast ]]; then

@@ -49,9 +49,12 @@ public sealed class MediaToolTests : IDisposable
         await File.WriteAllTextAsync(_folder["secret"], "secret");
         Tools.RequireLinux();
 
-        // A kernel without Landlock keeps a tool off the network only, and the hub has to know that.
+        // Without Landlock and bubblewrap a tool is kept off the network only, and the hub has to know that.
         var hasLandlock = SystemCall(LandlockCreateRuleset, 0, 0, AskVersion) >= 1;
-        Assert.Equal(hasLandlock ? Confined.Both : Confined.Network, await shell.ConfinementAsync(work, default));
+        Assert.Equal(
+            hasLandlock || await BubblewrapTests.IsAllowedAsync() ? Confined.Both : Confined.Network,
+            await shell.ConfinementAsync(work, default)
+        );
         Assert.True(await shell.RunAsync(work, "-c \"echo a > in && mkdir b && cp in b/c && mv b/c out\"", default));
         Assert.Equal("a\n", await File.ReadAllTextAsync(Path.Combine(work.FullName, "out")));
         string[] outside =

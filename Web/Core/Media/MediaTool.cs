@@ -94,11 +94,23 @@ internal sealed partial class MediaTool(string[] names, int atOnce, ILogger log)
 
     private async Task<Confined?> TryConfinementAsync(DirectoryInfo folder, CancellationToken cancellation)
     {
+        var result = await RunTrialAsync(Confined.None, folder, cancellation);
+        if (result != Confined.Network || Bubblewrap.Program is null)
+        {
+            return result;
+        }
+
+        // Asked for both, the launcher turns to bubblewrap, which a container or a service may not be allowed to use.
+        return await RunTrialAsync(Confined.Both, folder, cancellation) == Confined.Both ? Confined.Both : result;
+    }
+
+    private async Task<Confined?> RunTrialAsync(Confined required, DirectoryInfo folder, CancellationToken cancellation)
+    {
         var trial = folder.CreateSubdirectory("trial");
         try
         {
             await File.WriteAllTextAsync(Path.Combine(trial.FullName, ConfinementTrial.Outside), "", cancellation);
-            var start = Launching(Confined.None, OwnProgram.Path, OwnProgram.Arguments(ConfinementTrial.Argument));
+            var start = Launching(required, OwnProgram.Path, OwnProgram.Arguments(ConfinementTrial.Argument));
             return ConfinementTrial.ResultOf(
                 await WatchAsync(start, trial.CreateSubdirectory("inside"), [], cancellation, isTrial: true)
             );

@@ -47,7 +47,8 @@ public static class ConfinementTrial
             open().Dispose();
             return false;
         }
-        catch (Exception denied) when (denied is UnauthorizedAccessException or SocketException)
+        catch (Exception denied)
+            when (denied is UnauthorizedAccessException or FileNotFoundException or SocketException)
         {
             return true;
         }

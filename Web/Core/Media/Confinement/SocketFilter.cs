@@ -37,8 +37,22 @@ internal static class SocketFilter
     {
         var calls = RuntimeInformation.ProcessArchitecture switch
         {
-            Architecture.X64 => new Calls(0xC000003E, Socket: 41, Connect: 42, Bind: 49, Listen: 50),
-            Architecture.Arm64 => new Calls(0xC00000B7, Socket: 198, Connect: 203, Bind: 200, Listen: 201),
+            Architecture.X64 => new Calls(
+                0xC000003E,
+                Socket: 41,
+                Connect: 42,
+                Bind: 49,
+                Listen: 50,
+                MakeSpecialFile: [88, 266, 133, 259]
+            ),
+            Architecture.Arm64 => new Calls(
+                0xC00000B7,
+                Socket: 198,
+                Connect: 203,
+                Bind: 200,
+                Listen: 201,
+                MakeSpecialFile: [36, 33]
+            ),
             _ => null,
         };
         if (calls is null)
@@ -55,6 +69,8 @@ internal static class SocketFilter
             new(Return, 0, 0, Deny),
             .. When(IoUringSetup, Deny),
             .. When(calls.Connect, Deny),
+            // When it collects the result, the hub would follow a link, or wait at a pipe for ever.
+            .. calls.MakeSpecialFile.SelectMany(static call => When(call, Deny)),
             // LibreOffice does not start unless it can listen in /tmp for its next instance.
             .. When(calls.Bind, DoNothing),
             .. When(calls.Listen, DoNothing),
@@ -75,7 +91,15 @@ internal static class SocketFilter
 
     private static Step[] Unless(uint value, uint answer) => [new(IfEqual, 1, 0, value), new(Return, 0, 0, answer)];
 
-    private sealed record Calls(uint Architecture, uint Socket, uint Connect, uint Bind, uint Listen);
+    /// <param name="MakeSpecialFile">The forms of symlink(2) and mknod(2).</param>
+    private sealed record Calls(
+        uint Architecture,
+        uint Socket,
+        uint Connect,
+        uint Bind,
+        uint Listen,
+        uint[] MakeSpecialFile
+    );
 
     [StructLayout(LayoutKind.Sequential)]
     private readonly record struct Step(ushort Code, byte SkipIfTrue, byte SkipIfFalse, uint Value);

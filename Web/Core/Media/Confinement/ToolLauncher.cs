@@ -13,6 +13,8 @@ public static class ToolLauncher
     private const int NotConfined = 126;
     private const int NotStarted = 127;
     private const int NoNewPrivileges = 38;
+    private const int AmbientCapabilities = 47;
+    private const int ClearAll = 4;
 
     /// <summary>Programs, libraries, fonts and their settings.</summary>
     private static readonly string[] OfSystem =
@@ -33,18 +35,20 @@ public static class ToolLauncher
     public static int Run(string required, string[] command)
     {
         var needed = Enum.Parse<Confined>(required);
-        string[] readable =
-        [
-            .. OfSystem,
-            .. command[0] == OwnProgram.Path ? OwnProgram.Files() : Installation(command[0]),
-            .. (Environment.GetEnvironmentVariable("LD_LIBRARY_PATH") ?? "").Split(':').Where(Path.IsPathRooted),
-        ];
-        nint[] arguments = [.. command.Select(Marshal.StringToCoTaskMemUTF8), 0];
+        var readable = Readable(command[0]);
+        var arguments = Native(command);
         _ = Control(NoNewPrivileges, 1, 0, 0, 0);
+        // The service may open port 443. No tool needs that, and bwrap refuses to start with it.
+        _ = Control(AmbientCapabilities, ClearAll, 0, 0, 0);
         var reached =
             (SocketFilter.Apply() ? Confined.Network : Confined.None)
             | (Landlock.Restrict(readable, [".", "/dev/null"]) ? Confined.Files : Confined.None);
-        if ((reached & needed) != needed)
+        if (needed == Confined.Both && reached == Confined.Network && Bubblewrap.Program is { } bwrap)
+        {
+            var program = command[0] == OwnProgram.Path ? command[0] : Bubblewrap.Resolve(command[0]);
+            arguments = Native([bwrap, .. Bubblewrap.Arguments(Readable(program), [program, .. command[1..]])]);
+        }
+        else if ((reached & needed) != needed)
         {
             return NotConfined;
         }
@@ -52,6 +56,15 @@ public static class ToolLauncher
         _ = Become(arguments[0], arguments);
         return NotStarted;
     }
+
+    private static nint[] Native(string[] command) => [.. command.Select(Marshal.StringToCoTaskMemUTF8), 0];
+
+    private static string[] Readable(string program) =>
+        [
+            .. OfSystem,
+            .. program == OwnProgram.Path ? OwnProgram.Files() : Installation(program),
+            .. (Environment.GetEnvironmentVariable("LD_LIBRARY_PATH") ?? "").Split(':').Where(Path.IsPathRooted),
+        ];
 
     /// <summary>What belongs to a tool that was installed elsewhere, such as /opt/libreoffice/program/soffice.</summary>
     private static string[] Installation(string program)
