@@ -23,7 +23,12 @@ internal static class HttpsCheck
     {
         var uploaded = settings.UsesStoredCertificate ? await UploadedAsync(settings, clock, cancellation) : null;
         var served = uploaded ?? InFiles(settings, clock);
-        Finding[] found = [MachineCheck.Address(settings, uploaded is not null), Certificate(settings, served, clock)];
+        Finding[] found =
+        [
+            MachineCheck.Address(settings, uploaded is not null),
+            Certificate(settings, served, clock),
+            .. Warnings(served),
+        ];
         if (!settings.Roles.HasFlag(Roles.Web) || (settings.Certificate is not null && served is null))
         {
             return found;
@@ -87,6 +92,18 @@ internal static class HttpsCheck
             advice
         );
     }
+
+    private static IEnumerable<Finding> Warnings(ServedCertificate? served) =>
+        (served is null ? [] : CertificateFacts.Of(served.Context.Value).Warnings).Select(static it =>
+            Finding.Warn(
+                new("证书", "certificate"),
+                new(it.Zh, it.En),
+                new(
+                    "请重新签发，否则这些设备连收听也不行（docs/https.zh-CN.md）",
+                    "have it issued again, or those devices cannot even listen (docs/https.md)"
+                )
+            )
+        );
 
     /// <summary>Null also where they cannot be read, which <see cref="MachineCheck.Certificate"/> reports.</summary>
     private static ServedCertificate? InFiles(RunSettings settings, TimeProvider clock)

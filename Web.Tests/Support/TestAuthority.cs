@@ -24,7 +24,13 @@ internal sealed class TestAuthority
 
     /// <param name="from">Days from today, as is <paramref name="until"/>.</param>
     /// <param name="rsaBits">Null: an elliptic curve.</param>
-    public X509Certificate2 Issue(string host = Host, int from = -1, int until = 89, int? rsaBits = null)
+    public X509Certificate2 Issue(
+        string host = Host,
+        int from = -1,
+        int until = 89,
+        int? rsaBits = null,
+        bool hasPurpose = true
+    )
     {
         using var rsa = rsaBits is { } bits ? RSA.Create(bits) : null;
         using var curve = NewKey();
@@ -33,6 +39,13 @@ internal sealed class TestAuthority
         var names = new SubjectAlternativeNameBuilder();
         names.AddDnsName(host);
         request.CertificateExtensions.Add(names.Build());
+        if (hasPurpose)
+        {
+            request.CertificateExtensions.Add(
+                new X509EnhancedKeyUsageExtension([new Oid("1.3.6.1.5.5.7.3.1")], critical: false)
+            );
+        }
+
         using var signed = Sign(request, Intermediate, from, until);
         return rsa is null ? signed.CopyWithPrivateKey(curve) : signed.CopyWithPrivateKey(rsa);
     }

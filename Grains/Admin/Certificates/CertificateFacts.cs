@@ -14,13 +14,15 @@ public sealed record CertificateFacts(
     DateTimeOffset ValidUntil,
     DateTimeOffset RenewFrom,
     string Fingerprint,
-    bool IsTrusted
+    bool IsTrusted,
+    CertificateWarning[] Warnings
 )
 {
     public static CertificateFacts Of(SslStreamCertificateContext served)
     {
         var own = served.TargetCertificate;
         var (from, until) = (own.NotBefore.ToUniversalTime(), own.NotAfter.ToUniversalTime());
+        var chain = CertificateChain.Of(own, served.IntermediateCertificates, from);
         return new CertificateFacts(
             NamesOf(own),
             own.GetNameInfo(X509NameType.SimpleName, forIssuer: true),
@@ -28,7 +30,8 @@ public sealed record CertificateFacts(
             until,
             until - CertificateWatch.WarningFor(until - from),
             FingerprintOf(own),
-            CertificateChain.Of(own, served.IntermediateCertificates, from).IsTrusted
+            chain.IsTrusted,
+            [.. AppleRequirements.Unmet(own, chain.Links)]
         );
     }
 

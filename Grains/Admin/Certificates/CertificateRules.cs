@@ -7,14 +7,14 @@ namespace Grains.Admin;
 public sealed class CertificateRules(HubCalendar calendar, TimeProvider clock) : IFeature
 {
     internal const string ServerPurpose = "1.3.6.1.5.5.7.3.1";
-    private const int MinRsaBits = 2048,
-        MaxNamesTold = 5;
+    internal const int MinRsaBits = 2048;
+    private const int MaxNamesTold = 5;
 
     /// <summary>P-256 and P-384.</summary>
     private static readonly string[] Curves = ["1.2.840.10045.3.1.7", "1.3.132.0.34"];
 
     /// <summary>MD5 with RSA, and SHA-1 with RSA or ECDSA.</summary>
-    private static readonly string[] WeakSignatures =
+    internal static readonly string[] WeakSignatures =
     [
         "1.2.840.113549.1.1.4",
         "1.2.840.113549.1.1.5",

@@ -222,8 +222,35 @@ public sealed class HttpsTests : IAsyncLifetime
         );
     }
 
+    [Fact]
+    public async Task A_certificate_that_iPhones_refuse_gets_a_warning_before_and_after_its_upload()
+    {
+        await Hub.StartAsync();
+        var (it, tenYears) = (await OperatorAsync(), _issuer.Issue(until: 3650));
+
+        Assert.Empty(await WarningsAsync(_issuer.Issue(from: -1, until: 823)));
+        Assert.Equal(["life"], await WarningsAsync(_issuer.Issue(from: -1, until: 825)));
+        Assert.Equal(["purpose"], await WarningsAsync(_issuer.Issue(hasPurpose: false)));
+        (await UploadAsync(it, Hub.Plain, tenYears)).Expect(OK);
+
+        Assert.Contains(await HttpsCheck.RunAsync(Hub.Settings, TimeProvider.System, default), static finding =>
+            finding.Verdict == Verdict.Warn && finding.State.En.Contains("they allow 825", StringComparison.Ordinal)
+        );
+        var trusted = Hub.Get<OwnHttps>().Served! with { IsTrusted = true };
+        Assert.Equal(WhoSpeaks.WhereTrusted, trusted.WhoSpeaks(TimeProvider.System.GetUtcNow()));
+
+        async Task<string[]> WarningsAsync(X509Certificate2 own)
+        {
+            var facts = (await UploadAsync(it, Hub.Plain, own, "/check")).Expect(OK).Json;
+            return
+            [
+                .. facts.GetProperty("warnings").EnumerateArray().Select(static one => $"{one.GetProperty("kind")}"),
+            ];
+        }
+    }
+
     private async Task<Finding> CheckAsync(string subject) =>
-        (await HttpsCheck.RunAsync(Hub.Settings, TimeProvider.System, default)).Single(it => it.Subject.En == subject);
+        (await HttpsCheck.RunAsync(Hub.Settings, TimeProvider.System, default)).First(it => it.Subject.En == subject);
 
     private Task<Reply> UploadAsync(NamedCaller caller, string origin, X509Certificate2 own, string step = "") =>
         caller.PostAsync($"{origin}/api/admin/certificate{step}", new { files = new[] { _issuer.NginxZip(own) } });

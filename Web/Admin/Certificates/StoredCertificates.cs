@@ -48,7 +48,10 @@ public sealed class StoredCertificates(
     {
         var facts = CertificateFacts.Of(context);
         host ??= facts.Names.FirstOrDefault(static name => !name.StartsWith('*') && name != "localhost");
-        return new ServedCertificate(source, context.TargetCertificate, new(context), facts.IsTrusted, host);
+        return new ServedCertificate(source, context.TargetCertificate, new(context), facts.IsTrusted, host)
+        {
+            IsRefusedBySome = facts.Warnings.Length > 0,
+        };
     }
 
     private static ServedCertificate Serve(CertificatePair made) =>

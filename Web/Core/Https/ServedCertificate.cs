@@ -27,6 +27,9 @@ public sealed record ServedCertificate(
     string? Host
 )
 {
+    /// <summary>Some devices refuse it even if they know its authority.</summary>
+    public bool IsRefusedBySome { get; init; }
+
     public bool IsSelfSigned { get; } = Own.Subject == Own.Issuer;
 
     public DateTimeOffset ExpiresAt { get; } = Own.NotAfter.ToUniversalTime();
@@ -35,6 +38,6 @@ public sealed record ServedCertificate(
 
     public WhoSpeaks WhoSpeaks(DateTimeOffset now) =>
         Source == CertificateSource.SelfMade ? Core.WhoSpeaks.AfterWarning
-        : IsTrusted && now < ExpiresAt ? Core.WhoSpeaks.Everybody
+        : IsTrusted && !IsRefusedBySome && now < ExpiresAt ? Core.WhoSpeaks.Everybody
         : Core.WhoSpeaks.WhereTrusted;
 }

@@ -3,7 +3,7 @@ import type { CertificateFacts } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 
 defineProps<{ facts: CertificateFacts }>()
-const { t, date } = useFormat()
+const { t, date, say } = useFormat()
 </script>
 
 <template>
@@ -17,6 +17,10 @@ const { t, date } = useFormat()
     <dt class="quiet">SHA-256</dt>
     <dd>{{ facts.fingerprint }}</dd>
   </dl>
+  <div v-if="facts.warnings.length" class="fault small" role="alert" data-testid="certificate-warnings">
+    <p v-for="it in facts.warnings" :key="it.kind">{{ say(it) }}</p>
+    <p>{{ t('https.reissue') }}</p>
+  </div>
 </template>
 
 <style scoped>

@@ -32,6 +32,7 @@ export default {
   checked: 'Key, name, chain and dates have been checked.',
   untrusted:
     "This server does not know the authority that issued it. If people's phones don't either, even listeners will see a warning, and WeChat will show nothing.",
+  reissue: "Have it issued again. While it is in use, those devices can't even listen.",
   effect:
     'It is used at once, and HTTP links and QR codes then lead to HTTPS. Pages that are open over HTTP have to be reloaded, so avoid the time of a meeting.',
   install: 'Use this certificate',
