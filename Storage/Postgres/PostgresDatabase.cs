@@ -127,7 +127,7 @@ internal sealed class PostgresDatabase : HubDatabase
             if (settings.Host?.Contains(',', StringComparison.Ordinal) == true)
             {
                 // Of several servers only the primary will do, and a standby that has become it must be noticed soon.
-                settings.TargetSessionAttributes ??= "primary";
+                settings.TargetSessionAttributes ??= "read-write";
                 settings.HostRecheckSeconds = settings.ShouldSerialize("Host Recheck Seconds")
                     ? settings.HostRecheckSeconds
                     : 1;

@@ -17,6 +17,9 @@ internal sealed record ServerAnswer(bool IsPrimary, string Started, long Timelin
 internal sealed class ServerProbe(NpgsqlConnectionStringBuilder server, bool asksTimeline)
 {
     private const int PatienceSeconds = 2;
+
+    /// <summary>Then it connects anew: a session that began in a read-only database stays read-only.</summary>
+    private const int MaxRefusals = 10;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 
     private ServerAnswer? _heard;
@@ -39,10 +42,13 @@ internal sealed class ServerProbe(NpgsqlConnectionStringBuilder server, bool ask
             try
             {
                 using var connection = source.OpenConnection();
+                var refusals = 0;
                 do
                 {
-                    Volatile.Write(ref _heard, Ask(connection));
-                } while (!stop.WaitHandle.WaitOne(Pause));
+                    var answer = Ask(connection);
+                    Volatile.Write(ref _heard, answer);
+                    refusals = answer.IsPrimary ? 0 : refusals + 1;
+                } while (!stop.WaitHandle.WaitOne(Pause) && refusals < MaxRefusals);
             }
             catch (Exception fault) when (fault is TimeoutException || fault.InnerException is TimeoutException)
             {
@@ -59,7 +65,10 @@ internal sealed class ServerProbe(NpgsqlConnectionStringBuilder server, bool ask
     private ServerAnswer Ask(NpgsqlConnection connection)
     {
         using var command = new NpgsqlCommand(
-            "select case when not pg_is_in_recovery() then cast(pg_postmaster_start_time() as text) end",
+            """
+            select cast(pg_postmaster_start_time() as text)
+            where not pg_is_in_recovery() and current_setting('transaction_read_only') = 'off'
+            """,
             connection
         );
         return command.ExecuteScalar() is string started

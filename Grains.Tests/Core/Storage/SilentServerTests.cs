@@ -64,6 +64,37 @@ public sealed class SilentServerTests
         }
     }
 
+    [Fact]
+    public async Task An_old_primary_that_is_made_read_only_is_left_and_not_chosen_at_a_start()
+    {
+        await using var primary = await PostgresServer.StartAsync();
+        var both = new NpgsqlConnectionStringBuilder(await primary.CreateDatabaseAsync());
+        await using var old = NpgsqlDataSource.Create(both);
+        await using var standby = await primary.StartStandbyAsync();
+        both.Host += $",{standby.Folder}";
+        await using var running = await HubDatabase.OpenAsync(new StorageOptions { Postgres = $"{both}" });
+        await running.WatchAsync(NullLogger.Instance);
+        Assert.Equal(primary.Folder, await ServerOf(running));
+
+        await using var readOnly = old.CreateCommand("alter system set default_transaction_read_only = on");
+        await using var reload = old.CreateCommand("select pg_reload_conf()");
+        await readOnly.ExecuteNonQueryAsync();
+        await reload.ExecuteNonQueryAsync();
+        await standby.PromoteAsync();
+
+        using var patience = new CancellationTokenSource(Timing.Hang);
+        while (await Record.ExceptionAsync(() => running.Execute($"delete from session")) is not null)
+        {
+            patience.Token.ThrowIfCancellationRequested();
+        }
+
+        await using var started = await HubDatabase.OpenAsync(new StorageOptions { Postgres = $"{both}" });
+        Assert.Equal((standby.Folder, standby.Folder), (await ServerOf(running), await ServerOf(started)));
+
+        static Task<string?> ServerOf(HubDatabase database) =>
+            database.First<string>($"select current_setting('unix_socket_directories')");
+    }
+
     [Theory]
     [InlineData("Host=db", GssEncryptionMode.Disable)]
     [InlineData("Host=db;GssEncryptionMode=Require", GssEncryptionMode.Require)]
