@@ -29,15 +29,27 @@ public sealed class SampleProxy : IAsyncDisposable
     public Task StartAsync(string hub) => StartAsync("nginx.conf", ("127.0.0.1:5080", new Uri(hub).Authority));
 
     /// <summary>Before two nodes or more.</summary>
-    public Task StartAsync(IReadOnlyList<string> hubs) =>
-        StartAsync(
-            "nginx-cluster.conf",
-            ("10.0.0.11:5080", new Uri(hubs[0]).Authority),
-            (
-                "10.0.0.12:5080",
-                string.Join(" fail_timeout=1s;\n    server ", hubs.Skip(1).Select(static hub => new Uri(hub).Authority))
-            )
+    public Task StartAsync(IReadOnlyList<string> hubs)
+    {
+        const string Site = "nginx-cluster.conf",
+            Second = "10.0.0.12:5080";
+        var lines = Sample(Site).Split('\n').Where(static line => line.Contains(Second, StringComparison.Ordinal));
+        return StartAsync(
+            Site,
+            [("10.0.0.11:5080", new Uri(hubs[0]).Authority), .. lines.Select(line => (line, ForTheOthers(line)))]
         );
+
+        string ForTheOthers(string line) =>
+            string.Join(
+                '\n',
+                hubs.Skip(1)
+                    .Select(
+                        (hub, nth) =>
+                            line.Replace(Second, new Uri(hub).Authority, StringComparison.Ordinal)
+                                .Replace("hub_2", $"hub_{nth + 2}", StringComparison.Ordinal)
+                    )
+            );
+    }
 
     public async ValueTask DisposeAsync()
     {

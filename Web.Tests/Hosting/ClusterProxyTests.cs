@@ -2,6 +2,9 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Live;
 using Web.Tests.Support;
@@ -55,6 +58,28 @@ public sealed class ClusterProxyTests : IAsyncLifetime
 
         Assert.Contains("/api/gatherings", _proxy.Logged, StringComparison.Ordinal);
         Assert.DoesNotContain("/sw.js", _proxy.Logged, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Requests_share_one_connection_to_each_node()
+    {
+        var builder = WebApplication.CreateEmptyBuilder(new());
+        builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0", "http://127.0.0.1:0", "http://127.0.0.1:0");
+        await using var nodes = builder.Build();
+        nodes.Run(static context =>
+            context.Response.WriteAsync($"{context.Connection.LocalPort} {context.Connection.Id}")
+        );
+        await nodes.StartAsync();
+        await _proxy.StartAsync([.. nodes.Urls]);
+
+        var answers = new List<string>();
+        for (var i = 0; i < 30; i++)
+        {
+            answers.Add(await EventuallyAsync(() => _http.GetStringAsync($"{_proxy.Url}/api/me")));
+        }
+
+        var reused = answers.CountBy(static it => it).Where(static it => it.Value > 1);
+        Assert.Equal(3, reused.DistinctBy(static it => it.Key.Split(' ')[0]).Count());
     }
 
     [Theory]
