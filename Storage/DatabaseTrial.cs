@@ -11,9 +11,9 @@ public sealed record TriedConstruct(string Zh, string Construct, string? Fault, 
 
 /// <summary>What a database says about itself.</summary>
 /// <param name="Schema">The last step of the schema that it has taken; 0: it is empty.</param>
-/// <param name="Now">By its own clock.</param>
+/// <param name="Ahead">How far this machine's clock is ahead of the database's.</param>
 /// <param name="LastEntry">When the audit's newest entry was made.</param>
-public sealed record DatabaseFacts(string Version, long Schema, DateTimeOffset Now, DateTimeOffset? LastEntry)
+public sealed record DatabaseFacts(string Version, long Schema, TimeSpan Ahead, DateTimeOffset? LastEntry)
 {
     /// <summary>The last step that this program knows.</summary>
     public static int KnownSchema => Migration.All[^1].Version;
@@ -155,17 +155,17 @@ public static class DatabaseTrial
             schema > 0
                 ? await database.FirstAsync<long?>("select at from audit order by id desc limit 1", null, cancellation)
                 : null;
-        var (version, now) = await database.FirstAsync<(string, long)>(
+        var version = await database.FirstAsync<string>(
             database.Product == "sqlite"
-                ? "select 'SQLite ' || sqlite_version(), unixepoch() * 1000"
-                : "select split_part(version(), ' on ', 1), (extract(epoch from clock_timestamp()) * 1000)::bigint",
+                ? "select 'SQLite ' || sqlite_version()"
+                : "select split_part(version(), ' on ', 1)",
             null,
             cancellation
         );
         return new DatabaseFacts(
-            version,
+            version!,
             schema,
-            DateTimeOffset.FromUnixTimeMilliseconds(now),
+            (await DatabaseClock.CompareAsync(database, TimeProvider.System, cancellation)).Ahead,
             last is null ? null : DateTimeOffset.FromUnixTimeMilliseconds(last.Value)
         );
     }

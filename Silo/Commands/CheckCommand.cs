@@ -21,10 +21,6 @@ internal static class CheckCommand
 {
     private const string English = "en";
 
-    /// <summary>Codes of a second factor last 30 s, and payment providers refuse calls that are 5 min off.</summary>
-    private static readonly TimeSpan ClockOff = TimeSpan.FromSeconds(5),
-        ClockWrong = TimeSpan.FromSeconds(30);
-
     public static Command Create(ServerSettings server)
     {
         var language = Language();
@@ -88,7 +84,6 @@ internal static class CheckCommand
             yield return finding;
         }
 
-        var asked = TimeProvider.System.GetUtcNow();
         var (facts, findings) = await DatabaseCheck.RunAsync(
             DataOptions.Storage(settings.Data, settings.Database),
             cancellation
@@ -104,19 +99,6 @@ internal static class CheckCommand
         }
 
         var providers = new ProviderCheck(services, settings.Server);
-        if (facts is not null && settings.Database is not null)
-        {
-            // It told its time at some moment of the trial.
-            var now = TimeProvider.System.GetUtcNow();
-            providers.Clocks.Add(
-                (
-                    new("数据库", "the database"),
-                    facts.Now < asked ? asked - facts.Now
-                    : facts.Now > now ? now - facts.Now
-                    : TimeSpan.Zero
-                )
-            );
-        }
 
         // The providers' check names a setting that is wrong.
         if (
@@ -138,58 +120,13 @@ internal static class CheckCommand
             yield return finding;
         }
 
-        yield return Clock(clock.GetUtcNow(), facts?.LastEntry, providers.Clocks);
-    }
-
-    internal static Finding Clock(
-        DateTimeOffset now,
-        DateTimeOffset? lastEntry,
-        IReadOnlyList<(Bilingual Other, TimeSpan Ahead)> others
-    )
-    {
-        Bilingual subject = new("时钟", "clock"),
-            advice =
-                new(
-                    "请用 NTP 校准两边的时钟（timedatectl set-ntp true）",
-                    "keep both clocks right with NTP (timedatectl set-ntp true)"
-                );
-        if (lastEntry - now > ClockWrong)
-        {
-            return Finding.Fail(
-                subject,
-                new(
-                    $"本机时间是 {now:u}，但 Hub 已有 {lastEntry:u} 的记录",
-                    $"it says {now:u}, but the hub has been at {lastEntry:u} already"
-                ),
-                new("请用 NTP 校准（timedatectl set-ntp true）", "set it right with NTP (timedatectl set-ntp true)")
-            );
-        }
-
-        if (others.Count == 0)
-        {
-            return Finding.Ok(
-                subject,
-                new(
-                    $"本机时间是 {now:u}；没有其他服务器可供比对",
-                    $"it says {now:u}; there is no other server to compare it with"
-                )
-            );
-        }
-
-        var (other, ahead) = others.MaxBy(static it => it.Ahead.Duration());
-        Bilingual state = new(
-            $"比{other.Zh}的时钟{(ahead > TimeSpan.Zero ? "快" : "慢")} {ahead.Duration().TotalSeconds:F0} 秒",
-            $"it is {ahead.Duration().TotalSeconds:F0} s {(ahead > TimeSpan.Zero ? "ahead of" : "behind")} that of {other.En}"
+        yield return ClockCheck.Run(
+            clock.GetUtcNow(),
+            facts?.LastEntry,
+            settings.Database is null ? null : facts?.Ahead,
+            providers.Clocks,
+            settings.IsInCluster
         );
-        return ahead.Duration() > ClockWrong ? Finding.Fail(subject, state, advice)
-            : ahead.Duration() > ClockOff ? Finding.Warn(subject, state, advice)
-            : Finding.Ok(
-                subject,
-                new(
-                    $"与{string.Join("、", others.Select(static it => it.Other.Zh).Distinct())}的时钟一致",
-                    $"it agrees with that of {string.Join(", ", others.Select(static it => it.Other.En).Distinct())}"
-                )
-            );
     }
 
     // Never by the locale: scripts on Chinese systems read the English form too.

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using System.Net;
+using Grains.Admin;
 using Microsoft.AspNetCore.Connections;
 using Orleans.Configuration;
 using Orleans.Dashboard;
@@ -59,6 +60,11 @@ internal static class OrleansHost
         CancellationToken cancellation
     )
     {
+        if (settings.IsInCluster)
+        {
+            AddClockWatch(builder.Services, $"{Environment.MachineName}:{settings.Port}");
+        }
+
         // By a clock that is not the machine's, a silo can declare itself dead and end the process.
         builder.Services.AddKeyedSingleton(Orleans.Runtime.TimeProviderNames.Membership, TimeProvider.System);
         var cluster = settings.Cluster;
@@ -176,4 +182,12 @@ internal static class OrleansHost
             return default;
         }
     }
+
+    // The machine's own clock, because Orleans stamps its heartbeats with that.
+    private static void AddClockWatch(IServiceCollection services, string node) =>
+        services.AddSingleton<IHostedService>(provider => new ClockTimer(
+            () => provider.GetRequiredService<ClockWatch>().Compare(node, TimeProvider.System, default),
+            TimeProvider.System,
+            provider.GetRequiredService<ILogger<ClockTimer>>()
+        ));
 }

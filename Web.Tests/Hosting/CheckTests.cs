@@ -3,12 +3,14 @@ using System.Net.Sockets;
 using Demo.Simulate;
 using Grains.Core;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Silo.Check;
 using Silo.Commands;
 using Silo.Hosting;
 using Storage;
 using Web.Live;
 using Web.Tests.Support;
+using ClockWatch = Grains.Admin.ClockWatch;
 
 namespace Web.Tests.Hosting;
 
@@ -175,8 +177,56 @@ public sealed class CheckTests : IDisposable
         var now = new FakeClock().GetUtcNow();
         Assert.Equal(
             verdict,
-            $"{CheckCommand.Clock(now, now.AddSeconds(auditAhead), [(new("数据库", "the database"), TimeSpan.FromSeconds(ahead))]).Verdict}"
+            $"{ClockCheck.Run(now, now.AddSeconds(auditAhead), TimeSpan.FromSeconds(ahead), [], false).Verdict}"
         );
+    }
+
+    [Theory]
+    [InlineData(0.9, 3, "Ok")]
+    [InlineData(1.1, 3, "Warn")]
+    [InlineData(-2, 0, "Warn")]
+    [InlineData(2, 31, "Fail")]
+    public void In_a_cluster_the_clock_may_differ_from_the_databases_by_a_second(
+        double database,
+        int provider,
+        string verdict
+    )
+    {
+        var finding = ClockCheck.Run(
+            TestDate.Now,
+            null,
+            TimeSpan.FromSeconds(database),
+            [(new("短信", "Sms"), TimeSpan.FromSeconds(provider))],
+            isInCluster: true
+        );
+
+        Assert.Equal(verdict, $"{finding.Verdict}");
+    }
+
+    [Fact]
+    [Trait("Database", "Both")]
+    public async Task Every_node_knows_of_a_wrong_clock_until_it_is_right_or_its_node_is_gone()
+    {
+        var storage = new StorageOptions { Data = _folder.Path, Postgres = await TestDatabase.CreateAsync() };
+        await using (var database = await HubDatabase.OpenAsync(storage))
+        {
+            ClockWatch own = new(database, NullLogger<ClockWatch>.Instance),
+                other = new(database, NullLogger<ClockWatch>.Instance);
+            var fast = new ShiftedClock(TimeProvider.System.GetUtcNow().AddMinutes(5));
+
+            await own.Compare("web-1", fast, default);
+            await other.Compare("web-2", TimeProvider.System, default);
+            Assert.Matches("web-1 is .* s ahead of", Assert.Single(await other.Troubles(TestDate.Now, default)).En);
+
+            await own.Compare("web-1", TimeProvider.System, default);
+            Assert.Empty(await other.Troubles(TestDate.Now, default));
+
+            await own.Compare("web-1", fast, default);
+            await database.Execute($"update wrong_clock set seen_at = seen_at - 180000");
+            Assert.Empty(await other.Troubles(TestDate.Now, default));
+        }
+
+        await TestDatabase.DropAsync(storage.Postgres);
     }
 
     [Fact]
