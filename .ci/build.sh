@@ -20,7 +20,7 @@ newer() {
 # What a project is built from.
 parts() {
   case $1 in
-    Hub.sln) echo Grains Storage Web Demo Silo Testing Bench Grains.Tests Web.Tests ;;
+    Hub.sln) echo Grains Storage Web Demo Silo Testing Bench samples Grains.Tests Web.Tests ;;
     Bench) echo Grains Storage Web Demo Silo Testing Bench ;;
     *) echo Grains Storage Web Demo "$1" ;;
   esac
