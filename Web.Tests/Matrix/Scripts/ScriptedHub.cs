@@ -8,6 +8,7 @@ using Grains.Study;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Orleans.Core.Internal;
 using Storage;
 using Web.Core;
 using Web.Live;
@@ -81,6 +82,12 @@ internal sealed class ScriptedHub(HubServer hub, Callers callers, Snapshot snaps
     private async Task ResetAsync()
     {
         await snapshot.RestoreAsync();
+        // The counts follow a log that has just been wound back, so they have to start over.
+        await hub
+            .Services.GetRequiredService<IGrainFactory>()
+            .GetGrain<ICountsGrain>(ICountsGrain.Key)
+            .AsReference<IGrainManagementExtension>()
+            .DeactivateOnIdle();
         // However long the run takes, everybody has just signed in.
         var (database, now) = (hub.Services.GetRequiredService<HubDatabase>(), hub.Clock.Now());
         await database.Execute($"update session set opened_at = {now}, seen_at = {now}");
