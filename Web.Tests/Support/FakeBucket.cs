@@ -34,6 +34,9 @@ internal sealed class FakeBucket(string endpoint, string name, string region) : 
     /// <summary>Answers first, or throws; null leaves the request to the bucket.</summary>
     public Func<HttpRequestMessage, CancellationToken, Task<HttpResponseMessage?>>? Before { get; set; }
 
+    /// <summary>The only host that it answers, as OSS does for accounts opened since 20 March 2025.</summary>
+    public string? BoundDomain { get; set; }
+
     public bool IsPublic { get; set; }
 
     public bool KeepsVersions { get; set; }
@@ -77,8 +80,11 @@ internal sealed class FakeBucket(string endpoint, string name, string region) : 
     {
         var signature = Header(request, "Authorization");
         // OSS, "Compatibility with Amazon S3"; COS for buckets since 2024 (farion1231/cc-switch#4883).
-        return request.RequestUri!.Host != $"{name}.{Settings.Endpoint!.Host}"
-                ? Error(HttpStatusCode.Forbidden, "PathStyleDomainForbidden")
+        return request.RequestUri!.Host != (BoundDomain ?? $"{name}.{Settings.Endpoint!.Host}")
+                ? Error(
+                    HttpStatusCode.Forbidden,
+                    BoundDomain is null ? "PathStyleDomainForbidden" : "PublicEndpointForbidden"
+                )
             : signature.Length == 0 ? (IsPublic ? null : Error(HttpStatusCode.Forbidden, "AccessDenied"))
             : !signature.Contains($"/{region}/s3/aws4_request", StringComparison.Ordinal)
                 ? Error(HttpStatusCode.Forbidden, "SignatureDoesNotMatch")

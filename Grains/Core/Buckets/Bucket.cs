@@ -4,6 +4,7 @@ using System.Net;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using Amazon.Runtime;
+using Amazon.Runtime.Endpoints;
 using Amazon.S3;
 using Amazon.S3.Model;
 using Microsoft.Extensions.Options;
@@ -19,6 +20,8 @@ public sealed class Bucket(IOptions<BucketOptions> settings, TimeProvider clock)
     /// <summary>A store that is silent for so long is taken to be away.</summary>
     internal static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
+    private const string PublicEndpointAdvice =
+        ". This account may not use the public address of OSS: set Endpoint to the -internal one, or to a domain bound to the bucket with OwnDomain=true";
     private const int SlowestBytesASecond = 256 * 1024;
     private static readonly TimeSpan FaultShown = TimeSpan.FromMinutes(15);
 
@@ -223,7 +226,8 @@ public sealed class Bucket(IOptions<BucketOptions> settings, TimeProvider clock)
                 {
                     AmazonServiceException { StatusCode: > 0 } it =>
                         $"the bucket refuses: {(int)it.StatusCode} {it.ErrorCode}"
-                            + (string.IsNullOrEmpty(it.RequestId) ? "" : $", request {it.RequestId}"),
+                            + (string.IsNullOrEmpty(it.RequestId) ? "" : $", request {it.RequestId}")
+                            + (it.ErrorCode == "PublicEndpointForbidden" ? PublicEndpointAdvice : ""),
                     _ when silence.IsCancellationRequested => "the bucket does not answer",
                     _ => $"the bucket cannot be reached: {fault.GetBaseException().Message}",
                 },
@@ -258,20 +262,43 @@ public sealed class Bucket(IOptions<BucketOptions> settings, TimeProvider clock)
             };
             return _client ??= new AmazonS3Client(
                 new BasicAWSCredentials(Options.KeyId, Options.Secret),
-                new AmazonS3Config
-                {
-                    ServiceURL = Options.Endpoint!.GetLeftPart(UriPartial.Authority),
-                    AuthenticationRegion = Options.Region,
-                    DefaultConfigurationMode = DefaultConfigurationMode.Standard,
-                    ForcePathStyle = Options.PathStyle,
-                    // Otherwise a CRC follows each body as a trailer, which OSS and COS refuse.
-                    RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
-                    ResponseChecksumValidation = ResponseChecksumValidation.WHEN_REQUIRED,
-                    RetryMode = RequestRetryMode.Standard,
-                    MaxErrorRetry = 1,
-                    HttpClientFactory = new OneClient(_http),
-                }
+                WithOwnDomain(
+                    new AmazonS3Config
+                    {
+                        ServiceURL = Options.Endpoint!.GetLeftPart(UriPartial.Authority),
+                        AuthenticationRegion = Options.Region,
+                        DefaultConfigurationMode = DefaultConfigurationMode.Standard,
+                        ForcePathStyle = Options.PathStyle,
+                        // Otherwise a CRC follows each body as a trailer, which OSS and COS refuse.
+                        RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
+                        ResponseChecksumValidation = ResponseChecksumValidation.WHEN_REQUIRED,
+                        RetryMode = RequestRetryMode.Standard,
+                        MaxErrorRetry = 1,
+                        HttpClientFactory = new OneClient(_http),
+                    }
+                )
             );
+        }
+    }
+
+    private AmazonS3Config WithOwnDomain(AmazonS3Config config)
+    {
+        if (Options.OwnDomain)
+        {
+            config.EndpointProvider = new BoundDomain(config.EndpointProvider, config.ServiceURL);
+        }
+
+        return config;
+    }
+
+    /// <summary>Keeps the SDK's rules for signing, and replaces the address, to which it has added the bucket's name.</summary>
+    private sealed class BoundDomain(IEndpointProvider usual, string address) : IEndpointProvider
+    {
+        public Endpoint ResolveEndpoint(EndpointParameters parameters)
+        {
+            var endpoint = usual.ResolveEndpoint(parameters);
+            endpoint.URL = address;
+            return endpoint;
         }
     }
 

@@ -24,6 +24,9 @@ public sealed partial class BucketOptions : IChannelSettings
     /// <summary>The bucket's name goes into the path instead of the host name. OSS and COS refuse that.</summary>
     public bool PathStyle { get; set; }
 
+    /// <summary><see cref="Endpoint"/> is a domain bound to the bucket, so the bucket's name is not added to it.</summary>
+    public bool OwnDomain { get; set; }
+
     /// <summary>False: new media stay in the hub, and what lies in the bucket is still served.</summary>
     [Applies(Applies.AtOnce)]
     public bool Uploads { get; set; } = true;
@@ -57,6 +60,7 @@ public sealed partial class BucketOptions : IChannelSettings
         }
         else if (
             !PathStyle
+            && !OwnDomain
             && Bucket.Length > 0
             && Endpoint?.Host.StartsWith($"{Bucket}.", StringComparison.Ordinal) == true
         )

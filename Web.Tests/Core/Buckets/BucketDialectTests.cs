@@ -62,6 +62,23 @@ public sealed class BucketDialectTests
     }
 
     [Fact]
+    public async Task A_forbidden_public_address_is_explained_and_a_bound_domain_gets_no_bucket_name()
+    {
+        using var store = FakeBucket.Oss();
+        store.BoundDomain = "files.company.example";
+        using var usual = store.Open(TimeProvider.System);
+        Assert.Matches("PublicEndpointForbidden.*-internal.*OwnDomain", (await new S3Trial(usual).Try()).Fault!.En);
+
+        (store.Settings.Endpoint, store.Settings.OwnDomain) = (new Uri("https://files.company.example"), true);
+        using var bound = store.Open(TimeProvider.System);
+        Assert.Null((await new S3Trial(bound).Try()).Fault);
+        await bound.PutAsync("a", new MemoryStream([1]), default);
+        Assert.Equal(["media/a"], store.Objects.Keys);
+        store.IsPublic = true;
+        Assert.True(await bound.IsPublicAsync("a", default));
+    }
+
+    [Fact]
     public async Task A_silent_store_is_given_up()
     {
         var (clock, asked) = (new FakeClock(), new TaskCompletionSource());
