@@ -32,6 +32,34 @@ public static class PrivateFiles
             ? Directory.CreateDirectory(folder).FullName
             : Directory.CreateDirectory(folder, Folder).FullName;
 
+    /// <summary>Whether a path is the folder or lies below it, by their names alone.</summary>
+    public static bool IsWithin(string path, string folder)
+    {
+        var relative = Path.GetRelativePath(folder, path);
+        return !Path.IsPathRooted(relative) && relative.Split(Path.DirectorySeparatorChar)[0] != "..";
+    }
+
+    /// <summary>Writes beside the path, flushes and renames, so a crash leaves the old file or the whole new one.</summary>
+    public static async Task ReplaceAsync(string path, Stream content, CancellationToken cancellation)
+    {
+        var temporary = $"{path}.{Guid.NewGuid():N}.tmp";
+        try
+        {
+            await using (var file = new FileStream(temporary, New(FileOptions.Asynchronous)))
+            {
+                await content.CopyToAsync(file, cancellation);
+                file.Flush(flushToDisk: true);
+            }
+
+            System.IO.File.Move(temporary, path, overwrite: true);
+        }
+        catch
+        {
+            System.IO.File.Delete(temporary);
+            throw;
+        }
+    }
+
     /// <summary>How a new file is opened.</summary>
     public static FileStreamOptions New(FileOptions options = FileOptions.None)
     {

@@ -24,6 +24,23 @@ public sealed class Spool(string data)
         return file;
     }
 
+    /// <summary>A file with what <paramref name="write"/> puts into it, ready to be read from its start.</summary>
+    public async Task<FileStream> FillAsync(Func<FileStream, Task> write)
+    {
+        var file = Create();
+        try
+        {
+            await write(file);
+            file.Position = 0;
+            return file;
+        }
+        catch
+        {
+            await file.DisposeAsync();
+            throw;
+        }
+    }
+
     /// <summary>
     /// For another program, which needs files with names. The caller deletes it; one that a crash left behind goes with
     /// the first call a day later.

@@ -77,7 +77,7 @@ internal static class BackedUp
         );
 
         await using var copy = await HubDatabase.OpenAsync(target, cancellation);
-        BackupFile.Open(file, out var manifest).Dispose();
+        BackupFile.Peek(file, out var manifest).Dispose();
         var unequal = await copy.WriteAsync(
             async (_, transaction) =>
                 await manifest

@@ -17,6 +17,7 @@ internal static class BackupCheck
     public static async Task<Finding?> RunAsync(
         RunSettings settings,
         BackupOptions options,
+        bool hasOffsite,
         CancellationToken cancellation
     )
     {
@@ -24,7 +25,7 @@ internal static class BackupCheck
         try
         {
             await using var database = HubDatabase.MayExist(storage) ? HubDatabase.Connect(storage) : null;
-            var plan = await BackupPlan.MakeAsync(options, database, storage, settings.Demo, cancellation);
+            var plan = await BackupPlan.MakeAsync(options, database, storage, settings.Demo, hasOffsite, cancellation);
             return plan.State switch
             {
                 DailyState.Off when options.Daily is false || settings.Demo => Finding.Ok(
@@ -93,9 +94,33 @@ internal static class BackupCheck
             $"每天 {options.At:HH:mm} 备份到 {plan.Folder}，保留 {options.Keep} 份",
             $"daily at {options.At:HH:mm} into {plan.Folder}, keeping {options.Keep}"
         );
+        if (
+            options.Folder.Length > 0
+            && !Directory.Exists(plan.Folder)
+            && !await BackupPlan.WasUsedAsync(database, plan.Folder, cancellation)
+        )
+        {
+            return Finding.Warn(
+                Subject,
+                state,
+                new(
+                    "这个目录还不存在，第一次备份时会创建。如果它应在另一块磁盘上，请检查磁盘是否已挂载",
+                    "the folder does not exist, and the first backup will create it. If it belongs on another disk, check that the disk is mounted"
+                )
+            );
+        }
+
         if (database is null || !await database.HasTableAsync("daily_backup", cancellation))
         {
             return Finding.Ok(Subject, state);
+        }
+
+        if (
+            !await database.IsBehindAsync(cancellation)
+            && await BackupPlan.UnmountedAsync(database, plan.Folder, cancellation) is { } unmounted
+        )
+        {
+            return Finding.Fail(Subject, state, new(unmounted.Zh, unmounted.En));
         }
 
         return await plan.RoomAsync(options, database, there, cancellation) is { } noRoom

@@ -22,7 +22,7 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         {
             await foreach (var finding in AskAsync(section))
             {
-                any |= section.Name != "S3";
+                any |= section.Name is not ("S3" or "Offsite");
                 yield return finding;
             }
         }
@@ -125,6 +125,7 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
             "Backups" => "备份",
             "Audit" => "审计外送",
             "Platforms" => "其他平台",
+            "Offsite" => "异地备份",
             _ => section,
         };
 

@@ -89,24 +89,29 @@ internal static class BackupCommand
                     cancellation
                 )
         );
+        var fromOffsite = new Option<bool>("--from-offsite")
+        {
+            Description = "take the newest off-site backup, or the one that FILE names",
+        };
         var command = new Command("restore", "fill an empty folder or database from a backup")
         {
             file,
             data,
             database,
             key,
+            fromOffsite,
             confirm,
         };
         command.SetAction(
             (parsed, cancellation) =>
                 RestoreAsync(
-                    parsed.GetValue(file)
-                        ?? throw new CommandException(ExitCode.BadOption, "name the backup: hub restore FILE"),
+                    parsed.GetValue(file),
                     DataOptions.Storage(parsed.GetValue(data)!, parsed.GetValue(database)),
                     parsed.GetValue(key),
                     Console.Out,
                     cancellation,
-                    server
+                    server,
+                    parsed.GetValue(fromOffsite)
                 )
         );
         return command;
@@ -131,9 +136,9 @@ internal static class BackupCommand
             );
         }
 
-        var key = keyFile is not null
-            ? BackupKey.Read(keyFile)
-            : SettingLayers.Of<BackupOptions>(server).Key() ?? await OwnKeyAsync(options, output);
+        using var places = new BackupPlaces(server, options.Data, keyFile);
+        using var earlier = new BackupFolder(places.Folder, places.Spool);
+        var key = places.Key() ?? await OwnKeyAsync(options, output);
         using var bucket = new OpenBucket(database, SettingLayers.Of<BucketOptions>(server));
         var manifest = await Grains.Admin.Backup.WriteAsync(
             database,
@@ -141,6 +146,7 @@ internal static class BackupCommand
             {
                 WithBucket = withBucket ? bucket.Objects : null,
                 BucketDays = bucket.Bucket.Options.BackupDays,
+                Earlier = earlier.Sources(),
             },
             ProcessClock.Current,
             cancellation
@@ -154,29 +160,46 @@ internal static class BackupCommand
             );
         }
 
-        return ExitCode.Done;
+        var damaged = await new MediaDamage(database).Uploads(manifest.DamagedMedia, cancellation);
+        var isWhole = manifest.MediaMissing == 0;
+        var outcome = isWhole
+            ? "This backup is whole, because a daily backup still had them"
+            : "This backup is NOT whole";
+        var code = await MediaRepair.ReportAsync(damaged, $"{outcome}. {MediaRepair.Advice}", output);
+        return isWhole ? ExitCode.Done : code;
     }
 
     internal static async Task<int> RestoreAsync(
-        string file,
+        string? file,
         StorageOptions options,
         string? keyFile,
         TextWriter output,
         CancellationToken cancellation,
-        ServerSettings? server = null
+        ServerSettings? server = null,
+        bool fromOffsite = false
     )
     {
+        if (file is null && !fromOffsite)
+        {
+            throw new CommandException(
+                ExitCode.BadOption,
+                "name the backup: hub restore FILE, or hub restore --from-offsite"
+            );
+        }
+
         var own = Path.Combine(DataOptions.Writable(options.Data), BackupKey.FileName);
         var set = SettingLayers.Of<BackupOptions>(server).Key();
-        var key = keyFile is not null
-            ? BackupKey.Read(keyFile)
-            : set ?? (File.Exists(own) ? BackupKey.Read(own) : null);
+        using var places = new BackupPlaces(server, options.Data, keyFile);
+        var key = places.Key();
         var bucket = SettingLayers.Of<BucketOptions>(server);
         RestoreReport report;
         using (options.Postgres is null ? DataOptions.Hold(options.Data) : null)
         {
+            using var backup = fromOffsite
+                ? await places.OpenOffsite().OpenAsync(file, cancellation)
+                : OpenBackup.At(file!, places.Spool);
             report = await Grains.Admin.Restore.RunAsync(
-                file,
+                backup,
                 options,
                 key,
                 bucket.BackupDays,
@@ -201,6 +224,13 @@ internal static class BackupCommand
         {
             await output.WriteLineAsync(
                 $"not part of the hub's schema, and not restored: {string.Join(", ", report.Foreign)}"
+            );
+        }
+
+        if (report.Unwritten.Count > 0)
+        {
+            await output.WriteLineAsync(
+                $"could not be written into the data folder: {string.Join(", ", report.Unwritten)}"
             );
         }
 
@@ -229,6 +259,15 @@ internal static class BackupCommand
                 ? "the audit verifies"
                 : $"the audit was BROKEN at the source, at position {broken.Position} ({broken.Kind})"
         );
+        var where =
+            report.Manifest.SharedMedia.Count > 0 && !fromOffsite
+                ? $"This daily backup takes its media from the folder media-{report.Manifest.Hub} beside it. "
+                : "";
+        var lacking = await MediaRepair.ReportAsync(
+            await new MediaDamage(database).Uploads(cancellation),
+            $"{where}The rest is restored. To add these from a backup that has them: hub media repair FILE",
+            output
+        );
         var media =
             report.Manifest.MediaInBucket > 0
                 ? await CheckBucketAsync(database, bucket, report.Manifest, output, cancellation)
@@ -236,7 +275,7 @@ internal static class BackupCommand
         await output.WriteLineAsync(
             "Everybody has to sign in again. Nothing leaves this hub until you confirm 「这是正式系统」 in /admin or with: hub restore confirm"
         );
-        return broken is null ? media : ExitCode.AuditBroken;
+        return broken is null ? Math.Max(media, lacking) : ExitCode.AuditBroken;
     }
 
     internal static async Task<int> ConfirmAsync(
@@ -253,6 +292,9 @@ internal static class BackupCommand
         );
         return ExitCode.Done;
     }
+
+    internal static long MediaFiles(BackupManifest it) =>
+        it.SharedMedia.Count > 0 ? it.SharedMedia.Count - it.MediaMissing : it.Media.Rows;
 
     internal static string Megabytes(long bytes) => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1e6:N1} MB");
 
@@ -298,7 +340,7 @@ internal static class BackupCommand
         return BackupKey.Read(place);
     }
 
-    private static Option<string?> KeyFile() =>
+    internal static Option<string?> KeyFile() =>
         new("--key-file")
         {
             Description = "the key of the backup's secrets; default: Backups:Secret, or else hub.key in --data",
@@ -308,7 +350,7 @@ internal static class BackupCommand
     private static string Contents(BackupManifest it) =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"the state of {it.At:u}, {it.Tables.Single(static table => table.Name == "member").Rows:N0} members, {it.Tables.Sum(static table => table.Rows):N0} rows in {it.Tables.Length} tables, {it.Media.Rows:N0} media files, audit head {it.AuditHead}"
+            $"the state of {it.At:u}, {it.Tables.Single(static table => table.Name == "member").Rows:N0} members, {it.Tables.Sum(static table => table.Rows):N0} rows in {it.Tables.Length} tables, {MediaFiles(it):N0} media files, audit head {it.AuditHead}"
         );
 
     private static Task MissingAsync(BackupManifest manifest, TextWriter output) =>

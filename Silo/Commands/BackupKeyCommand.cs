@@ -1,4 +1,8 @@
 using System.CommandLine;
+using Grains.Admin;
+using Grains.Core;
+using Microsoft.Extensions.DependencyInjection;
+using Storage;
 using Storage.Backups;
 
 namespace Silo.Commands;
@@ -33,5 +37,55 @@ internal static class BackupKeyCommand
             );
         });
         return command;
+    }
+
+    /// <summary><c>backup-key-saved COPY</c> does what the console's 核对密钥 does.</summary>
+    public static Command Saved(ServerSettings server)
+    {
+        var copy = new Argument<string>("COPY") { Description = "your saved copy of the key" };
+        var command = CommandServices.Create(
+            "backup-key-saved",
+            "compare a saved copy with the hub's backup key, so that the hub stops asking for one",
+            server,
+            (parsed, services, cancellation) => SavedAsync(parsed.GetValue(copy)!, services, Console.Out, cancellation)
+        );
+        command.Add(copy);
+        return command;
+    }
+
+    internal static async Task<int> SavedAsync(
+        string copy,
+        IServiceProvider services,
+        TextWriter output,
+        CancellationToken cancellation
+    )
+    {
+        string[] folders =
+        [
+            services.GetRequiredService<HubDatabase>().Folder,
+            services.Settings<BackupOptions>().Folder,
+            services.Settings<OffsiteOptions>().Folder,
+        ];
+        if (Array.Find(folders, folder => folder.Length > 0 && PrivateFiles.IsWithin(copy, folder)) is { } beside)
+        {
+            throw new CommandException(
+                ExitCode.CheckFailed,
+                $"{copy} lies in {beside}. Keep the copy apart from the data and the backups"
+            );
+        }
+
+        var now = services.GetRequiredService<TimeProvider>().Now();
+        if (
+            await services.GetRequiredService<BackupKeys>().ConfirmSaved(BackupKey.Read(copy), "hub", now, cancellation)
+            is not null
+        )
+        {
+            throw new CommandException(ExitCode.CheckFailed, $"{copy} is not the backup key that this hub uses");
+        }
+
+        await output.WriteLineAsync(
+            "the copy matches. Keep it off this server: off-site backups cannot be opened without it"
+        );
+        return ExitCode.Done;
     }
 }

@@ -104,10 +104,15 @@ internal static class CheckCommand
         if (
             facts is not null
             && Valid<BackupOptions>(services) is { } options
-            && await BackupCheck.RunAsync(settings, options, cancellation) is { } backups
+            && Valid<OffsiteOptions>(services) is { } offsite
+            && await BackupCheck.RunAsync(settings, options, offsite.IsOn, cancellation) is { } backups
         )
         {
             yield return backups;
+            foreach (var finding in await RecoveryCheck.RunAsync(settings, options, offsite, clock, cancellation))
+            {
+                yield return finding;
+            }
         }
 
         await foreach (var finding in providers.RunAsync())

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Data.Common;
+using Grains.Admin;
 using Grains.Core;
 using Grains.Organisation;
 using Microsoft.Extensions.Options;
@@ -48,6 +49,7 @@ internal static class CommandLine
                 fault
                     is CommandException
                         or BackupException
+                        or BackupRefusedException
                         or BucketException
                         or DatabaseUnavailableException
                         or NewerSchemaException
@@ -78,6 +80,8 @@ internal static class CommandLine
             SimulateCommand.Create(),
             BackupCommand.Backup(settings),
             BackupKeyCommand.Create(),
+            BackupKeyCommand.Saved(settings),
+            DailyBackupCommand.Create(settings),
             BackupCommand.Restore(settings),
             MediaCommand.Create(settings),
             UpgradeCommand.Create(),
@@ -89,6 +93,7 @@ internal static class CommandLine
         {
             CommandException known => known.ExitCode,
             BackupException backup => backup.Fault == BackupFault.NotEmpty ? ExitCode.NotEmpty : ExitCode.FileFault,
+            BackupRefusedException => ExitCode.FileFault,
             BucketException => ExitCode.BucketAway,
             OptionsValidationException => ExitCode.BadOption,
             UpgradeBlockedException => ExitCode.UpgradeBlocked,

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Grains.Core;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Silo.Settings;
 using Storage;
 
 namespace Silo.Commands;
@@ -17,28 +17,34 @@ internal static class MediaCommand
         {
             Description = "delete the objects that this hub does not know; only if no other hub uses the same prefix",
         };
-        var check = Subcommand(
-            "check",
-            "name the media that are missing from the bucket",
-            server,
-            (parsed, open, cancellation) => CheckAsync(open, parsed.GetValue(prune), Console.Out, cancellation)
-        );
-        check.Options.Add(prune);
-        return new Command("media", "move media to or from the S3 bucket, or check it")
+        var download = new Option<bool>("--download")
         {
-            Subcommand(
-                "to-bucket",
-                "move the hub's media into the bucket; run it again to go on",
-                server,
-                static (_, open, cancellation) => MoveAsync(open, back: false, Console.Out, cancellation)
-            ),
-            Subcommand(
-                "from-bucket",
-                "move them back into the hub; run it again to go on",
-                server,
-                static (_, open, cancellation) => MoveAsync(open, back: true, Console.Out, cancellation)
-            ),
+            Description = "read every object in the bucket, not only today's share",
+        };
+        var check = CommandServices.Create(
+            "check",
+            "name the uploads that are missing or damaged",
+            server,
+            async (parsed, services, cancellation) =>
+            {
+                var hasBucket = services.Settings<BucketOptions>().IsOn || parsed.GetValue(prune);
+                using var open = hasBucket ? Open(services) : null;
+                if (open is not null)
+                {
+                    await CheckAsync(open, parsed.GetValue(prune), Console.Out, cancellation);
+                }
+
+                return await new MediaRepair(services, Console.Out).CheckAsync(parsed.GetValue(download), cancellation);
+            }
+        );
+        check.Options.Add(download);
+        check.Options.Add(prune);
+        return new Command("media", "check or repair media, or move them to or from the S3 bucket")
+        {
+            Move("to-bucket", "move the hub's media into the bucket; run it again to go on", server, back: false),
+            Move("from-bucket", "move them back into the hub; run it again to go on", server, back: true),
             check,
+            MediaRepair.Create(server),
         };
     }
 
@@ -142,45 +148,20 @@ internal static class MediaCommand
         return survey.Missing.Count > 0 ? ExitCode.CheckFailed : ExitCode.Done;
     }
 
-    private static Command Subcommand(
-        string name,
-        string description,
-        ServerSettings server,
-        Func<ParseResult, OpenBucket, CancellationToken, Task<int>> action
-    )
-    {
-        var (data, database) = (DataOptions.Data(), DataOptions.Database());
-        var command = new Command(name, description) { data, database };
-        command.SetAction(
-            async (parsed, cancellation) =>
-            {
-                var options = SettingLayers.Of<BucketOptions>(server);
-                if (!options.IsOn)
-                {
-                    throw new CommandException(
-                        ExitCode.BadOption,
-                        "no bucket is set: give this command the hub's S3:Endpoint, S3:Bucket, S3:KeyId and S3:Secret"
-                    );
-                }
+    private static Command Move(string name, string description, ServerSettings server, bool back) =>
+        CommandServices.Create(name, description, server, async (_, services, cancellation) =>
+        {
+            using var open = Open(services);
+            return await MoveAsync(open, back, Console.Out, cancellation);
+        });
 
-                await using var opened = await HubDatabase.OpenToReadAsync(
-                    DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
-                    cancellation
-                );
-                if (await opened.IsBehindAsync(cancellation))
-                {
-                    throw new CommandException(
-                        ExitCode.BadOption,
-                        "the database is not upgraded yet; first upgrade every hub that uses it"
-                    );
-                }
-
-                using var open = new OpenBucket(opened, options);
-                return await action(parsed, open, cancellation);
-            }
-        );
-        return command;
-    }
+    private static OpenBucket Open(IServiceProvider services) =>
+        services.Settings<BucketOptions>() is { IsOn: true } options
+            ? new OpenBucket(services.GetRequiredService<HubDatabase>(), options)
+            : throw new CommandException(
+                ExitCode.BadOption,
+                "no bucket is set: give this command the hub's S3:Endpoint, S3:Bucket, S3:KeyId and S3:Secret"
+            );
 }
 
 /// <summary>The bucket of a database, for a command that runs no hub.</summary>

@@ -82,6 +82,12 @@ internal static class HubHost
         var address = AddressOf(app, settings);
         app.Services.GetRequiredService<FactorDuty>().IsOff = signIns.Count > 0;
         app.Services.GetRequiredService<DailyBackups>().IsDemo = signIns.Count > 0;
+        app.Services.GetRequiredService<DisasterRecovery>().IsDemo = signIns.Count > 0;
+        if (signIns.Count == 0)
+        {
+            await app.Services.GetRequiredService<BackupKeys>().MakeFirst(cancellation);
+        }
+
         await PasskeyWarning.CheckAsync(app.Services, settings.Url);
         if (settings.Url is null)
         {

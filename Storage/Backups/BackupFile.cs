@@ -13,7 +13,7 @@ public sealed record BackupPart(string Name, string[] Columns, long Rows, string
 /// <param name="At">The moment whose state it is.</param>
 /// <param name="Schema">The name of the last step of the schema.</param>
 /// <param name="Key">Names the key of its secrets, and tells nothing about it.</param>
-/// <param name="MediaMissing">Uploads whose bytes were already gone at the source.</param>
+/// <param name="MediaMissing">Media of which no whole copy was found when it was made.</param>
 public sealed record BackupManifest(
     int Format,
     DateTimeOffset At,
@@ -27,10 +27,25 @@ public sealed record BackupManifest(
     long MediaMissing
 )
 {
-    public const int CurrentFormat = 1;
+    public const int SelfContainedFormat = 1;
+
+    /// <summary>It has <see cref="SharedMedia"/>, which a reader of format 1 would overlook.</summary>
+    public const int CurrentFormat = 2;
 
     /// <summary>Media files that it does not hold, because they lie in the S3 bucket.</summary>
     public long MediaInBucket { get; init; }
+
+    /// <summary>Of a daily backup: the hub that made it, whose pool of media lies beside the file.</summary>
+    public string? Hub { get; init; }
+
+    /// <summary>The media that it needs from that pool: their sizes by their hashes.</summary>
+    public IReadOnlyDictionary<string, long> SharedMedia { get; init; } = new Dictionary<string, long>();
+
+    /// <summary>Hashes of the media that were gone or damaged in the hub, even if an earlier backup supplied them.</summary>
+    public IReadOnlyList<string> DamagedMedia { get; init; } = [];
+
+    /// <summary>The files of the folder <c>verification</c>.</summary>
+    public IReadOnlyDictionary<string, byte[]> Verification { get; init; } = new Dictionary<string, byte[]>();
 }
 
 /// <summary>A backup or restore cannot be done. The message is one plain line that says what to do.</summary>
@@ -53,12 +68,17 @@ public enum BackupFault
 /// A ZIP file with one entry for each table, one for all media, and a manifest with their counts and hashes. Values carry
 /// their type, so either product can read them. Everything is streamed.
 /// </summary>
-internal sealed class BackupFile(ZipArchive zip) : IDisposable
+internal sealed class BackupFile(ZipArchive? zip) : IDisposable
 {
-    private const string Manifest = "manifest.json",
+    /// <summary>Ends the name of an off-site backup.</summary>
+    public const string Encrypted = ".enc";
+
+    private const string Manifest = BackupEntries.Manifest,
         ManifestHash = "manifest.sha256";
     private const int Buffer = 64 * 1024;
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web) { WriteIndented = true };
+
+    private Func<string, Stream> _entries = static name => throw new InvalidDataException(name);
 
     private enum Tag : byte
     {
@@ -69,14 +89,27 @@ internal sealed class BackupFile(ZipArchive zip) : IDisposable
         Real,
     }
 
-    /// <summary>Opens a backup, and hashes all of it before anything relies on it.</summary>
+    /// <summary>The path or name under which it was opened.</summary>
+    public string Name { get; private init; } = "";
+
+    /// <summary>0 where it has been unpacked.</summary>
+    public long Bytes { get; private init; }
+
+    /// <summary>Opens a backup and reads its manifest. Nothing else can be relied on before <see cref="Verify"/>.</summary>
+    /// <param name="content">In place of the file at the path. It is closed with the backup.</param>
     /// <exception cref="BackupException">It is missing, cut short or changed.</exception>
-    public static BackupFile Open(string path, out BackupManifest manifest)
+    public static BackupFile Peek(string path, out BackupManifest manifest, Stream? content = null)
     {
-        BackupFile? file = null;
         try
         {
-            file = new BackupFile(ZipFile.OpenRead(path));
+            content ??= Directory.Exists(path) ? null : File.OpenRead(path);
+            var zip = content is null ? null : new ZipArchive(content);
+            var file = new BackupFile(zip)
+            {
+                Name = path,
+                Bytes = content?.Length ?? 0,
+                _entries = zip is null ? BackupEntries.In(path) : BackupEntries.In(zip, path),
+            };
             using (var expected = new StreamReader(file.Entry(ManifestHash)))
             {
                 file.Check(Manifest, expected.ReadToEnd());
@@ -89,37 +122,35 @@ internal sealed class BackupFile(ZipArchive zip) : IDisposable
                 throw new NewerSchemaException("A newer hub made this backup. Restore it with that version.");
             }
 
-            foreach (var part in manifest.Tables)
-            {
-                file.Check(TableEntry(part.Name), part.Sha256);
-            }
-
-            file.Check(manifest.Media.Name, manifest.Media.Sha256);
+            content = null;
             return file;
         }
-        catch (Exception fault)
+        catch (Exception fault) when (Explain(path, fault) is { } line)
         {
-            file?.Dispose();
-            if (
-                fault
-                is InvalidDataException
-                    or JsonException
-                    or IOException
-                    or UnauthorizedAccessException
-                    or NotSupportedException
-                    or ArgumentException
-            )
+            throw new BackupException(BackupFault.File, line, fault);
+        }
+        finally
+        {
+            content?.Dispose();
+        }
+    }
+
+    /// <summary>Hashes every entry.</summary>
+    /// <exception cref="BackupException">One has been changed.</exception>
+    public void Verify(BackupManifest manifest)
+    {
+        try
+        {
+            foreach (var part in manifest.Tables)
             {
-                throw new BackupException(
-                    BackupFault.File,
-                    fault is FileNotFoundException or DirectoryNotFoundException or UnauthorizedAccessException
-                        ? $"the file {path} cannot be read"
-                        : $"the file {path} is damaged, cut short or not a backup; nothing was restored",
-                    fault
-                );
+                Check(TableEntry(part.Name), part.Sha256);
             }
 
-            throw;
+            Check(manifest.Media.Name, manifest.Media.Sha256);
+        }
+        catch (Exception fault) when (Explain(Name, fault) is { } line)
+        {
+            throw new BackupException(BackupFault.File, line, fault);
         }
     }
 
@@ -174,7 +205,7 @@ internal sealed class BackupFile(ZipArchive zip) : IDisposable
         await using (
             var writer = new BinaryWriter(
                 new BufferedStream(
-                    new CryptoStream(zip.CreateEntry(name, level).Open(), hash, CryptoStreamMode.Write),
+                    new CryptoStream(zip!.CreateEntry(name, level).Open(), hash, CryptoStreamMode.Write),
                     Buffer
                 )
             )
@@ -197,16 +228,28 @@ internal sealed class BackupFile(ZipArchive zip) : IDisposable
             }
         )
         {
-            using var entry = zip.CreateEntry(name).Open();
+            using var entry = zip!.CreateEntry(name).Open();
             entry.Write(bytes);
         }
     }
 
     public BinaryReader Read(string name) => new(new BufferedStream(Entry(name), Buffer));
 
-    public void Dispose() => zip.Dispose();
+    public void Dispose() => zip?.Dispose();
 
-    private Stream Entry(string name) => (zip.GetEntry(name) ?? throw new InvalidDataException(name)).Open();
+    private static string? Explain(string path, Exception fault) =>
+        fault switch
+        {
+            FileNotFoundException or DirectoryNotFoundException or UnauthorizedAccessException =>
+                $"the file {path} cannot be read",
+            InvalidDataException when path.EndsWith(Encrypted, StringComparison.Ordinal) =>
+                $"the file {path} is an encrypted backup. Set Offsite:Folder to the folder that holds key-…, and use --from-offsite",
+            InvalidDataException or JsonException or IOException or NotSupportedException or ArgumentException =>
+                $"the file {path} is damaged, cut short or not a backup; nothing was restored",
+            _ => null,
+        };
+
+    private Stream Entry(string name) => _entries(name);
 
     private void Check(string name, string sha256)
     {

@@ -4,7 +4,8 @@ using System.Text;
 namespace Storage.Backups;
 
 /// <summary>
-/// The key in <c>hub.key</c>. It seals the secrets in a backup (AES-256-GCM), each bound to its column.
+/// The key in <c>hub.key</c>. It seals the secrets in a backup (AES-256-GCM), each bound to its column, and
+/// encrypts off-site backups as a whole.
 /// </summary>
 public sealed class BackupKey
 {
@@ -18,6 +19,8 @@ public sealed class BackupKey
     private BackupKey(byte[] key) => _key = key;
 
     internal string Id => Convert.ToHexStringLower(HMACSHA256.HashData(_key, "hub backup key"u8), 0, 8);
+
+    internal StreamCipher Cipher => new(_key);
 
     public static BackupKey New() => new(RandomNumberGenerator.GetBytes(KeyBytes));
 
@@ -54,6 +57,10 @@ public sealed class BackupKey
 
     /// <summary>Whether a sealed value was text; that much is readable without the key.</summary>
     internal static bool IsText(byte[] seal) => seal[0] == 1;
+
+    /// <summary>A name for a medium that tells nothing about it without the key.</summary>
+    internal string Disguise(string sha256) =>
+        Convert.ToHexStringLower(HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes($"hub backup medium {sha256}")));
 
     internal byte[] Seal(string column, object value)
     {

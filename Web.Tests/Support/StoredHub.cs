@@ -21,6 +21,8 @@ internal sealed class StoredHub : IAsyncDisposable
 
     public BackupOptions Backups { get; } = new() { FreeMegabytes = 0 };
 
+    public OffsiteOptions Offsite { get; } = new();
+
     public BucketOptions Bucket { get; private init; } = new();
 
     public StorageOptions Storage { get; private set; } = null!;
@@ -103,6 +105,7 @@ internal sealed class StoredHub : IAsyncDisposable
                 services
                     .AddSingleton(Options.Create(Backups))
                     .AddSingleton(Options.Create(Bucket))
+                    .AddSingleton(Options.Create(Offsite))
                     .AddSingleton<IPeakLoad>(new Peak(this))
                     .AddLogging(logging => logging.AddProvider(Logs))
             )
@@ -134,6 +137,17 @@ internal sealed class StoredHub : IAsyncDisposable
             Assert.Equal(row.Sha256, Convert.ToHexStringLower(await SHA256.HashDataAsync(bytes)));
         }
     }
+
+    /// <summary>Overwrites the hub's copy with zeros.</summary>
+    public Task ZeroAsync(MediaRow row) =>
+        Database.Product == "sqlite"
+            ? File.WriteAllBytesAsync(
+                Path.Combine(Storage.Data, "media", row.Sha256[..2], row.Sha256),
+                new byte[row.Bytes]
+            )
+            : Database.Execute($"update media_blob set bytes = {new byte[row.Bytes]} where sha256 = {row.Sha256}");
+
+    public Task LoseAsync(MediaRow row) => IMediaBlobs.Of(Database).RemoveAsync(row.Sha256, default);
 
     /// <summary>What lies in its folder of the bucket.</summary>
     public async Task<List<string>> ObjectsAsync() =>

@@ -3,7 +3,6 @@ using System.Data.Common;
 using System.IO.Compression;
 using Dapper;
 using Storage;
-using Storage.Audit;
 using Storage.Backups;
 using Storage.Journal;
 
@@ -20,6 +19,15 @@ public sealed record BackupOrder(string Path, BackupKey Key)
 
     /// <summary>For so many days the bucket keeps what it refers to.</summary>
     public int BucketDays { get; init; }
+
+    /// <summary>Earlier backups, which may still have a medium that is damaged in the hub.</summary>
+    public IEnumerable<MediaSource> Earlier { get; init; } = [];
+
+    /// <summary>As <see cref="BackupManifest.Hub"/>.</summary>
+    internal string? Hub { get; init; }
+
+    /// <summary>Where the media go. Null: into the file.</summary>
+    internal MediaPool? Pool { get; init; }
 }
 
 /// <summary>
@@ -54,11 +62,12 @@ public static class Backup
             }
 
             BackupManifest manifest;
+            Dictionary<string, bool> found;
             await using (var stream = new FileStream(partial, PrivateFiles.New()))
             {
                 using (var file = new BackupFile(new ZipArchive(stream, ZipArchiveMode.Create, leaveOpen: true)))
                 {
-                    manifest = await WriteAsync(database, file, order, clock, cancellation);
+                    (manifest, found) = await WriteAsync(database, file, order, clock, cancellation);
                 }
 
                 stream.Flush(flushToDisk: true);
@@ -71,8 +80,20 @@ public static class Backup
 
             File.Move(partial, path);
             isReferred = manifest.MediaInBucket > 0;
-            await RecordAsync(database, manifest, path, clock.GetElapsedTime(started), cancellation);
+            // An older schema may have neither table.
+            await database.WriteAudited(
+                new AuditFact(manifest.At, "hub", BackupActions.Write, "backup", manifest.AuditHead),
+                Has("backup") ? [Record(manifest, path, new FileInfo(path).Length, clock.GetElapsedTime(started))] : [],
+                cancellation
+            );
+            if (Has("media_damage"))
+            {
+                await new MediaDamage(database).Record(found, manifest.At, cancellation);
+            }
+
             return manifest;
+
+            bool Has(string table) => Array.Exists(manifest.Tables, it => it.Name == table);
         }
         catch (Exception fault) when (fault is (IOException and not BucketException) or UnauthorizedAccessException)
         {
@@ -106,7 +127,8 @@ public static class Backup
 
         BackupManifest Read()
         {
-            using var file = BackupFile.Open(path, out var manifest);
+            using var file = BackupFile.Peek(path, out var manifest);
+            file.Verify(manifest);
             return manifest;
         }
     }
@@ -132,14 +154,14 @@ public static class Backup
         return await database.First<long>(database.Product == "sqlite" ? sqlite : postgres, cancellation);
     }
 
-    internal static Sql Record(BackupManifest manifest, string path, TimeSpan took) =>
+    internal static Sql Record(BackupManifest manifest, string path, long bytes, TimeSpan took) =>
         $"""
             insert into backup (at, file, bytes, seconds, audit_head)
-            values ({manifest.At}, {Path.GetFileName(path)}, {new FileInfo(path).Length},
+            values ({manifest.At}, {Path.GetFileName(path)}, {bytes},
                 {(long)took.TotalSeconds}, {manifest.AuditHead}) on conflict do nothing
             """;
 
-    private static async Task<BackupManifest> WriteAsync(
+    private static async Task<(BackupManifest Manifest, Dictionary<string, bool> Media)> WriteAsync(
         HubDatabase database,
         BackupFile file,
         BackupOrder order,
@@ -166,17 +188,15 @@ public static class Backup
             tables.Add(new BackupPart(table.Key, [.. table.Select(static column => column.Name)], rows, sha256));
         }
 
-        Sql objects = $"select sha256 from media_object o where {BucketBlobs.IsReadable} and {BucketBlobs.IsNamed}";
-        HashSet<string> inBucket = tables.Exists(static table => table.Name == "media_object")
-            ? [.. await moment.Query<string>(objects)]
-            : [];
-        var media = await file.AddAsync("media", CompressionLevel.NoCompression, async writer =>
-            await WriteMediaAsync(database, moment, inBucket, writer, cancellation)
-            + await WriteObjectsAsync(order.WithBucket, inBucket, writer, cancellation)
+        var (media, hasObjects) = (
+            new MediaBackup(database, moment, order),
+            tables.Exists(static table => table.Name == "media_object")
         );
-        var named = (await moment.Query<long>($"select count(distinct sha256) from media"))[0];
+        var entry = await file.AddAsync("media", CompressionLevel.NoCompression, writer =>
+            media.WriteAsync(writer, hasObjects, cancellation)
+        );
         var manifest = new BackupManifest(
-            BackupManifest.CurrentFormat,
+            media.Shared.Count > 0 ? BackupManifest.CurrentFormat : BackupManifest.SelfContainedFormat,
             at,
             database.Product,
             step,
@@ -184,14 +204,18 @@ public static class Backup
             position,
             head,
             [.. tables],
-            new BackupPart("media", [], media.Rows, media.Sha256),
-            named - media.Rows - inBucket.Count
+            new BackupPart("media", [], entry.Rows, entry.Sha256),
+            media.Missing
         )
         {
-            MediaInBucket = inBucket.Count,
+            MediaInBucket = media.InBucket,
+            Hub = order.Hub,
+            SharedMedia = media.Shared,
+            DamagedMedia = [.. media.Checked.Where(static it => !it.Value).Select(static it => it.Key)],
+            Verification = VerificationFolder.Read(database.Folder),
         };
         file.Add(manifest);
-        return manifest;
+        return (manifest, media.Checked);
     }
 
     private static async Task<long> WriteRowsAsync(
@@ -227,76 +251,6 @@ public static class Backup
         return rows;
     }
 
-    /// <summary>Writes whatever the hub holds itself, and takes that off <paramref name="inBucket"/>.</summary>
-    private static async Task<long> WriteMediaAsync(
-        HubDatabase database,
-        DbTransaction moment,
-        HashSet<string> inBucket,
-        BinaryWriter writer,
-        CancellationToken cancellation
-    )
-    {
-        Sql names = $"select distinct sha256 from media";
-        Sql blobs =
-            $"select sha256, bytes from media_blob b where exists (select 1 from media m where m.sha256 = b.sha256)";
-        var files = database.Product == "sqlite" ? new FileBlobs(database) : null;
-        await using var reader = await ReadAsync(moment, files is null ? blobs : names, cancellation);
-        var count = 0L;
-        while (await reader.ReadAsync(cancellation))
-        {
-            var sha256 = reader.GetString(0);
-            await using var bytes = files is null ? reader.GetStream(1) : await files.OpenAsync(sha256, cancellation);
-            if (bytes is not null)
-            {
-                await WriteBytesAsync(sha256, bytes, writer, cancellation);
-                inBucket.Remove(sha256);
-                count++;
-            }
-        }
-
-        return count;
-    }
-
-    /// <summary>Empties <paramref name="inBucket"/>, unless there is no bucket to read.</summary>
-    private static async Task<long> WriteObjectsAsync(
-        BucketBlobs? bucket,
-        HashSet<string> inBucket,
-        BinaryWriter writer,
-        CancellationToken cancellation
-    )
-    {
-        if (bucket is null)
-        {
-            return 0;
-        }
-
-        var count = 0L;
-        foreach (var sha256 in inBucket)
-        {
-            await using var bytes = await bucket.OpenAsync(sha256, cancellation);
-            if (bytes is not null)
-            {
-                await WriteBytesAsync(sha256, bytes, writer, cancellation);
-                count++;
-            }
-        }
-
-        inBucket.Clear();
-        return count;
-    }
-
-    private static Task WriteBytesAsync(
-        string sha256,
-        Stream bytes,
-        BinaryWriter writer,
-        CancellationToken cancellation
-    )
-    {
-        writer.Write(sha256);
-        writer.Write(bytes.Length);
-        return bytes.CopyToAsync(writer.BaseStream, cancellation);
-    }
-
     private static Task<DbDataReader> ReadAsync(DbTransaction moment, Sql sql, CancellationToken cancellation) =>
         moment.Connection!.ExecuteReaderAsync(
             new CommandDefinition(
@@ -306,33 +260,5 @@ public static class Backup
                 cancellationToken: cancellation
             ),
             CommandBehavior.SequentialAccess
-        );
-
-    private static Task<bool> RecordAsync(
-        HubDatabase database,
-        BackupManifest manifest,
-        string path,
-        TimeSpan took,
-        CancellationToken cancellation
-    ) =>
-        database.WriteAsync(
-            async (connection, transaction) =>
-            {
-                // A schema from before there were backups has no list of them.
-                if (Array.Exists(manifest.Tables, static table => table.Name == "backup"))
-                {
-                    await transaction.Execute(Record(manifest, path, took));
-                }
-
-                await AuditRows.AppendAsync(
-                    database,
-                    connection,
-                    transaction,
-                    [new AuditFact(manifest.At, "hub", BackupActions.Write, "backup", manifest.AuditHead)],
-                    cancellation
-                );
-                return true;
-            },
-            cancellation
         );
 }

@@ -13,6 +13,16 @@ public sealed record BackupCause(string Zh, string En)
         "On PostgreSQL the data folder may vanish with its container, so the key has to be a setting. Make one with hub backup-key, or take the hub.key that you have, and name its file in HUB__Backups__Secret__FILE."
     );
 
+    public static readonly BackupCause NoCopy = new(
+        "数据库所在的磁盘之外，还没有经过核实的近期备份。请设置异地备份：存储桶（Offsite:Endpoint）或第二块磁盘（Offsite:Folder）。",
+        "No recent backup is known to lie off the database's disk. Set up off-site backups in a bucket (Offsite:Endpoint) or on a second disk (Offsite:Folder)."
+    );
+
+    internal static readonly BackupCause KeyUnsaved = new(
+        "备份密钥还没有确认另存。请把它保存到这台服务器之外，再到“备份与升级”核对。",
+        "The backup key is not known to be saved. Keep a copy off this server, then confirm it under Backup and upgrade."
+    );
+
     internal static BackupCause NoRoom(string folder, long needed, long free, long reserve) =>
         new(
             $"{folder} 空间不足：备份最多需要 {needed} MB，另须保留 {reserve} MB，现在只剩 {free} MB。请扩容，调小 Backups:Keep，或更换 Backups:Folder。",
@@ -20,7 +30,40 @@ public sealed record BackupCause(string Zh, string En)
         );
 
     internal static BackupCause Unwritable(string folder, string why) =>
-        new($"无法写入 {folder}（{why}）。", $"{folder} cannot be written ({why}).");
+        new(
+            $"无法写入 {folder}（{why}）。请检查磁盘空间和目录权限；以 systemd 服务运行时，数据目录之外的目录须写入 ReadWritePaths=。",
+            $"{folder} cannot be written ({why}). Check its free space and owner. Under systemd, a folder outside the data folder has to be listed in ReadWritePaths=."
+        );
+
+    internal static BackupCause Full(string folder, long reserve) =>
+        new(
+            $"{folder} 空间不足：写入后须保留 {reserve} MB（Backups:FreeMegabytes）。请扩容或更换目录。",
+            $"There is too little room in {folder}, where {reserve} MB have to stay free (Backups:FreeMegabytes). Enlarge the disk or choose another folder."
+        );
+
+    internal static BackupCause Absent(string folder) =>
+        new(
+            $"目录 {folder} 不存在。请检查磁盘是否已挂载；如果位置没错，请手动创建这个目录。",
+            $"The folder {folder} does not exist. Check that its disk is mounted. If the place is right, create the folder."
+        );
+
+    internal static BackupCause Unmounted(string folder) =>
+        new(
+            $"{folder} 已不在原来那块磁盘上。请重新挂载磁盘，或在设置里改用别的目录。",
+            $"{folder} is no longer on its separate disk. Mount that disk again, or set another folder."
+        );
+
+    internal static BackupCause BucketAway(string place, string why) =>
+        new(
+            $"无法使用存储桶 {place}（{why}）。请检查网络和 Offsite 的各项设置，再运行 hub check --lang zh。",
+            $"The bucket {place} cannot be used ({why}). Check the network and the Offsite settings, then run hub check."
+        );
+
+    internal static BackupCause NotSent(BackupCause why) =>
+        new(
+            $"本机备份已写好，但异地备份出错：{why.Zh}",
+            $"The local backup was written, but the off-site step failed. {why.En}"
+        );
 
     internal static BackupCause Damaged(string folder) =>
         new(
@@ -45,7 +88,7 @@ public sealed record BackupCause(string Zh, string En)
 }
 
 /// <summary>Ends a daily backup for a cause that operators can put right.</summary>
-internal sealed class BackupRefusedException(BackupCause cause, Exception? inner = null) : Exception(cause.En, inner)
+public sealed class BackupRefusedException(BackupCause cause, Exception? inner = null) : Exception(cause.En, inner)
 {
     public BackupCause Cause { get; } = cause;
 }

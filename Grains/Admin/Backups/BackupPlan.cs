@@ -1,4 +1,5 @@
 using Storage;
+using Storage.Backups;
 
 namespace Grains.Admin;
 
@@ -23,12 +24,16 @@ public sealed record BackupPlan(DailyState State, string Folder, BackupCause? Ob
     private const string UsualFolder = "daily-backups";
     private const long Megabyte = 1 << 20;
 
+    /// <summary>Each file holds all media, instead of sharing them.</summary>
+    public bool IsSelfContained { get; private init; }
+
     /// <param name="database">Of any schema; null where there is none yet.</param>
     public static async Task<BackupPlan> MakeAsync(
         BackupOptions options,
         HubDatabase? database,
         StorageOptions storage,
         bool isDemo,
+        bool hasOffsite,
         CancellationToken cancellation
     )
     {
@@ -39,7 +44,43 @@ public sealed record BackupPlan(DailyState State, string Folder, BackupCause? Ob
             isHeld = await new RestoreHold(database).IsOn();
         }
 
-        return Of(options, storage.Data, storage.Postgres is null, isNew && !isDemo, isHeld);
+        var wasSelfContained =
+            database is not null
+            && await database.HasTableAsync("backup_copy", cancellation)
+            && await database.First<long>($"select self_contained from daily_backup", cancellation) == 1;
+        return Of(
+            options,
+            storage.Data,
+            storage.Postgres is null,
+            new(isNew && !isDemo, wasSelfContained, hasOffsite),
+            isHeld
+        );
+    }
+
+    /// <param name="database">Of any schema; null where there is none yet.</param>
+    public static async Task<bool> WasUsedAsync(HubDatabase? database, string folder, CancellationToken cancellation) =>
+        database is not null
+        && await database.HasTableAsync("daily_backup_file", cancellation)
+        && await database.First<long>($"select count(*) from daily_backup_file where folder = {folder}", cancellation)
+            > 0;
+
+    /// <summary>Null unless a folder that has taken backups before is gone, or is no longer on its separate disk.</summary>
+    public static async Task<BackupCause?> UnmountedAsync(
+        HubDatabase database,
+        string folder,
+        CancellationToken cancellation
+    )
+    {
+        var last = (await BackupCopy.All(database, cancellation)).FirstOrDefault(it => it.Place == folder);
+        if (Path.Exists(folder))
+        {
+            return last?.Disk == BackupDisk.Other && BackupCopy.DiskOf(database, folder) != BackupDisk.Other
+                ? BackupCause.Unmounted(folder)
+                : null;
+        }
+
+        var wasUsed = last is not null || await WasUsedAsync(database, folder, cancellation);
+        return wasUsed && !PrivateFiles.IsWithin(folder, database.Folder) ? BackupCause.Absent(folder) : null;
     }
 
     /// <summary>Null where the folder's disk has room for one more backup of this database, and for the reserve, or does not tell.</summary>
@@ -51,27 +92,52 @@ public sealed record BackupPlan(DailyState State, string Folder, BackupCause? Ob
         CancellationToken cancellation
     )
     {
-        var needed = (await Backup.MaxBytesAsync(database, cancellation) / Megabyte) + 1;
+        var bytes = await Backup.MaxBytesAsync(database, cancellation) - await PooledBytesAsync(database, cancellation);
+        var needed = (Math.Max(0, bytes) / Megabyte) + 1;
         var free = DiskSpace.Of(there)?.Free / Megabyte;
         return free < needed + options.FreeMegabytes
             ? BackupCause.NoRoom(Folder, needed, free.Value, options.FreeMegabytes)
             : null;
     }
 
-    internal static BackupPlan Of(BackupOptions options, string data, bool isSqlite, bool byDefault, bool isHeld)
+    public static string FolderOf(BackupOptions options, string data) =>
+        Path.TrimEndingDirectorySeparator(
+            Path.GetFullPath(options.Folder.Length > 0 ? options.Folder : Path.Combine(data, UsualFolder))
+        );
+
+    internal static BackupPlan Of(BackupOptions options, string data, bool isSqlite, Defaults defaults, bool isHeld)
     {
         var isNamed = options.Folder.Length > 0;
-        var folder =
-            isNamed ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(options.Folder))
-            : isSqlite ? Path.GetFullPath(Path.Combine(data, UsualFolder))
-            : "";
+        var folder = isNamed || isSqlite ? FolderOf(options, data) : "";
         var obstacle =
             isSqlite ? null
             : !isNamed ? BackupCause.NoFolder
             : options.Secret.Length == 0 ? BackupCause.NoKey
             : null;
-        return !(options.Daily ?? (isNamed || (isSqlite && byDefault))) ? new BackupPlan(DailyState.Off, folder, null)
+        var plan =
+            !(options.Daily ?? (isNamed || defaults.HasOffsite || (isSqlite && defaults.IsNew)))
+                ? new BackupPlan(DailyState.Off, folder, null)
             : isHeld ? new BackupPlan(DailyState.Held, folder, null)
             : new BackupPlan(obstacle is null ? DailyState.On : DailyState.Blocked, folder, obstacle);
+        return plan with
+        {
+            IsSelfContained = options.SelfContained ?? (defaults.WasSelfContained && !defaults.HasOffsite),
+        };
     }
+
+    /// <summary>The hub's own media that the next backup need not write again.</summary>
+    private async Task<long> PooledBytesAsync(HubDatabase database, CancellationToken cancellation)
+    {
+        if (IsSelfContained || !Directory.Exists(Folder) || !await database.HasTableAsync("backup_copy", cancellation))
+        {
+            return 0;
+        }
+
+        var hub = await database.First<string>($"select hub from daily_backup", cancellation);
+        var sizeOf = await new MediaPool(new FolderStore(Folder), hub ?? "").SizesAsync(cancellation);
+        return (await database.Query<string>(MediaAudit.Own, cancellation)).Sum(sizeOf) ?? 0;
+    }
+
+    /// <summary>What decides where the settings are silent.</summary>
+    internal sealed record Defaults(bool IsNew, bool WasSelfContained, bool HasOffsite);
 }

@@ -7,6 +7,7 @@ namespace Grains.Admin;
 /// <param name="At">The moment whose state it holds.</param>
 /// <param name="File">Its name, without the folder.</param>
 /// <param name="Folder">Where a daily backup lies, which was read back there; absent for the others.</param>
+/// <param name="MediaMissing">Of a daily backup: media of which no whole copy was found.</param>
 [method: ExplicitConstructor]
 public sealed record BackupLine(
     DateTimeOffset At,
@@ -14,7 +15,8 @@ public sealed record BackupLine(
     long Bytes,
     long Seconds,
     string AuditHead,
-    string? Folder
+    string? Folder,
+    long? MediaMissing
 );
 
 /// <summary>Which backups were made, and whether an operator has to act.</summary>
@@ -32,7 +34,7 @@ public sealed class BackupQueries(HubDatabase database, RestoreHold hold) : IFea
     public Task<IReadOnlyList<BackupLine>> Latest(int count, CancellationToken cancellation = default) =>
         database.Query<BackupLine>(
             $"""
-            select b.at, b.file, b.bytes, b.seconds, b.audit_head, f.folder
+            select b.at, b.file, b.bytes, b.seconds, b.audit_head, f.folder, f.media_missing
             from backup b left join daily_backup_file f on f.at = b.at order by b.at desc limit {count}
             """,
             cancellation

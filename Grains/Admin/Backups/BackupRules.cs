@@ -46,6 +46,7 @@ internal static class BackupRules
         "self_made_certificate",
         "alarm",
         "media_pin",
+        "backup_copy",
     ];
 
     /// <summary>

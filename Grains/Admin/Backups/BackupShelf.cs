@@ -18,7 +18,7 @@ internal sealed class BackupShelf(HubDatabase database, string folder)
     /// <summary>The file has been read back.</summary>
     public Task Keep(string file, BackupManifest manifest, CancellationToken cancellation) =>
         database.Execute(
-            $"update daily_backup_file set at = {manifest.At}, sealed_by = {manifest.Key} where file = {file}",
+            $"update daily_backup_file set at = {manifest.At}, sealed_by = {manifest.Key}, media_missing = {manifest.MediaMissing} where file = {file}",
             cancellation
         );
 
@@ -38,7 +38,10 @@ internal sealed class BackupShelf(HubDatabase database, string folder)
             Backup.RemovePartials(Place(file));
             if (await Backup.VerifyAsync(Place(file), cancellation) is { } manifest)
             {
-                await database.Execute(Backup.Record(manifest, Place(file), TimeSpan.Zero), cancellation);
+                await database.Execute(
+                    Backup.Record(manifest, file, new FileInfo(Place(file)).Length, TimeSpan.Zero),
+                    cancellation
+                );
                 await Keep(file, manifest, cancellation);
             }
             else
@@ -88,6 +91,30 @@ internal sealed class BackupShelf(HubDatabase database, string folder)
         }
 
         return damaged;
+    }
+
+    /// <summary>Deletes the pool's media that neither the hub nor any backup in the folder needs, even a renamed one.</summary>
+    public async Task Sweep(MediaPool pool, CancellationToken cancellation)
+    {
+        var needed = (await database.Query<string>($"select distinct sha256 from media", cancellation)).ToHashSet();
+        var noted = await database.Query<(string, long)>(
+            $"select f.file, b.bytes from daily_backup_file f join backup b on b.at = f.at",
+            cancellation
+        );
+        foreach (var path in BackupFolder.FilesIn(folder))
+        {
+            if (BackupFolder.ManifestOf(path) is { } manifest)
+            {
+                needed.UnionWith(manifest.SharedMedia.Keys);
+            }
+            else if (noted.Contains((Path.GetFileName(path), new FileInfo(path).Length)))
+            {
+                // What this backup needs is unknown until it can be read again, or is rotated away.
+                return;
+            }
+        }
+
+        await pool.KeepOnlyAsync(needed, cancellation);
     }
 
     // The rows may come from a restored file, so a name in them never leads out of the folder.

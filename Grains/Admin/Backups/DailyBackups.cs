@@ -12,6 +12,9 @@ namespace Grains.Admin;
 /// <param name="NextAt">Absent unless they are on. In the past: it is being made, or waits for gatherings to calm down.</param>
 /// <param name="KeyIsSetting">The key is <c>Backups:Secret</c>, not <c>hub.key</c> in the data folder.</param>
 /// <param name="Failure">Absent once a later backup has succeeded.</param>
+/// <param name="SelfContained">Each file holds all media. Otherwise the files share them, in a folder beside them.</param>
+/// <param name="Offsite">Where encrypted copies go; absent where none is set.</param>
+/// <param name="OffsiteAt">The moment of the newest backup that was read back from there.</param>
 public sealed record DailyBackupView(
     DailyState State,
     string Folder,
@@ -19,7 +22,10 @@ public sealed record DailyBackupView(
     DateTimeOffset? NextAt,
     bool KeyIsSetting,
     BackupCause? Obstacle,
-    BackupFailure? Failure
+    BackupFailure? Failure,
+    bool SelfContained,
+    string? Offsite,
+    DateTimeOffset? OffsiteAt
 );
 
 /// <summary>The last try, and why it failed.</summary>
@@ -27,14 +33,15 @@ public sealed record DailyBackupView(
 public sealed record BackupFailure(DateTimeOffset At, string Zh, string En);
 
 /// <summary>
-/// Makes one backup a day, reads it back, and only then rotates. Every silo may ask; a row in the database gives the
+/// Decides when a <see cref="BackupRun"/> is due, and records how it went. Every silo may ask; a row in the database gives the
 /// turn to one.
 /// </summary>
 public sealed partial class DailyBackups(
     HubDatabase database,
     RestoreHold hold,
     IOptions<BackupOptions> settings,
-    IOptions<BucketOptions> bucket,
+    IOptions<OffsiteOptions> offsite,
+    BackupRun run,
     IPeakLoad load,
     HubCalendar calendar,
     TimeProvider clock,
@@ -69,12 +76,29 @@ public sealed partial class DailyBackups(
             return false;
         }
 
-        await PinObjects(cancellation);
-        if (now < Next(row, now) || (now - row.Since < Overdue && await load.IsPeak(cancellation)))
+        await run.PinObjects(cancellation);
+        if (now < await Next(row, now, cancellation) || (now - row.Since < Overdue && await load.IsPeak(cancellation)))
         {
             return false;
         }
 
+        return await TakeTurn(plan, row, now < NextNight(row, now) ? Work.Resend : Work.Nightly, cancellation) is true;
+    }
+
+    /// <summary>Runs at once, for an operator. Null: daily backups are off or held, or another process has the turn.</summary>
+    public async Task<bool?> RunNow(CancellationToken cancellation = default)
+    {
+        var row = await Row(cancellation);
+        var plan = await Plan(row);
+        var isTaken = row.Writing is not null && row.TakenUntil > clock.Now();
+        return isTaken || plan.State is DailyState.Off or DailyState.Held
+            ? null
+            : await TakeTurn(plan, row, Work.Thorough, cancellation);
+    }
+
+    private async Task<bool?> TakeTurn(BackupPlan plan, DailyRow row, Work work, CancellationToken cancellation)
+    {
+        var now = clock.Now();
         var file = string.Create(
             CultureInfo.InvariantCulture,
             $"hub-{now.ToOffset(calendar.Offset):yyyy-MM-dd-HHmmss}.zip"
@@ -87,10 +111,10 @@ public sealed partial class DailyBackups(
             ) == 0
         )
         {
-            return false;
+            return null;
         }
 
-        var cause = await Try(plan, file, cancellation);
+        var cause = await Try(plan, file, work, cancellation);
         var end = clock.Now();
         Sql outcome = cause is null
             ? (Sql)$"taken_until = {end}, failed_at = null, failure_zh = null, failure_en = null"
@@ -112,14 +136,19 @@ public sealed partial class DailyBackups(
     {
         var row = await Row(cancellation);
         var plan = await Plan(row);
+        var place = offsite.Value.IsOn ? offsite.Value.Place : null;
+        var copies = await BackupCopy.All(database, cancellation);
         return new DailyBackupView(
             plan.State,
             plan.Folder,
             Options.Keep,
-            plan.State == DailyState.On ? Next(row, clock.Now()) : null,
+            plan.State == DailyState.On ? await Next(row, clock.Now(), cancellation) : null,
             Options.Secret.Length > 0,
             plan.Obstacle,
-            plan.State == DailyState.On ? await LastFailure(database, cancellation) : null
+            plan.State == DailyState.On ? await LastFailure(database, cancellation) : null,
+            plan.IsSelfContained,
+            place,
+            copies.FirstOrDefault(it => it.Kind == CopyKind.Offsite && it.Place == place)?.At
         );
     }
 
@@ -151,7 +180,7 @@ public sealed partial class DailyBackups(
         (
             await database.First<DailyRow>(
                 $"""
-                select by_default, taken_until,
+                select by_default, self_contained, writing, case when failed_at is null then 0 else 1 end as has_failed, taken_until,
                     coalesce((select max(at) from daily_backup_file where at <= {clock.Now() + Overdue}),
                         (select applied_at from schema_version where version = 1)) as since
                 from daily_backup
@@ -165,39 +194,50 @@ public sealed partial class DailyBackups(
             Options,
             database.Folder,
             database.Product == "sqlite",
-            row.ByDefault && !IsDemo,
+            new(row.ByDefault && !IsDemo, row.SelfContained, offsite.Value.IsOn),
             await hold.IsOn()
         );
 
     /// <summary>The first set time after the last backup, so a day that was missed is due at once.</summary>
-    private DateTimeOffset Next(DailyRow row, DateTimeOffset now)
+    private DateTimeOffset NextNight(DailyRow row, DateTimeOffset now)
     {
         var since = row.Since > now + Overdue ? now - Overdue : row.Since;
-        var next = calendar.At(calendar.DateOf(since - Options.At.ToTimeSpan()).AddDays(1), Options.At);
+        return calendar.At(calendar.DateOf(since - Options.At.ToTimeSpan()).AddDays(1), Options.At);
+    }
+
+    private async Task<DateTimeOffset> Next(DailyRow row, DateTimeOffset now, CancellationToken cancellation)
+    {
+        var next = NextNight(row, now);
+        if (next > now && (row.HasFailed || await run.OwesOffsite(cancellation)))
+        {
+            next = now;
+        }
+
         return row.TakenUntil > next && row.TakenUntil <= now + Overdue ? row.TakenUntil : next;
     }
 
-    private async Task<BackupCause?> Try(BackupPlan plan, string file, CancellationToken cancellation)
+    private async Task<BackupCause?> Try(BackupPlan plan, string file, Work work, CancellationToken cancellation)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var keeping = KeepTurn(file, ended.Token);
         try
         {
-            await Make(plan, file, cancellation);
-            return null;
-        }
-        catch (Exception fault) when (!cancellation.IsCancellationRequested)
-        {
-            return fault switch
+            var sendable = work == Work.Resend ? await run.Sendable(plan, cancellation) : null;
+            var cause = sendable is null
+                ? await Attempt(plan.Folder, () => run.Make(plan, file, cancellation), cancellation)
+                : null;
+            if (cause is not null || !offsite.Value.IsOn)
             {
-                BackupRefusedException refused => refused.Cause,
-                BackupException { Fault: BackupFault.Damaged } => BackupCause.Damaged(plan.Folder),
-                BackupException or IOException or UnauthorizedAccessException => BackupCause.Unwritable(
-                    plan.Folder,
-                    (fault.InnerException ?? fault).Message
-                ),
-                _ => BackupCause.Fault(log.Fault(fault, "Making the daily backup")),
-            };
+                return cause;
+            }
+
+            var path = Path.Combine(plan.Folder, sendable ?? file);
+            cause = await Attempt(
+                offsite.Value.Place,
+                () => run.Send(path, work == Work.Thorough, cancellation),
+                cancellation
+            );
+            return cause is null ? null : BackupCause.NotSent(cause);
         }
         finally
         {
@@ -206,75 +246,26 @@ public sealed partial class DailyBackups(
         }
     }
 
-    private async Task Make(BackupPlan plan, string file, CancellationToken cancellation)
+    private async Task<BackupCause?> Attempt(string place, Func<Task> step, CancellationToken cancellation)
     {
-        if (plan.Obstacle is { } obstacle)
-        {
-            throw new BackupRefusedException(obstacle);
-        }
-
-        PrivateFiles.Create(plan.Folder);
-        var shelf = new BackupShelf(database, plan.Folder);
-        await shelf.Tidy(cancellation);
-        // Where Keep has been lowered to make room, the room has to come first.
-        await shelf.Rotate(Options.Keep, verified: null, cancellation);
-        if (await plan.RoomAsync(Options, database, plan.Folder, cancellation) is { } noRoom)
-        {
-            throw new BackupRefusedException(noRoom);
-        }
-
-        var key = Options.Key() ?? OwnKey();
-        await shelf.Begin(file, clock.Now(), cancellation);
-        await PinObjects(cancellation);
-        var manifest = await Backup.WriteAsync(
-            database,
-            new BackupOrder(shelf.Place(file), key) { Verifies = true },
-            clock,
-            cancellation
-        );
-        await shelf.Keep(file, manifest, cancellation);
-        (await shelf.Rotate(Options.Keep, file, cancellation)).ForEach(Spoilt);
-        Made(file);
-        if (await BackupKeyWatch.Changed(database, cancellation) is { } changed)
-        {
-            NeedsTwoKeys(changed.En);
-        }
-    }
-
-    /// <summary>
-    /// The bucket keeps what the files refer to until they are rotated away. The pins lapse if daily backups stop, so
-    /// that retention is never held up for good.
-    /// </summary>
-    private async Task PinObjects(CancellationToken cancellation)
-    {
-        if (bucket.Value is { IsOn: true, BackupDays: > 0 and var days })
-        {
-            Sql kept = $"""
-                select begun_at as at from daily_backup_file
-                where file = (select writing from daily_backup)
-                    or at in (select at from daily_backup_file where at is not null order by at desc limit {Options.Keep})
-                """;
-            await database.Execute(BucketPins.Renew(kept, clock.Now().AddDays(days)), cancellation);
-        }
-    }
-
-    // On SQLite only, where the data folder lasts as long as the database does.
-    private BackupKey OwnKey()
-    {
-        var path = Path.Combine(database.Folder, BackupKey.FileName);
-        if (!File.Exists(path))
-        {
-            BackupKey.New().Save(path);
-            MadeKey(path);
-        }
-
         try
         {
-            return BackupKey.Read(path);
+            await step();
+            return null;
         }
-        catch (BackupException fault)
+        catch (Exception fault) when (!cancellation.IsCancellationRequested)
         {
-            throw new BackupRefusedException(BackupCause.KeyFile(path), fault);
+            return fault switch
+            {
+                BackupRefusedException refused => refused.Cause,
+                BackupException { Fault: BackupFault.Damaged } => BackupCause.Damaged(place),
+                BucketException => BackupCause.BucketAway(place, fault.Message),
+                BackupException or IOException or UnauthorizedAccessException => BackupCause.Unwritable(
+                    place,
+                    (fault.InnerException ?? fault).Message
+                ),
+                _ => BackupCause.Fault(log.Fault(fault, "Making the daily backup")),
+            };
         }
     }
 
@@ -298,28 +289,28 @@ public sealed partial class DailyBackups(
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Made the daily backup {File}")]
-    private partial void Made(string file);
-
-    [LoggerMessage(
-        Level = LogLevel.Error,
-        Message = "The backup {File} no longer reads back, so an older one was kept. Check the disk"
-    )]
-    private partial void Spoilt(string file);
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Cause}")]
-    private partial void NeedsTwoKeys(string cause);
-
     [LoggerMessage(Level = LogLevel.Error, Message = "The daily backup failed. {Cause}")]
     private partial void Failed(string cause);
 
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Made the key {Path}. Keep a copy of it, apart from the backups: without it their secrets are lost"
-    )]
-    private partial void MadeKey(string path);
+    private enum Work
+    {
+        Nightly,
+
+        /// <summary>Today's backup exists, but has not reached the off-site place, or a later step failed.</summary>
+        Resend,
+
+        /// <summary>Also reads every off-site medium again.</summary>
+        Thorough,
+    }
 
     /// <param name="Since">The last daily backup or, before the first, the installation.</param>
     [method: ExplicitConstructor]
-    private sealed record DailyRow(bool ByDefault, DateTimeOffset TakenUntil, DateTimeOffset Since);
+    private sealed record DailyRow(
+        bool ByDefault,
+        bool SelfContained,
+        string? Writing,
+        bool HasFailed,
+        DateTimeOffset TakenUntil,
+        DateTimeOffset Since
+    );
 }

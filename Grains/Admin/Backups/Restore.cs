@@ -19,7 +19,11 @@ public sealed record RestoreReport(
     int Steps,
     IReadOnlyList<LostSecrets> Lost,
     IReadOnlyList<string> Foreign
-);
+)
+{
+    /// <summary>Files of the data folder that could not be put back.</summary>
+    public IReadOnlyList<string> Unwritten { get; init; } = [];
+}
 
 /// <summary>
 /// Fills an empty database of either product from a backup: the schema as it was then, the rows, and the migrations since.
@@ -29,22 +33,22 @@ public sealed class Restore
 {
     private const string Staging = "restoring";
 
-    private readonly BackupFile _file;
+    private readonly OpenBackup _backup;
     private readonly BackupManifest _manifest;
     private readonly BackupKey? _key;
     private readonly int _bucketDays;
     private readonly SortedDictionary<string, long> _lost = new(StringComparer.Ordinal);
     private readonly List<string> _foreign = [];
 
-    private Restore(BackupFile file, BackupManifest manifest, BackupKey? key, int bucketDays) =>
-        (_file, _manifest, _key, _bucketDays) = (file, manifest, key, bucketDays);
+    private Restore(OpenBackup backup, BackupKey? key, int bucketDays) =>
+        (_backup, _manifest, _key, _bucketDays) = (backup, backup.Manifest, key, bucketDays);
 
     /// <param name="key">Null: the secrets are given up.</param>
     /// <param name="bucketDays">As <see cref="BucketOptions.BackupDays"/>.</param>
     /// <exception cref="BackupException">The file is damaged, the key is another one, or the target is not empty.</exception>
     /// <exception cref="NewerSchemaException">A newer hub made the backup.</exception>
     public static async Task<RestoreReport> RunAsync(
-        string path,
+        OpenBackup backup,
         StorageOptions target,
         BackupKey? key,
         int bucketDays,
@@ -52,8 +56,8 @@ public sealed class Restore
         CancellationToken cancellation
     )
     {
-        using var file = BackupFile.Open(path, out var manifest);
-        if (key is not null && key.Id != manifest.Key)
+        backup.File.Verify(backup.Manifest);
+        if (key is not null && key.Id != backup.Manifest.Key)
         {
             throw new BackupException(
                 BackupFault.Key,
@@ -61,12 +65,19 @@ public sealed class Restore
             );
         }
 
-        var restore = new Restore(file, manifest, key, bucketDays);
-        if (target.Postgres is { Length: > 0 })
-        {
-            return await restore.FillAsync(target, path, clock.GetUtcNow(), cancellation);
-        }
+        var restore = new Restore(backup, key, bucketDays);
+        var report = target.Postgres is { Length: > 0 }
+            ? await restore.FillAsync(target, clock.GetUtcNow(), cancellation)
+            : await restore.FillFolderAsync(target, clock.GetUtcNow(), cancellation);
+        return report with { Unwritten = VerificationFolder.Write(target.Data, backup.Manifest.Verification) };
+    }
 
+    private async Task<RestoreReport> FillFolderAsync(
+        StorageOptions target,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
+    {
         var (media, staging) = (Path.Combine(target.Data, "media"), Path.Combine(target.Data, Staging));
         if (HubDatabase.MayExist(target) || Directory.Exists(media))
         {
@@ -80,12 +91,7 @@ public sealed class Restore
         Remove(staging);
         try
         {
-            var report = await restore.FillAsync(
-                new StorageOptions { Data = staging },
-                path,
-                clock.GetUtcNow(),
-                cancellation
-            );
+            var report = await FillAsync(new StorageOptions { Data = staging }, now, cancellation);
             Directory.Move(PrivateFiles.Create(Path.Combine(staging, "media")), media);
             // A log that an earlier database left behind would be played into this one.
             File.Delete(Path.Combine(target.Data, $"{SqliteDatabase.FileName}-wal"));
@@ -111,7 +117,6 @@ public sealed class Restore
 
     private async Task<RestoreReport> FillAsync(
         StorageOptions target,
-        string path,
         DateTimeOffset now,
         CancellationToken cancellation
     )
@@ -158,7 +163,7 @@ public sealed class Restore
         LostSecrets[] lost = [.. _lost.Select(static it => new LostSecrets(it.Key, it.Value))];
         foreach (
             var statement in Afterwards(await Schema.ReadAsync(database, transaction), lost, now)
-                .Append(Backup.Record(_manifest, path, TimeSpan.Zero))
+                .Append(Backup.Record(_manifest, _backup.File.Name, _backup.File.Bytes, TimeSpan.Zero))
         )
         {
             await transaction.Long(statement);
@@ -190,6 +195,11 @@ public sealed class Restore
             // The file can be restored again for a while, whatever this hub goes on to delete.
             yield return BucketPins.Add(_manifest.At, now.AddDays(_bucketDays));
         }
+
+        // A daily backup records its own run as under way.
+        Sql idle =
+            $"update daily_backup set writing = null, taken_until = 0, failed_at = null, failure_zh = null, failure_en = null";
+        yield return idle;
 
         Sql unsent = InboxLines.SilenceAll;
         Sql hold = RestoreHold.Begin(now, _manifest.At, lost);
@@ -234,7 +244,7 @@ public sealed class Restore
 
     private IEnumerable<object?[]> Rows(BackupPart part, Column?[] columns)
     {
-        using var reader = _file.Read(BackupFile.TableEntry(part.Name));
+        using var reader = _backup.File.Read(BackupFile.TableEntry(part.Name));
         var secrets = Array.ConvertAll(columns, static column =>
             column is not null && BackupRules.IsSecret(column) ? BackupRules.NameOf(column) : null
         );
@@ -272,20 +282,15 @@ public sealed class Restore
         CancellationToken cancellation
     )
     {
-        using var reader = _file.Read(_manifest.Media.Name);
-        for (var left = _manifest.Media.Rows; left > 0; left--)
+        var lacking = (await transaction.Query<string>(MediaAudit.Own)).ToHashSet();
+        foreach (var sha256 in await _backup.HashesAsync(cancellation))
         {
-            var sha256 = reader.ReadString();
-            // It becomes the name of a file.
-            if (sha256.Length != 2 * SHA256.HashSizeInBytes || !sha256.All(char.IsAsciiHexDigitLower))
+            await using var bytes = await MediaSources.OpenWholeAsync([_backup.Media], sha256, cancellation);
+            if (bytes is null)
             {
-                throw new BackupException(
-                    BackupFault.File,
-                    "the backup's media have been changed; nothing was restored"
-                );
+                continue;
             }
 
-            await using var bytes = new Slice(reader.BaseStream, reader.ReadInt64());
             await (
                 database.Product == "sqlite"
                     ? new FileBlobs(database).SaveAsync(sha256, bytes, cancellation)
@@ -293,45 +298,13 @@ public sealed class Restore
             );
             // The copy that has just been restored is the one that counts: its object may be gone.
             await transaction.Execute(BucketBlobs.Leave(sha256, now));
+            await transaction.Execute(MediaDamage.Clear(sha256));
+            lacking.Remove(sha256);
         }
-    }
 
-    /// <summary>
-    /// The next so many bytes of a stream. It claims to seek, because only then does Npgsql trust its length and not
-    /// copy it into memory.
-    /// </summary>
-    private sealed class Slice(Stream source, long length) : Stream
-    {
-        private long _read;
-
-        public override bool CanRead => true;
-        public override bool CanSeek => true;
-        public override bool CanWrite => false;
-        public override long Length => length;
-        public override long Position
+        foreach (var sha256 in lacking)
         {
-            get => _read;
-            set => throw new NotSupportedException();
+            await transaction.Execute(MediaDamage.Add(sha256, now));
         }
-
-        public override int Read(byte[] buffer, int offset, int count) => Read(buffer.AsSpan(offset, count));
-
-        public override int Read(Span<byte> buffer)
-        {
-            var count = source.Read(buffer[..(int)Math.Min(buffer.Length, length - _read)]);
-            _read += count;
-            return count;
-        }
-
-        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
-            new(Read(buffer.Span));
-
-        public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-        public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
-
-        public override void SetLength(long value) => throw new NotSupportedException();
-
-        public override void Flush() { }
     }
 }

@@ -150,17 +150,7 @@ public sealed class MediaMove(HubDatabase database, BucketBlobs objects, TimePro
         }
 
         await using var read = source;
-        var file = _spool.Create();
-        try
-        {
-            await source.CopyToAsync(file, cancellation);
-            return file;
-        }
-        catch
-        {
-            await file.DisposeAsync();
-            throw;
-        }
+        return await _spool.FillAsync(file => source.CopyToAsync(file, cancellation));
     }
 
     /// <summary>Page by page, so that no reading stays open while files travel.</summary>

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Storage;
 
 namespace Grains.Core;
@@ -30,27 +31,15 @@ internal sealed class FileBlobs(HubDatabase database) : IMediaBlobs
         if (File.Exists(place))
         {
             File.SetLastWriteTimeUtc(place, DateTime.UtcNow);
-            return;
+            if (await IsWholeAsync(sha256, cancellation))
+            {
+                return;
+            }
         }
 
         PrivateFiles.Create(_folder);
         PrivateFiles.Create(Path.GetDirectoryName(place)!);
-        var temporary = $"{place}.{Guid.NewGuid():N}.tmp";
-        try
-        {
-            await using (var file = new FileStream(temporary, PrivateFiles.New(FileOptions.Asynchronous)))
-            {
-                await content.CopyToAsync(file, Buffer, cancellation);
-                file.Flush(flushToDisk: true);
-            }
-
-            File.Move(temporary, place, overwrite: true);
-        }
-        catch
-        {
-            File.Delete(temporary);
-            throw;
-        }
+        await PrivateFiles.ReplaceAsync(place, content, cancellation);
     }
 
     public Task<Stream?> OpenAsync(string sha256, CancellationToken cancellation)
@@ -142,6 +131,20 @@ internal sealed class FileBlobs(HubDatabase database) : IMediaBlobs
         catch (IOException) when (File.Exists(path))
         {
             return null;
+        }
+    }
+
+    private async Task<bool> IsWholeAsync(string sha256, CancellationToken cancellation)
+    {
+        try
+        {
+            await using var bytes = await OpenAsync(sha256, cancellation);
+            return bytes is not null
+                && Convert.ToHexStringLower(await SHA256.HashDataAsync(bytes, cancellation)) == sha256;
+        }
+        catch (IOException)
+        {
+            return false;
         }
     }
 

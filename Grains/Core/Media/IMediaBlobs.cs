@@ -3,7 +3,7 @@ using Storage;
 namespace Grains.Core;
 
 /// <summary>
-/// Bytes under their SHA-256 (lower hex). Saving what is there already makes it young again and changes nothing else.
+/// Bytes under their SHA-256 (lower hex). Saving what is there already makes it young again, and mends it if it was damaged.
 /// </summary>
 internal interface IMediaBlobs
 {

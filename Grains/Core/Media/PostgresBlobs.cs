@@ -9,7 +9,8 @@ internal sealed class PostgresBlobs(HubDatabase database, BucketBlobs? bucket) :
 {
     private const string SaveSql = """
         insert into media_blob (sha256, bytes, saved_at) values (@Sha256, @Bytes, @At)
-        on conflict (sha256) do update set saved_at = excluded.saved_at
+        on conflict (sha256) do update set saved_at = excluded.saved_at,
+            bytes = case when media_blob.bytes = excluded.bytes then media_blob.bytes else excluded.bytes end
         """;
 
     /// <summary>What is larger is read piece by piece, as far as somebody plays or loads it.</summary>

@@ -85,6 +85,9 @@ public sealed record LostSecrets(string Column, long Count);
 public static class BackupActions
 {
     public const string Confirm = "backup.confirm";
+    public const string GiveUp = "backup.abandon";
+    public const string KeySaved = "backup.key";
+    public const string Repair = "backup.repair";
     public const string Restore = "backup.restore";
     public const string Write = "backup.write";
 }

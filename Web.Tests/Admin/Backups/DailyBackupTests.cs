@@ -319,7 +319,7 @@ public sealed class DailyBackupTests
     private static async Task<string> CheckAsync(StoredHub hub)
     {
         var settings = CheckTests.Usual(hub.Storage.Data) with { Database = hub.Storage.Postgres };
-        Finding[] findings = [(await BackupCheck.RunAsync(settings, hub.Backups, default))!];
+        Finding[] findings = [(await BackupCheck.RunAsync(settings, hub.Backups, hasOffsite: false, default))!];
         using var output = new StringWriter();
         await Finding.ReportAsync(findings.ToAsyncEnumerable(), output);
         return output.ToString();

@@ -6,6 +6,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Grains.Admin;
 using Grains.Dues;
 using Grains.Gatherings;
 using Microsoft.Extensions.Options;
@@ -41,6 +42,11 @@ internal sealed class Props(Setting on)
                 break;
             case "Certificate":
                 await IssueCertificateAsync();
+                break;
+            case "BackupKey":
+                on.Given["secret"] = on.Get<IOptions<BackupOptions>>().Value.Secret = Storage
+                    .Backups.BackupKey.New()
+                    .Text();
                 break;
             case "Passkey":
                 await MakePasskeyAsync();

@@ -8,13 +8,19 @@ namespace Web.Admin;
 /// <summary>
 /// Meter <c>hub.backups</c>. Every node tells the age of the last backup, whoever made it, and counts its own failures.
 /// </summary>
-public sealed class BackupMeter(IMeterFactory meters, BackupQueries backups, DailyBackups daily, TimeProvider clock)
-    : BackgroundService
+public sealed class BackupMeter(
+    IMeterFactory meters,
+    BackupQueries backups,
+    DailyBackups daily,
+    MediaDamage damage,
+    TimeProvider clock
+) : BackgroundService
 {
     private static readonly TimeSpan Period = TimeSpan.FromMinutes(1);
 
     /// <summary>Unix milliseconds; 0 where there is none.</summary>
     private long _last;
+    private int _damaged;
 
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -25,6 +31,11 @@ public sealed class BackupMeter(IMeterFactory meters, BackupQueries backups, Dai
             () => daily.Failures,
             description: "Daily backups that failed on this node"
         );
+        meter.CreateObservableGauge(
+            "hub.media.damaged",
+            () => Volatile.Read(ref _damaged),
+            description: "Uploads that are missing or damaged"
+        );
         await Refresh(cancellationToken);
         await base.StartAsync(cancellationToken);
     }
@@ -34,6 +45,7 @@ public sealed class BackupMeter(IMeterFactory meters, BackupQueries backups, Dai
         try
         {
             Volatile.Write(ref _last, (await backups.Last(cancellation))?.ToUnixTimeMilliseconds() ?? 0);
+            Volatile.Write(ref _damaged, (await damage.Uploads(cancellation)).Count(static it => !it.IsGivenUp));
         }
         catch (Exception fault) when (fault is DbException or TimeoutException)
         {

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Storage;
+using Storage.Backups;
 using Web.Core;
 
 namespace Web.Admin;
@@ -28,6 +29,8 @@ public sealed class BackupRoutes : IRoutes
             static async (
                 BackupQueries backups,
                 DailyBackups dailyBackups,
+                DisasterRecovery recovery,
+                MediaDamage damage,
                 RestoreHold hold,
                 HubDatabase database,
                 TimeProvider clock,
@@ -47,10 +50,30 @@ public sealed class BackupRoutes : IRoutes
                         plan.Program,
                         plan.DatabaseBytes,
                         plan.FreeBytes,
-                        daily
+                        daily,
+                        await recovery.Read(clock.GetUtcNow(), cancellation),
+                        MediaDamage.Summary(await damage.Uploads(cancellation))
                     )
                 );
             }
+        );
+        system.MapPost(
+            "/backups/key",
+            static async (
+                BackupKeyCopy copy,
+                Operating by,
+                BackupKeys keys,
+                TimeProvider clock,
+                CancellationToken cancellation
+            ) =>
+                Answers.Done(
+                    await keys.ConfirmSaved(
+                        BackupKey.Parse(copy.Secret?.Trim() ?? ""),
+                        by.Operator.Id,
+                        clock.GetUtcNow(),
+                        cancellation
+                    )
+                )
         );
         system.MapPost("/backups/confirm", static async (Operating by, RestoreHold hold, TimeProvider clock) =>
         {
@@ -64,6 +87,7 @@ public sealed class BackupRoutes : IRoutes
 /// <param name="Stale">The newest backup is over 48 hours old.</param>
 /// <param name="Schema">The database's version. Above <paramref name="Program"/>, an upgrade has begun and has not reached this process.</param>
 /// <param name="FreeBytes">Absent on PostgreSQL.</param>
+/// <param name="Damage">Names the uploads that are missing or damaged; absent where none is known.</param>
 public sealed record BackupsView(
     IReadOnlyList<BackupLine> Backups,
     bool Stale,
@@ -74,5 +98,11 @@ public sealed record BackupsView(
     long Program,
     long DatabaseBytes,
     long? FreeBytes,
-    DailyBackupView Daily
+    DailyBackupView Daily,
+    DisasterRecoveryView Recovery,
+    BackupCause? Damage
 );
+
+/// <summary>Shows that a copy of the backup key exists.</summary>
+/// <param name="Secret">The content of that copy. It is compared with the hub's key, and not stored.</param>
+public sealed record BackupKeyCopy(string? Secret);

@@ -49,6 +49,7 @@ public sealed class AdminRoutes : IRoutes
         Operating by,
         Alarms alarms,
         OperatorAccounts operators,
+        DisasterRecovery recovery,
         HubDatabase database,
         IGrainFactory grains,
         TimeProvider clock,
@@ -68,7 +69,8 @@ public sealed class AdminRoutes : IRoutes
                     .Select(static it => new NodeLoad(it.Node, it.Connections, it.Processor, it.MemoryMb, it.Polling)),
             ],
             [.. (await operators.All(cancellation)).Select(static it => it.Operator)],
-            await operators.AreSeparate(cancellation)
+            await operators.AreSeparate(cancellation),
+            await recovery.Read(now, cancellation)
         );
     }
 
@@ -107,7 +109,8 @@ public sealed record OverviewView(
     string Database,
     NodeLoad[] Nodes,
     Operator[] Operators,
-    bool Separate
+    bool Separate,
+    DisasterRecoveryView Recovery
 );
 
 /// <summary>A web node's last second.</summary>

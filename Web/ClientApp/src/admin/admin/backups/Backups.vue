@@ -6,10 +6,12 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useI18n } from '@/shared/i18n'
 import { useGet } from '@/shared/reading/useGet'
+import BackupKeyCard from './BackupKeyCard.vue'
 import DailyBackups from './DailyBackups.vue'
+import RecoveryCard from './RecoveryCard.vue'
 
 /** Backups and upgrades are done on the server. Here they are seen, and a restored hub is let loose. */
-const { t, count, date, clock } = useFormat()
+const { t, say, count, date, clock } = useFormat()
 const { te } = useI18n()
 const { data, refusal, load } = useGet('/api/admin/backups')
 const confirming = ref(false)
@@ -51,6 +53,18 @@ const loss = (column: string) =>
         </ul>
       </template>
     </section>
+    <RecoveryCard v-if="data" :recovery="data.recovery" />
+    <section v-if="data?.damage" class="card stack" data-testid="media-damage">
+      <h2 class="late">{{ t('backups.damage') }}</h2>
+      <p class="file">{{ say(data.damage) }}</p>
+      <p>{{ t('backups.repair') }} <code>hub media repair</code></p>
+    </section>
+    <BackupKeyCard
+      v-if="typeof data?.recovery.keyIsSaved === 'boolean'"
+      :saved="data.recovery.keyIsSaved"
+      :is-setting="data.daily.keyIsSetting"
+      @confirmed="load"
+    />
     <DailyBackups v-if="data" :daily="data.daily" />
     <section v-if="data" class="card stack">
       <h2>{{ t('backups.backups') }}</h2>
@@ -65,12 +79,14 @@ const loss = (column: string) =>
           </p>
           <p class="small quiet file">
             {{ it.file }}
-            <span v-if="it.folder" class="tag pine">{{ t('backups.checked') }}</span>
+            <span v-if="it.mediaMissing" class="tag ochre">{{
+              t('backups.lacks', { n: it.mediaMissing })
+            }}</span>
+            <span v-else-if="it.folder" class="tag pine">{{ t('backups.checked') }}</span>
           </p>
         </li>
       </ul>
       <p>{{ t('backups.how') }} <code>hub backup FILE</code></p>
-      <p class="small quiet">{{ t(data.daily.keyIsSetting ? 'backups.keySetting' : 'backups.key') }}</p>
     </section>
     <section v-if="data" class="card stack">
       <h2>{{ t('backups.upgrade') }}</h2>

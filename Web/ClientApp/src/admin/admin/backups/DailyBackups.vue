@@ -26,8 +26,20 @@ const moment = (at: number) => `${date(at)} ${clock(at)}`
         <dt class="quiet">{{ t('backups.folder') }}</dt>
         <dd class="path">{{ daily.folder }}</dd>
       </div>
+      <div class="spread">
+        <dt class="quiet">{{ t('backups.offsite') }}</dt>
+        <dd class="path">{{ daily.offsite ?? t('backups.offsiteUnset') }}</dd>
+      </div>
+      <div v-if="daily.offsite" class="spread">
+        <dt class="quiet">{{ t('backups.offsiteAt') }}</dt>
+        <dd>{{ daily.offsiteAt ? moment(daily.offsiteAt) : t('backups.offsiteNone') }}</dd>
+      </div>
     </dl>
-    <p v-if="daily.state === 'on'" class="small quiet">{{ t('backups.copy') }}</p>
+    <template v-if="daily.state === 'on'">
+      <p v-if="!daily.offsite" class="small">{{ t('backups.copy') }}</p>
+      <p class="small quiet">{{ t(daily.selfContained ? 'backups.selfContained' : 'backups.shared') }}</p>
+      <p class="small quiet">{{ t('backups.now') }} <code>hub daily-backup run</code></p>
+    </template>
     <p>
       <RouterLink to="/admin/settings" class="button">{{ t('backups.settings') }}</RouterLink>
     </p>

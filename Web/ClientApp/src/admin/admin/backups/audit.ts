@@ -7,6 +7,9 @@ export const kinds: AuditKinds = {
 export const zh = {
   actions: {
     'backup.confirm': '确认这是正式系统',
+    'backup.abandon': '放弃修复丢失的文件',
+    'backup.key': '核对另存的备份密钥',
+    'backup.repair': '从备份修复文件',
     'backup.restore': '从备份恢复',
     'backup.write': '生成备份',
   },
@@ -15,6 +18,9 @@ export const zh = {
 export const en: typeof zh = {
   actions: {
     'backup.confirm': 'confirmed that this is the real system',
+    'backup.abandon': 'gave up on lost uploads',
+    'backup.key': 'checked a saved copy of the backup key',
+    'backup.repair': 'repaired an upload from a backup',
     'backup.restore': 'restored a backup',
     'backup.write': 'made a backup',
   },

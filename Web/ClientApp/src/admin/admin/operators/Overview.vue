@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import AdminPage from '@/admin/admin/AdminPage.vue'
+import RecoveryCard from '@/admin/admin/backups/RecoveryCard.vue'
 import Icon from '@/shared/components/Icon.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useGet } from '@/shared/reading/useGet'
@@ -26,6 +27,7 @@ const { data, refusal, load } = useGet('/api/admin/overview')
       <h2 v-else class="card row well" data-testid="admin-well">
         <Icon name="check" />{{ t('operators.well') }}
       </h2>
+      <RecoveryCard :recovery="data.recovery" />
       <p v-if="!data.reachable" class="card spread">
         <span>{{ t('operators.unreachable') }}</span>
         <RouterLink class="button slim" to="/admin/channels">{{ t('operators.leave') }}</RouterLink>

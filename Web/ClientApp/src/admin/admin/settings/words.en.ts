@@ -42,6 +42,7 @@ const words: typeof zh = {
     Server: 'Server',
     Audit: 'Copy of the audit',
     Backups: 'Daily backups',
+    Offsite: 'Off-site backups',
     Consultation: 'Consultations',
     Contact: 'Contacts',
     Counties: 'Addresses and counties',
@@ -96,6 +97,19 @@ const words: typeof zh = {
     'Backups:Keep': 'How many to keep ⚠ With a lower number, the next backup deletes the surplus.',
     'Backups:FreeMegabytes':
       "MB that a backup leaves free on its disk ⚠ With too few, backups can fill the database's disk.",
+    'Backups:SelfContained':
+      'Each backup holds all uploads ⚠ When off, backups share them, and you have to copy the whole folder.',
+    'Backups:CopiedElsewhere':
+      'We copy backups elsewhere ourselves, so stop asking ⚠ The hub cannot check those copies.',
+    'Offsite:Folder': 'An existing folder on a second disk or a network share',
+    'Offsite:Endpoint': "Address of the object storage, without the bucket's name",
+    'Offsite:Bucket': 'Bucket for the encrypted backups',
+    'Offsite:Prefix': 'Folder within the bucket',
+    'Offsite:Region': 'Region',
+    'Offsite:KeyId': 'Access key ID, or SecretId',
+    'Offsite:Secret': 'Access key secret, or SecretKey',
+    'Offsite:PathStyle': "The bucket's name goes into the path (usual for your own server)",
+    'Offsite:OwnDomain': 'The address is your own domain, bound to the bucket',
     'Backups:Secret': 'Key, made by hub backup-key ⚠ Earlier backups still need the earlier key.',
     'Consultation:FirstReplyLimit': 'Time for a first reply ⚠ Past figures of late replies change with it.',
     'Contact:Accessibility': 'Accessibility contact (a name with phone or mail) ⚠ Anybody can read it.',
@@ -193,6 +207,7 @@ const words: typeof zh = {
     'S3:Secret': 'Access key secret, or SecretKey',
     'S3:PathStyle':
       "The bucket's name goes into the path, as own servers often need ⚠ OSS and COS refuse that.",
+    'S3:OwnDomain': 'The address is your own domain, bound to the bucket',
     'S3:Uploads': 'New media go into the bucket (off: those in it are still served)',
     'S3:BackupDays':
       'Days for which a backup keeps deleted media in the bucket; a daily one, until it is rotated ⚠ With 0, a restore may lack files.',

@@ -1,0 +1,235 @@
+using System.Security.Cryptography;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Storage;
+using Storage.Backups;
+
+namespace Grains.Admin;
+
+/// <summary>The steps of a daily backup, for the process whose turn it is. Each adds and reads back before it deletes.</summary>
+public sealed partial class BackupRun(
+    HubDatabase database,
+    IOptions<BackupOptions> settings,
+    BackupKeys keys,
+    Offsite offsite,
+    BucketBlobs objects,
+    TimeProvider clock,
+    ILogger<BackupRun> log
+) : IFeature
+{
+    private readonly Spool _spool = new(database.Folder);
+
+    private BackupOptions Options => settings.Value;
+
+    /// <summary>Writes the backup into the folder, and rotates there.</summary>
+    internal async Task Make(BackupPlan plan, string file, CancellationToken cancellation)
+    {
+        if ((plan.Obstacle ?? await BackupPlan.UnmountedAsync(database, plan.Folder, cancellation)) is { } obstacle)
+        {
+            throw new BackupRefusedException(obstacle);
+        }
+
+        if (Options.Folder.Length > 0 && !Path.Exists(plan.Folder))
+        {
+            MakingFolder(plan.Folder);
+        }
+
+        PrivateFiles.Create(plan.Folder);
+        var (shelf, hub) = (new BackupShelf(database, plan.Folder), await HubId(cancellation));
+        var pool = new MediaPool(new FolderStore(plan.Folder), hub);
+        await shelf.Tidy(cancellation);
+        if (await plan.RoomAsync(Options, database, plan.Folder, cancellation) is not null)
+        {
+            await MakeRoom(plan, shelf, pool, cancellation);
+        }
+
+        var key = Key();
+        await shelf.Begin(file, clock.Now(), cancellation);
+        await PinObjects(cancellation);
+        BackupManifest manifest;
+        using (var earlier = new BackupFolder(plan.Folder, _spool))
+        {
+            var order = new BackupOrder(shelf.Place(file), key)
+            {
+                Verifies = true,
+                Hub = hub,
+                Pool = plan.IsSelfContained ? null : pool,
+                Earlier = earlier.Sources(),
+            };
+            manifest = await Backup.WriteAsync(database, order, clock, cancellation);
+        }
+
+        await shelf.Keep(file, manifest, cancellation);
+        var copy = new BackupCopy(
+            CopyKind.Folder,
+            plan.Folder,
+            manifest.At,
+            BackupCopy.DiskOf(database, plan.Folder),
+            key.Id
+        );
+        await database.Execute(copy.Save(), cancellation);
+        (await shelf.Rotate(Options.Keep, file, cancellation)).ForEach(Spoilt);
+        await shelf.Sweep(pool, cancellation);
+        Made(file);
+        await Review(cancellation);
+    }
+
+    /// <summary>Whether the off-site place lacks the newest daily backup, or there is none yet to send.</summary>
+    internal async Task<bool> OwesOffsite(CancellationToken cancellation)
+    {
+        if (!offsite.Settings.IsOn)
+        {
+            return false;
+        }
+
+        var copies = (await BackupCopy.All(database, cancellation)).ToDictionary(static it => it.Kind);
+        return !copies.TryGetValue(CopyKind.Offsite, out var sent)
+            || sent.Place != offsite.Settings.Place
+            || sent.At != copies.GetValueOrDefault(CopyKind.Folder)?.At;
+    }
+
+    /// <summary>The newest daily backup, if it is fit to be sent. Hourly retries reuse it, so they rotate nothing away.</summary>
+    internal async Task<string?> Sendable(BackupPlan plan, CancellationToken cancellation)
+    {
+        var file = await database.First<string>(
+            $"select f.file from daily_backup_file f join backup_copy c on c.at = f.at and c.place = f.folder where f.folder = {plan.Folder}",
+            cancellation
+        );
+        var manifest = file is null ? null : await Backup.VerifyAsync(Path.Combine(plan.Folder, file), cancellation);
+        return
+            manifest is not null
+            && manifest.Key == keys.Current()?.Id
+            && (plan.IsSelfContained || manifest.Media.Rows == 0)
+            ? file
+            : null;
+    }
+
+    /// <param name="readsAll">Reads all media that are off-site already, not only today's share.</param>
+    internal async Task Send(string path, bool readsAll, CancellationToken cancellation)
+    {
+        var (place, isFolder) = (offsite.Settings.Place, offsite.Settings.Folder.Length > 0);
+        if (isFolder && await BackupPlan.UnmountedAsync(database, place, cancellation) is { } unmounted)
+        {
+            throw new BackupRefusedException(unmounted);
+        }
+
+        var manifest = BackupFolder.ManifestOf(path)
+            ?? throw new BackupRefusedException(BackupCause.Damaged(Path.GetDirectoryName(path)!));
+        var key = Key();
+        var backups = offsite.Open(key, _spool, Options.FreeMegabytes);
+        var isDue = MediaSources.DailyShare(manifest.SharedMedia.Values.Sum(), clock.Now());
+        var added = await backups.AddAsync(path, sha256 => readsAll || isDue(sha256), cancellation);
+        var disk = isFolder ? BackupCopy.DiskOf(database, place) : BackupDisk.Other;
+        await database.Execute(new BackupCopy(CopyKind.Offsite, place, manifest.At, disk, key.Id).Save(), cancellation);
+        Sent(added.Name, place);
+        await backups.RotateAsync(added, Options.Keep, cancellation);
+    }
+
+    /// <summary>
+    /// The bucket keeps what the files refer to until they are rotated away. The pins lapse if daily backups stop, so
+    /// that retention is never held up for good.
+    /// </summary>
+    internal async Task PinObjects(CancellationToken cancellation)
+    {
+        if (objects.Bucket.Options is { IsOn: true, BackupDays: > 0 and var days })
+        {
+            Sql kept = $"""
+                select begun_at as at from daily_backup_file
+                where file = (select writing from daily_backup)
+                    or at in (select at from daily_backup_file where at is not null order by at desc limit {Options.Keep})
+                """;
+            await database.Execute(BucketPins.Renew(kept, clock.Now().AddDays(days)), cancellation);
+        }
+    }
+
+    /// <summary>Applies a lowered <see cref="BackupOptions.Keep"/> first, unless a repair may need the older files.</summary>
+    private async Task MakeRoom(BackupPlan plan, BackupShelf shelf, MediaPool pool, CancellationToken cancellation)
+    {
+        var damage = new MediaDamage(database);
+        var (found, _) = await new MediaAudit(database, clock).CheckOwnAsync(long.MaxValue, cancellation);
+        await damage.Record(found, clock.Now(), cancellation);
+        if (MediaDamage.Summary(await damage.Uploads(cancellation)) is null)
+        {
+            await shelf.Rotate(Options.Keep, verified: null, cancellation);
+        }
+
+        await shelf.Sweep(pool, cancellation);
+        if (await plan.RoomAsync(Options, database, plan.Folder, cancellation) is { } noRoom)
+        {
+            throw new BackupRefusedException(noRoom);
+        }
+    }
+
+    /// <summary>Checks the media that the backup only refers to, and logs what operators have to look at.</summary>
+    private async Task Review(CancellationToken cancellation)
+    {
+        var damage = new MediaDamage(database);
+        try
+        {
+            var found = await new MediaAudit(database, clock).CheckBucketAsync(objects, readsAll: false, cancellation);
+            await damage.Record(found, clock.Now(), cancellation);
+        }
+        catch (BucketException fault)
+        {
+            // The bucket raises its own alarm, and the backup is good without it.
+            Warn($"The media in the bucket were not checked: {fault.Message}");
+        }
+
+        if (MediaDamage.Summary(await damage.Uploads(cancellation)) is { } damaged)
+        {
+            FoundDamage(damaged.En);
+        }
+
+        if (await BackupKeyWatch.Changed(database, cancellation) is { } changed)
+        {
+            Warn(changed.En);
+        }
+    }
+
+    private async Task<string> HubId(CancellationToken cancellation)
+    {
+        var id = RandomNumberGenerator.GetHexString(8, lowercase: true);
+        await database.Execute($"update daily_backup set hub = {id} where hub is null", cancellation);
+        return (await database.First<string>($"select hub from daily_backup", cancellation))!;
+    }
+
+    private BackupKey Key()
+    {
+        if (keys.MakeIfMissing())
+        {
+            MadeKey(keys.Path);
+        }
+
+        return keys.Current() ?? throw new BackupRefusedException(BackupCause.KeyFile(keys.Path));
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Made the daily backup {File}")]
+    private partial void Made(string file);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Sent the backup {File} to {Place}")]
+    private partial void Sent(string file, string place);
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "The backup {File} no longer reads back, so an older one was kept. Check the disk"
+    )]
+    private partial void Spoilt(string file);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "{Damage}. Run hub media repair")]
+    private partial void FoundDamage(string damage);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Cause}")]
+    private partial void Warn(string cause);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Creating the backup folder {Folder}. If it belongs on another disk, check that the disk is mounted"
+    )]
+    private partial void MakingFolder(string folder);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Made the key {Path}. Keep a copy of it, apart from the backups: without it their secrets are lost"
+    )]
+    private partial void MadeKey(string path);
+}

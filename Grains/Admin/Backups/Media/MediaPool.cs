@@ -1,0 +1,60 @@
+using Storage.Backups;
+
+namespace Grains.Admin;
+
+/// <summary>One copy of each medium, shared by all of a hub's backups in one store.</summary>
+/// <param name="key">Disguises the names, because a plain hash would show that the hub has a known file.</param>
+internal sealed class MediaPool(IBackupStore store, string hub, BackupKey? key = null)
+{
+    public const string Prefix = "media-";
+
+    public MediaSource Source => (sha256, cancellation) => store.OpenAsync(NameOf(sha256), cancellation);
+
+    /// <summary>Lists the pool once. The answer gives a medium's size there, or null.</summary>
+    public async Task<Func<string, long?>> SizesAsync(CancellationToken cancellation)
+    {
+        var sizes = await ListAsync(cancellation);
+        return sha256 => sizes.TryGetValue(NameOf(sha256), out var bytes) ? bytes : null;
+    }
+
+    /// <summary>Reads the pool's copy, and replaces it unless it is whole. False: no source has a whole one either.</summary>
+    public async Task<bool> KeepAsync(string sha256, IEnumerable<MediaSource> sources, CancellationToken cancellation)
+    {
+        if (await Source.HasWholeAsync(sha256, cancellation))
+        {
+            return true;
+        }
+
+        await using var whole = await sources.OpenWholeAsync(sha256, cancellation);
+        if (whole is null)
+        {
+            return false;
+        }
+
+        await store.PutAsync(NameOf(sha256), whole, cancellation);
+        if (!await Source.HasWholeAsync(sha256, cancellation))
+        {
+            throw new BackupException(BackupFault.Damaged, $"{NameOf(sha256)} did not read back as it was written");
+        }
+
+        return true;
+    }
+
+    /// <summary>Deletes everything else, including what a crash left half written.</summary>
+    public async Task KeepOnlyAsync(IEnumerable<string> needed, CancellationToken cancellation)
+    {
+        foreach (var name in (await ListAsync(cancellation)).Keys.Except(needed.Select(NameOf)))
+        {
+            await store.DeleteAsync(name, cancellation);
+        }
+    }
+
+    private ValueTask<Dictionary<string, long>> ListAsync(CancellationToken cancellation) =>
+        store.ListAsync($"{Prefix}{hub}/", cancellation).ToDictionaryAsync(StringComparer.Ordinal, cancellation);
+
+    private string NameOf(string sha256)
+    {
+        var name = key?.Disguise(sha256) ?? sha256;
+        return $"{Prefix}{hub}/{name[..2]}/{name}";
+    }
+}

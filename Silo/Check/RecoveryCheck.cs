@@ -1,0 +1,125 @@
+using System.Data.Common;
+using Grains.Admin;
+using Grains.Core;
+using Microsoft.Extensions.Options;
+using Silo.Commands;
+using Silo.Hosting;
+using Storage;
+
+namespace Silo.Check;
+
+/// <summary>Whether the media are whole, and what a dead disk would cost. It changes nothing.</summary>
+internal static class RecoveryCheck
+{
+    /// <summary>More would make the check take minutes. The daily backup reads everything.</summary>
+    private const long MaxMediaBytes = 4L << 30;
+
+    public static async Task<List<Finding>> RunAsync(
+        RunSettings settings,
+        BackupOptions options,
+        OffsiteOptions offsite,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
+    {
+        List<Finding> findings = offsite.Folder.Length > 0 ? [OffsiteFolder(offsite.Place)] : [];
+        var storage = DataOptions.Storage(settings.Data, settings.Database);
+        try
+        {
+            await using var database = HubDatabase.MayExist(storage) ? HubDatabase.Connect(storage) : null;
+            if (database is not null && await database.HasTableAsync("backup_copy", cancellation))
+            {
+                findings.Add(await MediaAsync(database, clock, cancellation));
+                var view = await new DisasterRecovery(database, Options.Create(options)).Read(
+                    clock.Now(),
+                    cancellation
+                );
+                findings.AddRange(settings.Demo ? [] : Of(view));
+            }
+        }
+        catch (Exception fault) when (fault is DbException or TimeoutException or DatabaseUnavailableException)
+        {
+            // The database has a finding of its own.
+        }
+
+        return findings;
+    }
+
+    private static IEnumerable<Finding> Of(DisasterRecoveryView view)
+    {
+        var (subject, state) = (new Bilingual("灾难恢复", "recovery"), new Bilingual(view.Zh, view.En));
+        if (view.NeedsCopy)
+        {
+            yield return Finding.Warn(subject, state, new(BackupCause.NoCopy.Zh, BackupCause.NoCopy.En));
+        }
+        else
+        {
+            yield return new Finding(view.KeyIsSaved is false ? Verdict.Warn : Verdict.Ok, subject, state);
+        }
+
+        if (view.KeyIsSaved is false)
+        {
+            yield return Finding.Warn(
+                new("备份密钥", "backup key"),
+                new("还没有确认另存", "no copy of it has been confirmed"),
+                new(
+                    "请把它保存到这台服务器之外，再到“备份与升级”核对，或运行 hub backup-key-saved 副本文件",
+                    "keep one off this server, then confirm it in the console or with: hub backup-key-saved COPY"
+                )
+            );
+        }
+    }
+
+    private static Finding OffsiteFolder(string folder)
+    {
+        var subject = new Bilingual("异地备份", "Offsite");
+        return Directory.Exists(folder) && MachineCheck.Folder(folder, freeMegabytes: 0).Verdict != Verdict.Fail
+            ? Finding.Ok(
+                subject,
+                new(
+                    $"{folder} 可以写入；systemd 服务还须把它列入 ReadWritePaths=",
+                    $"{folder} can be written; a systemd service also needs it in ReadWritePaths="
+                )
+            )
+            : Finding.Fail(
+                subject,
+                new($"{folder} 不存在或无法写入", $"{folder} does not exist or cannot be written"),
+                new(
+                    "请挂载磁盘，创建目录，并把属主改为运行 Hub 的用户",
+                    "mount its disk, create the folder, and give it to the user that runs the hub"
+                )
+            );
+    }
+
+    private static async Task<Finding> MediaAsync(
+        HubDatabase database,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
+    {
+        var (subject, damage) = (new Bilingual("上传的文件", "media"), new MediaDamage(database));
+        var (found, unread) = await new MediaAudit(database, clock).CheckOwnAsync(MaxMediaBytes, cancellation);
+        var damaged = found.Keys.Union(await damage.Hashes(cancellation)).Where(it => !found.GetValueOrDefault(it));
+        if (MediaDamage.Summary(await damage.Uploads(damaged, cancellation)) is { } summary)
+        {
+            return Finding.Fail(
+                subject,
+                new(summary.Zh, summary.En),
+                new("请运行 hub media repair，从备份修复", "mend them from a backup: hub media repair")
+            );
+        }
+
+        var whole = found.Values.Count(static it => it);
+        var (zh, en) =
+            unread == 0
+                ? ("", "")
+                : (
+                    $"；另有 {unread} 个只确认了存在，可用 hub media check 校验",
+                    $"; {unread} more are there, and hub media check reads them too"
+                );
+        return Finding.Ok(
+            subject,
+            new($"本机的 {whole} 个文件通过校验{zh}", $"{whole} file(s) in the hub match their hashes{en}")
+        );
+    }
+}

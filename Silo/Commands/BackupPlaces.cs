@@ -1,0 +1,50 @@
+using Grains.Admin;
+using Grains.Core;
+using Microsoft.Extensions.Options;
+using Silo.Settings;
+using Storage;
+using Storage.Backups;
+
+namespace Silo.Commands;
+
+/// <summary>Finds backups and their key by the settings alone, since the database may be gone.</summary>
+internal sealed class BackupPlaces(ServerSettings? server, string data, string? keyFile) : IDisposable
+{
+    private readonly BackupOptions _options = SettingLayers.Of<BackupOptions>(server);
+
+    public Offsite Offsite { get; } =
+        new(Options.Create(SettingLayers.Of<OffsiteOptions>(server)), ProcessClock.Current);
+
+    public Spool Spool { get; } = new(data);
+
+    public string Folder => BackupPlan.FolderOf(_options, data);
+
+    /// <summary>That of <c>--key-file</c>, or else of the settings, or else of the data folder.</summary>
+    public BackupKey? Key()
+    {
+        var own = Path.Combine(data, BackupKey.FileName);
+        return keyFile is not null
+            ? BackupKey.Read(keyFile)
+            : _options.Key() ?? (File.Exists(own) ? BackupKey.Read(own) : null);
+    }
+
+    public OffsiteBackups OpenOffsite()
+    {
+        if (!Offsite.Settings.IsOn)
+        {
+            throw new CommandException(
+                ExitCode.BadOption,
+                "no off-site place is set: give this command Offsite:Folder, or Offsite:Endpoint, Offsite:Bucket, Offsite:KeyId and Offsite:Secret"
+            );
+        }
+
+        var key = Key()
+            ?? throw new BackupException(
+                BackupFault.Key,
+                "off-site backups are encrypted. Give the saved key with --key-file"
+            );
+        return Offsite.Open(key, Spool);
+    }
+
+    public void Dispose() => Offsite.Dispose();
+}
