@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Bench.Backups;
 using Bench.Cases;
 using Bench.Connections;
 using Bench.Desks;
@@ -64,6 +65,7 @@ return await new RootCommand("bench: load for the hub")
     FuzzCommand.Create(),
     ProvinceCommand.Create(),
     JournalCommand.Create(),
+    BackupNightsCommand.Create(),
     PicturesCommand.Create(),
     SearchCommand.Create(),
     CasesCommand.Create(),

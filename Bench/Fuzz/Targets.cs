@@ -30,6 +30,7 @@ public static class Targets
         new("text", Typed),
         new("slides", static bytes => SlideFormats.Of(new MemoryStream(bytes))),
         new("sound", Sound),
+        new("backup", static bytes => BackupTarget.TryAsync(bytes).GetAwaiter().GetResult()),
         new("feed", static bytes => FrameHeader.Check(bytes)),
         new("hello", static bytes => ClientHello.LaneOf(new ReadOnlySequence<byte>(bytes))),
         new("form", static bytes => RecordFormFile.Check(new MemoryStream(bytes))),
