@@ -14,6 +14,7 @@ x-hub: &hub
     HUB__ClusterJoin: "true"
     HUB__Backups__Folder: /backups
     HUB__Backups__Secret: ${HUB_BACKUP_KEY:?the key that hub backup-key makes}
+    # Add HUB__Offsite__Endpoint and its companions here, for backups off this machine (docs/backup.md).
     HUB__MetricsToken: ${HUB_METRICS_TOKEN:-}
   depends_on:
     postgres:
@@ -100,7 +101,7 @@ networks:
 
 volumes:
   database:
-  # Copy its files to another machine.
+  # Without off-site backups, copy all of it to another machine.
   backups:
   # Uploads and exports stand there while they are made, and the folder verification.
   data-1:

@@ -65,6 +65,9 @@ spec:
             - name: HUB__MetricsToken
               valueFrom:
                 secretKeyRef: { name: hub, key: metrics-token, optional: true }
+          # HUB__Offsite__Endpoint and the other settings of off-site backups (docs/backup.md).
+          envFrom:
+            - secretRef: { name: hub-offsite, optional: true }
           ports:
             - { name: http, containerPort: 5080 }
             - { name: silo, containerPort: 11111 }
@@ -123,6 +126,7 @@ spec:
             secretName: hub
 ---
 # Any pod may make the daily backup, so its storage class has to be shared, as NFS is.
+# fsGroup is not usually applied to such a volume: its folder has to belong to user 10001.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

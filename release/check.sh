@@ -183,7 +183,7 @@ manifests() {
   kubectl=("${offline[@]}" kubectl --server https://127.0.0.1:6443 --insecure-skip-tls-verify --token bench --cache-dir "$work/cache" --namespace hub)
   await 'kube-apiserver' "${kubectl[@]}" create namespace hub
   "${kubectl[@]}" label namespace hub pod-security.kubernetes.io/warn=restricted >/dev/null
-  "${kubectl[@]}" apply --validate=strict --warnings-as-errors -f "$root/deploy/kubernetes.yaml" -f "$root/deploy/ingress.yaml" >&2
+  "${kubectl[@]}" apply --validate=strict --warnings-as-errors -f "$root/deploy/kubernetes.yaml" -f "$root/deploy/kubernetes-restore.yaml" -f "$root/deploy/ingress.yaml" >&2
   { kill -KILL $! && wait $!; } 2>/dev/null || true
   HUB_BACKUP_KEY=key HUB_URL=https://hub.example.cn HUB_PASSWORD=bench docker-compose -f "$root/deploy/compose.yaml" config --quiet
   sed 's:/opt/hub/hub:/bin/true:' "$root/deploy/hub.service" >"$work/hub.service"
