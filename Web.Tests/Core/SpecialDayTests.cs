@@ -1,7 +1,10 @@
 using System.Globalization;
 using System.Net;
 using System.Text.Json.Nodes;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Web.Core;
+using Web.Live;
 using Web.Tests.Support;
 
 namespace Web.Tests.Core;
@@ -40,6 +43,8 @@ public sealed class SpecialDayTests(HubServer hub) : IClassFixture<HubServer>
             hub.Clock.Advance(
                 DateTimeOffset.Parse($"{moment}+08:00", CultureInfo.InvariantCulture) - hub.Clock.GetUtcNow()
             );
+            // The jump has ended the node's lease, and until it is renewed no push reaches the node.
+            await hub.Services.GetServices<IHostedService>().OfType<GatewayNode>().Single().Register();
             using var secretary = await hub.SignInAsync(Tenant.Officer);
             using var phone = await HubSocket.OpenAsync(hub.Origin, secretary.Token, hub.Origin);
             await phone.StartAsync("Hello", "null");

@@ -20,7 +20,7 @@ public sealed class VisitsTests
         );
         for (var nth = 0; nth < 100; nth++)
         {
-            visits.Changed(Someone.Connection(new FakeOutlet($"{nth}"), time), here: true);
+            visits.Came(Someone.Connection(new FakeOutlet($"{nth}"), time));
         }
 
         Assert.Equal(Visits.AtOnce, silo.Calls.Reader.Count);
@@ -30,6 +30,28 @@ public sealed class VisitsTests
             var call = await silo.Calls.Reader.ReadAsync(patience.Token);
             Assert.True(nth % 2 == 0 ? call.TrySetResult() : call.TrySetException(new TimeoutException()));
         }
+    }
+
+    [Fact]
+    public void A_page_left_open_overnight_does_not_cost_the_next_day_its_visit()
+    {
+        var (silo, time) = (new Waiting(), new FakeClock());
+        using var meter = new LiveMeter();
+        using var visits = new Visits(
+            new FakeGrains(null!) { Everybody = silo },
+            new HubCalendar(),
+            time,
+            NullLogger<Visits>.Instance
+        );
+        var connections = new HubConnections(null!, null!, null!, meter, time, NullLogger<HubConnections>.Instance);
+        connections.DeviceCame += visits.Came;
+        connections.Add(Someone.Connection(new FakeOutlet("desk"), time, "m-1"));
+
+        time.Advance(TimeSpan.FromDays(1));
+        connections.Add(Someone.Connection(new FakeOutlet("phone"), time, "m-1"));
+        connections.Add(Someone.Connection(new FakeOutlet("tablet"), time, "m-1"));
+
+        Assert.Equal(2, silo.Calls.Reader.Count);
     }
 
     private sealed class Waiting : IMemberGrain

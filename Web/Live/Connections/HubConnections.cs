@@ -47,6 +47,9 @@ public sealed partial class HubConnections(
     /// <summary>A member's first device came or the last one went.</summary>
     public event Action<LiveConnection, bool>? MemberChanged;
 
+    /// <summary>Any of a member's devices came. Programs do not count.</summary>
+    public event Action<LiveConnection>? DeviceCame;
+
     /// <summary>A connection went.</summary>
     public event Action<LiveConnection>? Left;
 
@@ -161,6 +164,11 @@ public sealed partial class HubConnections(
         }
 
         meter.Connection(1);
+        if (!live.IsProgram)
+        {
+            DeviceCame?.Invoke(live);
+        }
+
         if (first)
         {
             MemberChanged?.Invoke(live, true);

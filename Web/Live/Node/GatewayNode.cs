@@ -50,7 +50,7 @@ public sealed class GatewayNode(
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         _listener = grains.Observe<IGatewayObserver>(listener);
-        connections.MemberChanged += visits.Changed;
+        connections.DeviceCame += visits.Came;
         connections.MemberChanged += online.Changed;
         connections.Left += branches.Unwatch;
         connections.Left += reflections.Unwatch;

@@ -36,10 +36,10 @@ public sealed class Visits(
     private long _countedAt,
         _rushAt;
 
-    public void Changed(LiveConnection connection, bool here)
+    public void Came(LiveConnection connection)
     {
         var today = calendar.DateOf(time.GetUtcNow());
-        if (here && _seen.GetValueOrDefault(connection.Member) != today)
+        if (_seen.GetValueOrDefault(connection.Member) != today)
         {
             _seen[connection.Member] = today;
             _ = Tell(connection.Member);
