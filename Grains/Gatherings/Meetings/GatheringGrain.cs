@@ -98,7 +98,7 @@ internal sealed class GatheringGrain(
             static refusal => refusal
         );
 
-        Refusal? AskReopen(Room room) => ReopenRules.Ask(by, room.Charter, room.Terms, room.Log.Epoch, Now);
+        Refusal? AskReopen(Room room) => ReopenRules.Ask(by, room.Charter, room.Terms, room.IsEnteredLate, Now);
     }
 
     public async Task Reread()

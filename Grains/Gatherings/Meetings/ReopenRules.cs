@@ -9,7 +9,7 @@ public static class ReopenRules
         Actor by,
         GatheringCharter charter,
         GatheringTerms terms,
-        string epoch,
+        bool isEnteredLate,
         DateTimeOffset now
     ) =>
         terms switch
@@ -17,7 +17,7 @@ public static class ReopenRules
             _ when !PlanRules.MayLead(charter, by) => RightRefusals.OfficerOnly,
             { Voided: true } => VoidRefusals.IsVoid,
             { State: GatheringState.Signed } => ReopenRefusals.Signed,
-            _ when terms.State != GatheringState.Closed || epoch == LateEntries.Epoch => ReopenRefusals.NotEnded,
+            _ when terms.State != GatheringState.Closed || isEnteredLate => ReopenRefusals.NotEnded,
             _ => now > Until(terms) ? ReopenRefusals.TooLate : null,
         };
 

@@ -12,6 +12,7 @@ internal sealed class Room : IConversationHost
     public Room(GatheringRow row, RoomOptions options)
     {
         (Charter, Terms, Options) = (row.Charter, row.Terms, options);
+        IsEnteredLate = row.IsEnteredLate;
         Attendance = new AttendanceBook(inLifeGroup: OutsideTree.KindOf(Charter.Node) == NodeKind.LifeGroup);
         Array.ForEach(Proceedings.Observers, Attendance.SitIn);
         var beforeAll = RoomState.Before(Terms with { State = GatheringState.Planned, SlowSeconds = 0 });
@@ -43,6 +44,8 @@ internal sealed class Room : IConversationHost
     }
 
     public GatheringCharter Charter { get; set; }
+
+    public bool IsEnteredLate { get; }
     public GatheringTerms Terms { get; private set; }
     public RoomOptions Options { get; }
     public EntryLog Log { get; }

@@ -99,7 +99,7 @@ public sealed class RecordEditing(
         var removesPhoto = field.Is(RecordKeys.Photo) && field.Text.Length == 0;
         var refusal = removesPhoto
             ? null
-            : RecordKeys.AskTyped(field, meeting.Terms.Proceedings.Agenda.Length, meeting.Epoch == LateEntries.Epoch);
+            : RecordKeys.AskTyped(field, meeting.Terms.Proceedings.Agenda.Length, meeting.IsEnteredLate);
         if ((refusal ?? AskBegun(meeting, field)) is { } refused)
         {
             return refused;

@@ -65,7 +65,7 @@ public sealed class RecordQueries(HubDatabase database, ProceedingsQueries proce
         [
             new(RecordKeys.Place, charter.Place),
             new(RecordKeys.Recorder, plan.Recorder?.Name ?? ""),
-            .. meeting.Epoch == LateEntries.Epoch
+            .. meeting.IsEnteredLate
                 ? [new RecordField(RecordKeys.Chair, plan.Chair?.Name ?? charter.SummonerName)]
                 : Array.Empty<RecordField>(),
             .. plan.Agenda.Select(

@@ -22,6 +22,9 @@ public sealed record GatheringSummary(
     /// <summary>How many have asked for leave from a gathering that is planned, and so has no roster yet.</summary>
     public int ExcusedAhead { get; init; }
 
+    /// <summary>It was held without the hub: 事后录入 or 补录.</summary>
+    public bool IsEnteredLate { get; init; }
+
     /// <summary>Its figures come from a 台账 that does not name everybody.</summary>
     public bool IsCounted { get; init; }
 
@@ -212,6 +215,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                                     and a.inside = 1)) as excused,
                         case when g.state = 'Planned' then (select count(*) from excuse e where e.gathering = g.id)
                             else 0 end as excused_ahead,
+                        case when late.gathering is null then 0 else 1 end as is_entered_late,
                         late.counted_expected, late.counted_present, late.counted_excused
                     from gathering g left join late_entry late on late.gathering = g.id where {which}
                     """,
@@ -228,6 +232,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
             )
             {
                 ExcusedAhead = row.ExcusedAhead,
+                IsEnteredLate = row.IsEnteredLate,
                 IsCounted = row.CountedExpected is not null,
             }),
         ];

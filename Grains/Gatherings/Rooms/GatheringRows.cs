@@ -45,6 +45,7 @@ internal class GatheringData
     public string? Activity { get; set; }
     public bool Trial { get; set; }
     public bool Voided { get; set; }
+    public bool IsEnteredLate { get; set; }
 
     public GatheringCharter Charter =>
         new(Id, Node, NodePath, NodeName, Subtree, Type, Topic, Activists, Summoner, SummonerName, OpensAt, SummonedAt)

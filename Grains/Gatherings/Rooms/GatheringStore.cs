@@ -70,11 +70,11 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             """;
 
     private static Sql RaiseFence(string gathering) =>
-        $"update gathering set fence = fence + 1 where id = {gathering} returning *";
+        $"update gathering set fence = fence + 1 where id = {gathering} returning *, (select count(*) from late_entry l where l.gathering = {gathering}) as is_entered_late";
 
     public async Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) =>
         await database.Returning<GatheringData>(RaiseFence(gathering), cancellation) is [var row]
-            ? new GatheringRow(row.Charter, row.Terms, row.Epoch, row.Head, row.Fence, row.AliveAt)
+            ? new GatheringRow(row.Charter, row.Terms, row.Epoch, row.Head, row.Fence, row.AliveAt, row.IsEnteredLate)
             : null;
 
     public async Task<IReadOnlyList<RosterLine>> Freeze(GatheringCharter charter, CancellationToken cancellation)

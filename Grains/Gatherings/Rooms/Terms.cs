@@ -142,5 +142,6 @@ public sealed record GatheringRow(
     string Epoch,
     long Head,
     long Fence,
-    DateTimeOffset AliveAt
+    DateTimeOffset AliveAt,
+    bool IsEnteredLate = false
 );

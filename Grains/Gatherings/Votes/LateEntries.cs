@@ -32,9 +32,6 @@ public sealed record EnterLate(
 /// </summary>
 public sealed class LateEntries(CommandRunner commands, HubDatabase database, Summoning summoning) : IFeature
 {
-    /// <summary>Of the log of every such meeting.</summary>
-    internal const string Epoch = "late";
-
     private const int ShortestMinutes = 5;
     private const int DecisionsMost = 20;
     private const int WithinDays = 7;
@@ -271,7 +268,11 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             Proceedings = roles with { Agenda = agenda, Current = agenda.Length },
             Chaired = true,
         };
-        var room = new Room(new GatheringRow(charter, terms, Epoch, Head: 0, Fence: 0, end), new RoomOptions());
+        var epoch = Guid.NewGuid().ToString("N")[..8];
+        var room = new Room(
+            new GatheringRow(charter, terms, epoch, Head: 0, Fence: 0, end, IsEnteredLate: true),
+            new RoomOptions()
+        );
         room.Attendance.Load(roster);
         Array.ForEach(present, member =>
             room.Attendance.Apply(new AttendanceMark(member, Inside: true, charter.OpensAt))

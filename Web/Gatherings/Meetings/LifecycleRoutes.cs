@@ -65,7 +65,7 @@ public sealed class LifecycleRoutes : IRoutes
         }
 
         var standing = await voids.Standing(by, meeting);
-        var mayReopen = ReopenRules.Ask(by, meeting.Charter, meeting.Terms, meeting.Epoch, clock.Now()) is null;
+        var mayReopen = ReopenRules.Ask(by, meeting.Charter, meeting.Terms, meeting.IsEnteredLate, clock.Now()) is null;
         return new RemediesView(
             mayReopen ? ReopenRules.Until(meeting.Terms) : null,
             standing.Note,
