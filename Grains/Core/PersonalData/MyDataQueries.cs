@@ -39,12 +39,24 @@ public sealed class MyDataQueries(HubDatabase database, IEnumerable<IPersonalDat
             var row = new object?[names.Length];
             for (var column = 0; column < row.Length; column++)
             {
-                row[column] = await reader.IsDBNullAsync(column, cancellation) ? null : reader.GetValue(column);
+                row[column] = await reader.IsDBNullAsync(column, cancellation)
+                    ? null
+                    : Normalise(reader.GetValue(column));
             }
 
             yield return row;
         }
     }
+
+    /// <summary>SQLite gives every whole number as a long. PostgreSQL gives computed ones in other types.</summary>
+    private static object Normalise(object value) =>
+        value switch
+        {
+            int number => (long)number,
+            decimal { Scale: 0 } sum => (long)sum,
+            bool flag => flag ? 1L : 0L,
+            _ => value,
+        };
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

@@ -11,7 +11,7 @@ public sealed class SecretaryFileData : IFeature, IPersonalData
             ["goal"],
             """
             select g.year, n.name as organisation, g.text, g.mark, g.reason, g.reply, g.at from goal g
-                join node n on n.id = g.node where g.member = @Member order by g.at
+                join node n on n.id = g.node where g.member = @Member order by g.at, g.id
             """
         );
 
