@@ -5,18 +5,21 @@ using Storage;
 namespace Silo.Hosting;
 
 /// <summary>
-/// Wakes the clock grain, or whatever else works by the way, every <see cref="Period"/>. One turn at a time: a slow one makes the next late, never double.
+/// Wakes the clock grain, or a job of this process, every <see cref="Period"/>. One turn at a time: a slow one makes the next late, never double.
 /// A failed one is logged once until one succeeds again, and made good by the next.
 /// </summary>
 internal sealed class ClockTimer(Func<Task> wake, TimeProvider time, ILogger<ClockTimer> logger) : BackgroundService
 {
-    public static readonly TimeSpan Period = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan Period = Job.Round;
 
     public ClockTimer(IGrainFactory grains, TimeProvider time, ILogger<ClockTimer> logger)
         : this(() => grains.GetGrain<IClockGrain>(IClockGrain.Key).Wake(), time, logger) { }
 
     /// <summary>Nothing is woken for so long after the start.</summary>
     public TimeSpan Grace { get; init; }
+
+    /// <summary>The jobs that stop with this timer.</summary>
+    public DueRounds? Rounds { get; init; }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -45,6 +48,10 @@ internal sealed class ClockTimer(Func<Task> wake, TimeProvider time, ILogger<Clo
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
         {
             // The host stops.
+        }
+        finally
+        {
+            await (Rounds?.Stop() ?? Task.CompletedTask);
         }
     }
 }

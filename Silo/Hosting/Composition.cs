@@ -26,6 +26,7 @@ internal static class Composition
     )
     {
         builder.Services.AddSingleton(settings.Clock);
+        builder.Services.AddSingleton(new NodeName($"{Environment.MachineName}:{settings.Port}"));
         await SettingLayers.AddConsoleAsync(builder, settings.Server, database, cancellation);
         builder.Services.AddHubStorage(database);
         builder.Services.AddHubGrains();
@@ -57,16 +58,14 @@ internal static class Composition
             {
                 Grace = settings.IsInCluster ? MembersFirst : TimeSpan.Zero,
             });
-            // A second service of one kind.
-            builder.Services.AddSingleton<IHostedService>(static services =>
-                ActivatorUtilities.CreateInstance<ClockTimer>(
-                    services,
-                    (Func<Task>)(() => services.GetRequiredService<SearchIndex>().Follow())
-                )
+            NodeJob.Add(builder.Services, NodeJobs.Search, static (services, stopping) =>
+                services.GetRequiredService<SearchIndex>().Follow(stopping)
             );
-            builder.Services.AddHostedService<RetentionClock>();
-            builder.Services.AddHostedService<BackupClock>();
         }
+
+        NodeJob.Add(builder.Services, NodeJobs.Metrics, static (services, stopping) =>
+            services.GetRequiredService<JobBoard>().Read(stopping)
+        );
     }
 
     public static void Map(WebApplication app, RunSettings settings)

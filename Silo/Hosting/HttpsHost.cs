@@ -1,5 +1,6 @@
 using System.Net.Security;
 using Grains.Admin;
+using Grains.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Web.Admin;
@@ -39,9 +40,7 @@ internal sealed class HttpsHost(RunSettings settings)
     {
         if (IsOn)
         {
-            services.AddSingleton<IHostedService>(provider =>
-                ActivatorUtilities.CreateInstance<ClockTimer>(provider, (Func<Task>)(() => WatchAsync(provider)))
-            );
+            NodeJob.Add(services, NodeJobs.Certificate, (provider, _) => WatchAsync(provider));
         }
     }
 

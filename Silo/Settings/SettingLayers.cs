@@ -85,11 +85,8 @@ internal static class SettingLayers
             .. Values(server, (await SettingHistory.Read(database, cancellation)).Values()),
         ]);
         builder.Services.AddSingleton(server);
-        builder.Services.AddSingleton<IHostedService>(static services =>
-            ActivatorUtilities.CreateInstance<ClockTimer>(
-                services,
-                (Func<Task>)(() => services.GetRequiredService<SettingService>().Follow())
-            )
+        NodeJob.Add(builder.Services, NodeJobs.Settings, static (services, _) =>
+            services.GetRequiredService<SettingService>().Follow()
         );
     }
 }

@@ -1,10 +1,8 @@
-using System.Threading.Channels;
 using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
-using Silo.Hosting;
 using Storage;
 using Storage.Audit;
 using Storage.Journal;
@@ -22,7 +20,7 @@ public sealed class RetentionClockTests
         await using var database = await OpenAsync(folder);
         var time = new FakeClock();
         await using var services = HubServices.Over(database, time);
-        var now = time.GetUtcNow() + RetentionClock.Period;
+        var now = time.GetUtcNow() + Job(services).Job.Every;
         await FillAsync(
             database,
             Fact(now.AddDays(-31), "roster.look"),
@@ -36,12 +34,12 @@ public sealed class RetentionClockTests
         await retention.SetAsync("m-0", "roster", 30);
         await retention.SetAsync("m-0", "roster.export", 365);
 
-        var log = new Heard();
-        using var clock = new RetentionClock(Job(services), time, log);
-        await clock.StartAsync(CancellationToken.None);
-        await time.Armed(1);
-        time.Advance(RetentionClock.Period);
-        Assert.Contains("2 entries", await log.NextAsync(), StringComparison.Ordinal);
+        using var log = new LogCapture();
+        services.GetRequiredService<ILoggerFactory>().AddProvider(log);
+        using var rounds = new DueRounds(services, [Job(services)]);
+        time.Advance(Job(services).Job.Every);
+        await rounds.RunAsync();
+        Assert.Contains("2 entries", log.Text, StringComparison.Ordinal);
         // A look exactly thirty days old, exports of a month, other kinds and what only begins alike stay.
         Assert.Equal(
             [
@@ -59,10 +57,9 @@ public sealed class RetentionClockTests
         await VerifiesAsync(database, removed: 2);
 
         time.Advance(TimeSpan.FromDays(1));
-        Assert.Contains("1 entries", await log.NextAsync(), StringComparison.Ordinal);
+        await rounds.RunAsync();
+        Assert.Contains("1 entries", log.Text, StringComparison.Ordinal);
         await VerifiesAsync(database, removed: 3);
-        await clock.StopAsync(CancellationToken.None);
-        Assert.True(clock.ExecuteTask!.IsCompletedSuccessfully);
     }
 
     [Fact]
@@ -77,18 +74,18 @@ public sealed class RetentionClockTests
         await retention.SetAsync("m-0", "roster", 30);
         await RunAsync(database, "alter table audit_policy rename to audit_policy_away");
 
-        var log = new Heard();
-        using var clock = new RetentionClock(Job(services), time, log);
-        await clock.StartAsync(CancellationToken.None);
-        await time.Armed(1);
-        time.Advance(RetentionClock.Period);
-        Assert.Contains("Applying retention failed", await log.NextAsync(), StringComparison.Ordinal);
+        using var log = new LogCapture();
+        services.GetRequiredService<ILoggerFactory>().AddProvider(log);
+        using var rounds = new DueRounds(services, [Job(services)]);
+        time.Advance(Job(services).Job.Every);
+        await rounds.RunAsync();
+        Assert.Contains("The job retention failed", log.Text, StringComparison.Ordinal);
         await VerifiesAsync(database, removed: 0);
         await RunAsync(database, "alter table audit_policy_away rename to audit_policy");
-        time.Advance(RetentionClock.Period);
-        Assert.Contains("1 entries", await log.NextAsync(), StringComparison.Ordinal);
+        time.Advance(Job(services).Job.Every);
+        await rounds.RunAsync();
+        Assert.Contains("1 entries", log.Text, StringComparison.Ordinal);
         await VerifiesAsync(database, removed: 1);
-        await clock.StopAsync(CancellationToken.None);
     }
 
     [Fact]
@@ -161,20 +158,6 @@ public sealed class RetentionClockTests
         Assert.Equal(1, (await job.Read()).Kinds[0].Due);
     }
 
-    [Fact]
-    public async Task A_hub_that_stops_before_the_first_round_ends_it_quietly()
-    {
-        using var folder = new TemporaryFolder();
-        await using var database = await OpenAsync(folder);
-        var time = new FakeClock();
-        await using var services = HubServices.Over(database, time);
-        using var clock = new RetentionClock(Job(services), time, new Heard());
-        await clock.StartAsync(CancellationToken.None);
-        await time.Armed(1);
-        await clock.StopAsync(CancellationToken.None);
-        Assert.True(clock.ExecuteTask!.IsCompletedSuccessfully);
-    }
-
     private static RetentionJob Job(IServiceProvider services) => services.GetRequiredService<RetentionJob>();
 
     private static AuditFact Fact(DateTimeOffset at, string action) => new(at, "m-1", action, "g-1", "all");
@@ -212,29 +195,5 @@ public sealed class RetentionClockTests
         await using var command = lease.Connection.CreateCommand();
         command.CommandText = sql;
         await command.ExecuteNonQueryAsync();
-    }
-
-    private sealed class Heard : ILogger<RetentionClock>
-    {
-        private readonly Channel<string> _lines = Channel.CreateUnbounded<string>();
-
-        public async Task<string> NextAsync()
-        {
-            using var patience = new CancellationTokenSource(Timing.Hang);
-            return await _lines.Reader.ReadAsync(patience.Token);
-        }
-
-        public IDisposable? BeginScope<TState>(TState state)
-            where TState : notnull => null;
-
-        public bool IsEnabled(LogLevel logLevel) => true;
-
-        public void Log<TState>(
-            LogLevel logLevel,
-            EventId eventId,
-            TState state,
-            Exception? exception,
-            Func<TState, Exception?, string> formatter
-        ) => _lines.Writer.TryWrite(formatter(state, exception));
     }
 }

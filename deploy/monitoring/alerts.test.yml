@@ -247,3 +247,17 @@ tests:
           - exp_labels: { severity: warning, job: hub, instance: new }
             exp_annotations:
               summary: "A backup on new failed. Its log says why."
+
+  - interval: 1m
+    input_series:
+      - { series: 'hub_job_alarm{job="hub", instance="one", name="webhooks"}', values: 0x4 1x10 }
+      - { series: 'hub_job_alarm{job="hub", instance="two", name="webhooks"}', values: 0x4 1x10 }
+      - { series: 'hub_job_alarm{job="hub", instance="one", name="exams"}', values: 0x15 }
+    alert_rule_test:
+      - { alertname: HubJobFailing, eval_time: 6m, exp_alerts: [] }
+      - alertname: HubJobFailing
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: hub, name: webhooks }
+            exp_annotations:
+              summary: "The background job webhooks keeps failing, hangs or does not run."

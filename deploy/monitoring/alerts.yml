@@ -133,3 +133,10 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A backup on {{ $labels.instance }} failed. Its log says why."
+
+      - alert: HubJobFailing
+        expr: max by (job, name) (hub_job_alarm{job="hub"}) > 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The background job {{ $labels.name }} keeps failing, hangs or does not run."

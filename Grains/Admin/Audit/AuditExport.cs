@@ -45,7 +45,6 @@ public sealed class AuditExport(
     HubDatabase database,
     AuditTrail trail,
     IOptions<AuditOptions> options,
-    RestoreHold hold,
     TimeProvider clock
 ) : IFeature, IDueSource, IWatch
 {
@@ -54,7 +53,6 @@ public sealed class AuditExport(
 
     /// <summary>Facility 13, "log audit", with severity 6, "informational".</summary>
     private const int Priority = (13 * 8) + 6;
-    private static readonly TimeSpan Every = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CallMost = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan WarnAfter = TimeSpan.FromMinutes(5);
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
@@ -62,11 +60,17 @@ public sealed class AuditExport(
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
 
-    private Task _sending = Task.CompletedTask;
-    private DateTimeOffset _next;
-
     /// <summary>How long a syslog server has to keep the connection open after a page.</summary>
     internal TimeSpan Linger { get; set; } = TimeSpan.FromSeconds(1);
+
+    // A test copy's chain goes another way than the real one, under the same positions, so it must not be sent.
+    public Job Job { get; } =
+        new("audit-export", "外送审计记录", "Export the audit")
+        {
+            Every = TimeSpan.FromSeconds(5),
+            Patience = TimeSpan.FromHours(1),
+            SendsOut = true,
+        };
 
     /// <summary>Those that are set, also before their first entry.</summary>
     public async Task<AuditSink[]> Sinks(CancellationToken cancellation = default)
@@ -97,18 +101,11 @@ public sealed class AuditExport(
             "/admin/audit"
         );
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
-    {
-        if (_sending.IsCompleted && now >= _next)
-        {
-            (_next, _sending) = (now + Every, Task.Run(Round, CancellationToken.None));
-        }
+    public async ValueTask<bool> IsEnabled() => await Sinks() is not [];
 
-        return Task.CompletedTask;
-    }
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Round();
 
-    // A test copy's chain goes another way than the real one, under the same positions.
-    internal async Task Round() => await Task.WhenAll((await hold.IsOn() ? [] : await Sinks()).Select(CatchUp));
+    internal async Task Round() => await JobTurn.All(await Sinks(), CatchUp);
 
     private async Task CatchUp(AuditSink sink)
     {
@@ -132,6 +129,7 @@ public sealed class AuditExport(
                         or OperationCanceledException
             )
         {
+            JobTurn.FailWithOwnAlarm();
             await Keep(
                 sink with
                 {

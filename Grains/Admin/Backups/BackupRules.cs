@@ -45,6 +45,7 @@ internal static class BackupRules
         "served_certificate",
         "self_made_certificate",
         "alarm",
+        "job_state",
         "media_pin",
         "backup_copy",
     ];

@@ -30,16 +30,14 @@ public sealed class Alarms(
     HubCalendar calendar,
     TimeProvider clock,
     ILogger<Alarms> log
-) : IFeature, IDueSource, IDisposable
+) : IFeature, IDueSource
 {
     private const string Page = "/admin";
     private const string Usual = "你有一条提醒";
     private const int AddressMost = 128;
-    private static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Lapses = TimeSpan.FromDays(1);
 
-    private readonly SemaphoreSlim _turn = new(1);
-    private DateTimeOffset _next;
+    public Job Job { get; } = new("alarms", "向管理员发送告警", "Alert operators") { Every = TimeSpan.FromSeconds(30) };
 
     public async Task<IReadOnlyList<Trouble>> Troubles(CancellationToken cancellation)
     {
@@ -50,7 +48,8 @@ public sealed class Alarms(
             {
                 troubles.AddRange(await watch.Troubles(now, cancellation));
             }
-            catch (Exception fault) when (fault is not (OperationCanceledException or System.Data.Common.DbException))
+            catch (Exception fault)
+                when (fault is not (OperationCanceledException or System.Data.Common.DbException { IsTransient: true }))
             {
                 // One broken check must not hide what the others have found.
                 log.Fault(fault, $"The check {watch.GetType().Name}", LogLevel.Warning);
@@ -115,33 +114,9 @@ public sealed class Alarms(
             null
         );
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
-    {
-        if (now >= _next && _turn.CurrentCount > 0)
-        {
-            _next = now + Every;
-            _ = Task.Run(TryRound, CancellationToken.None);
-        }
-
-        return Task.CompletedTask;
-    }
-
-    public void Dispose() => _turn.Dispose();
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Round();
 
     internal async Task Round()
-    {
-        await _turn.WaitAsync();
-        try
-        {
-            await Tell();
-        }
-        finally
-        {
-            _turn.Release();
-        }
-    }
-
-    private async Task Tell()
     {
         if (await database.Query<string>($"select distinct operator from operator_address") is not [_, ..] operators)
         {
@@ -154,7 +129,7 @@ public sealed class Alarms(
         ];
         // A trouble that has passed rings again when it comes back.
         await database.Execute($"delete from alarm where not (trouble in {keys})");
-        foreach (var id in operators)
+        await JobTurn.Each(operators, async id =>
         {
             var untold = keys.Except(await database.Query<string>($"select trouble from alarm where operator = {id}"))
                 .ToList();
@@ -166,7 +141,7 @@ public sealed class Alarms(
                 );
                 await commands.Run(told);
             }
-        }
+        });
     }
 
     private static string? Read(Way way, string typed) =>
@@ -182,18 +157,6 @@ public sealed class Alarms(
                 : null,
             _ => null,
         };
-
-    private async Task TryRound()
-    {
-        try
-        {
-            await Round();
-        }
-        catch (Exception fault)
-        {
-            log.Fault(fault, "Alerting operators", LogLevel.Warning);
-        }
-    }
 
     private async Task<bool> Ring(string id)
     {

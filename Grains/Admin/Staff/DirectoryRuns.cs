@@ -83,7 +83,8 @@ public sealed class DirectoryRuns(
 
     /// <summary>If a run takes longer, its process is assumed to have died.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(30);
-    private Task _running = Task.CompletedTask;
+
+    public Job Job { get; } = new("staff-directory", "同步员工目录", "Read the staff directory") { Patience = Longest };
 
     public Task<IReadOnlyList<DirectoryRun>> Latest(int count = Shown) =>
         database.Query<DirectoryRun>(
@@ -129,15 +130,15 @@ public sealed class DirectoryRuns(
         );
     }
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
-    {
-        if (options.Value.IsOn && _running.IsCompleted)
-        {
-            _running = Task.Run(Next, CancellationToken.None);
-            _running.Ignore();
-        }
+    public ValueTask<bool> IsEnabled() => ValueTask.FromResult(options.Value.IsOn);
 
-        return Task.CompletedTask;
+    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    {
+        await Next();
+        if (await Latest(1) is [{ State: RunState.Incomplete }])
+        {
+            JobTurn.FailWithOwnAlarm();
+        }
     }
 
     public async Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation) =>

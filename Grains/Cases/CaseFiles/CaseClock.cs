@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Storage;
 
 namespace Grains.Cases;
@@ -12,8 +11,7 @@ public sealed class CaseClock(
     HubDatabase database,
     CaseStore store,
     CaseRecount recount,
-    TimeProvider clock,
-    ILogger<CaseClock> log
+    TimeProvider clock
 ) : IFeature, IDueSource
 {
     /// <summary>Cases in one commit: on SQLite a message waits for it.</summary>
@@ -22,27 +20,15 @@ public sealed class CaseClock(
     /// <summary>Cases that are looked for at once.</summary>
     private const int Many = 20_000;
 
-    private Task _running = Task.CompletedTask;
+    public Job Job { get; } =
+        new("case-deadlines", "处理到期事项", "Act on case deadlines") { Patience = TimeSpan.FromHours(1) };
 
     public Task RecountDeadlines() => recount.Run();
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
-    {
-        if (_running.IsCompleted)
-        {
-            if (_running.Exception is { } fault)
-            {
-                log.Fault(fault, "Acting on the deadlines of cases", LogLevel.Warning);
-            }
-
-            _running = Task.Run(CatchUp, CancellationToken.None);
-        }
-
-        return Task.CompletedTask;
-    }
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => CatchUp();
 
     /// <summary>
-    /// Does everything that is due. Where a commit is refused, the rest is still due at the next turn.
+    /// Does everything that is due. What cannot be committed is still due at the next turn.
     /// </summary>
     public async Task CatchUp()
     {
@@ -55,20 +41,31 @@ public sealed class CaseClock(
         var due = await database.Query<string>(
             $"select c.id from case_file c where c.wakes_at <= {clock.Now()} and {CaseKinds.IsOn} order by c.wakes_at limit {Many}"
         );
-        var committed = Task.FromResult<Refusal?>(null);
+        var committed = Task.FromResult(true);
+        var isComplete = true;
+
         // In the order of their ids, the cases of one commit share more pages of every table.
         foreach (var some in due.Order(StringComparer.Ordinal).Chunk(Some))
         {
-            var changes = await Decide(some);
-            if (await committed is not null)
-            {
-                return false;
-            }
-
-            committed = commands.Run(changes);
+            Changes? changes = null;
+            await JobTurn.Try(async () => changes = await Decide(some));
+            isComplete &= await committed;
+            committed = Commit(some, changes);
         }
 
-        return await committed is null && due.Count > 0;
+        return await committed && isComplete && due.Count > 0;
+    }
+
+    /// <summary>Where a batch fails, its cases are tried one by one, so that a bad one holds up no other.</summary>
+    private async Task<bool> Commit(string[] ids, Changes? changes)
+    {
+        if (changes is not null && await commands.Run(changes) is var refusal && refusal?.FaultId is null)
+        {
+            return refusal is null;
+        }
+
+        await JobTurn.Each(ids, async id => await commands.Run(await Decide([id])));
+        return false;
     }
 
     private async Task<Changes> Decide(string[] ids)

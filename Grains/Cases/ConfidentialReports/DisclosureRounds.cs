@@ -23,18 +23,19 @@ public sealed class DisclosureRounds(
     private const int QuartersShown = 8;
     private long _minute;
     private DateTimeOffset _told;
-    private Task _running = Task.CompletedTask;
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public Job Job { get; } =
+        new("confidential-reports", "举报整点送达", "Deliver confidential reports") { IsConfidential = true };
+
+    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
+        // On the minute, so that readers are told at the full hour.
         var minute = now.UtcTicks / TimeSpan.TicksPerMinute;
-        if (_running.IsCompleted && minute != _minute)
+        if (minute != _minute)
         {
             _minute = minute;
-            _running = Task.Run(() => TickAndTell(grains), CancellationToken.None);
+            await TickAndTell(grains);
         }
-
-        return Task.CompletedTask;
     }
 
     /// <summary>The only statistic there is.</summary>

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Storage;
 
 namespace Grains.Cases;
@@ -7,40 +6,31 @@ namespace Grains.Cases;
 /// Wakes the consultations whose clock is due. That stands in their rows, so a hub that was off catches up, and each
 /// acts once.
 /// </summary>
-public sealed class ConsultationClock(HubDatabase database, TimeProvider clock, ILogger<ConsultationClock> log)
-    : IFeature,
-        IDueSource
+public sealed class ConsultationClock(HubDatabase database, TimeProvider clock) : IFeature, IDueSource
 {
     private const int Some = 100;
-    private Task _running = Task.CompletedTask;
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
-    {
-        if (_running.IsCompleted)
-        {
-            _running = Task.Run(() => CatchUp(grains), CancellationToken.None);
-        }
+    public Job Job { get; } = new("consultation-deadlines", "处理到期咨询", "Act on consultation deadlines");
 
-        return Task.CompletedTask;
-    }
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => CatchUp(grains);
 
     /// <summary>What fails is still due at the next turn.</summary>
     public async Task CatchUp(IGrainFactory grains)
     {
-        try
+        int done;
+        do
         {
-            bool[] done;
-            do
+            var due = await database.Query<string>(
+                $"select id from consultation where wakes_at <= {clock.Now()} order by wakes_at limit {Some}"
+            );
+            done = 0;
+            await JobTurn.All(due, async id =>
             {
-                var due = await database.Query<string>(
-                    $"select id from consultation where wakes_at <= {clock.Now()} order by wakes_at limit {Some}"
-                );
-                done = await Task.WhenAll(due.Select(id => grains.GetGrain<IConsultationGrain>(id).Tick()));
-            } while (done.Count(static it => it) == Some);
-        }
-        catch (Exception fault)
-        {
-            log.Fault(fault, "Acting on the deadlines of consultations", LogLevel.Warning);
-        }
+                if (await grains.GetGrain<IConsultationGrain>(id).Tick())
+                {
+                    Interlocked.Increment(ref done);
+                }
+            });
+        } while (done == Some);
     }
 }

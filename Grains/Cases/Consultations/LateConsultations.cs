@@ -13,26 +13,26 @@ public sealed class LateConsultations(
     IOptions<ConsultationOptions> options
 ) : IFeature, IDueSource
 {
-    private static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
-
     /// <summary>What became late while the hub was down is told later, unless it would have lapsed.</summary>
     private static readonly TimeSpan Back = TimeSpan.FromDays(3);
     private DateTimeOffset? _until;
 
+    public Job Job { get; } =
+        new("consultation-reminders", "提醒答复超时咨询", "Remind officers of unanswered consultations")
+        {
+            Every = TimeSpan.FromMinutes(1),
+        };
+
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        if (now - _until < Every)
-        {
-            return;
-        }
-
         var limit = options.Value.FirstReplyLimit;
-        foreach (var it in await consultations.Waiting((_until ?? now - Back) - limit, now - limit, cancellation))
+        var due = await consultations.Waiting((_until ?? now - Back) - limit, now - limit, cancellation);
+        var isComplete = await JobTurn.Each(due, async it =>
         {
             var officers = (await consultations.Parties(it, now, cancellation)).Officers.ToList();
             if ((officers.Find(officer => officer.Member == it.Officer) ?? officers.FirstOrDefault()) is not { } charge)
             {
-                continue;
+                return;
             }
 
             var at = it.WaitingSince!.Value + limit;
@@ -40,8 +40,8 @@ public sealed class LateConsultations(
             Sql members =
                 $"select {charge.Member} as member from consultation where id = {it.Id} and waiting_since = {it.WaitingSince}";
             await database.Execute(InboxLines.Add(members, line, Urgency.Soon, it.Id, at), cancellation);
-        }
+        });
 
-        _until = now;
+        _until = isComplete ? now : _until;
     }
 }

@@ -13,18 +13,20 @@ public sealed class AgreementReminders(CommandRunner commands, HubDatabase datab
 {
     internal static readonly TimeOnly Hour = new(9, 0);
 
+    public Job Job { get; } = new("agreement-reminders", "提醒履行调解协议", "Send reminders for mediation agreements");
+
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        foreach (
-            var (id, version, nth, day, what) in await database.Query<(string, int, int, string, string)>(
-                $"""
-                select file, version, nth, day, what from mediation_date where reminds_at <= {now}
-                    order by reminds_at, nth limit {Paging.Default}
-                """,
-                cancellation
-            )
-        )
+        var due = await database.Query<(string, int, int, string, string)>(
+            $"""
+            select file, version, nth, day, what from mediation_date where reminds_at <= {now}
+                order by reminds_at, nth limit {Paging.Default}
+            """,
+            cancellation
+        );
+        await JobTurn.Each(due, async row =>
         {
+            var (id, version, nth, day, what) = row;
             await commands.Run(await cases.Change(CaseCaller.Hub, id, now, file =>
                 {
                     file.Note("reminder", Readers.All, $"{day}\n{what}");
@@ -37,6 +39,6 @@ public sealed class AgreementReminders(CommandRunner commands, HubDatabase datab
                         )
                     );
                 }));
-        }
+        });
     }
 }

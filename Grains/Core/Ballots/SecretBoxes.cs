@@ -41,6 +41,9 @@ public sealed class SecretBoxes(CommandRunner commands, HubDatabase database, IG
     public const int MinVoters = 5;
     private static readonly TimeSpan MarksKept = TimeSpan.FromHours(24);
 
+    public Job Job { get; } =
+        new("ballot-box-cleanup", "清除无记名票箱的投票痕迹", "Erase voter marks from secret ballot boxes");
+
     /// <summary>The voters are fixed from here on.</summary>
     public static Changes Open(string id, int questions, int options, IReadOnlyCollection<string> voters) =>
         new Changes()
@@ -64,19 +67,17 @@ public sealed class SecretBoxes(CommandRunner commands, HubDatabase database, IG
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        foreach (
-            var id in await database.Query<string>(
-                $"select id from secret_box where forgotten = 0 and closed_at <= {now - MarksKept} limit 200",
-                cancellation
-            )
-        )
-        {
+        var due = await database.Query<string>(
+            $"select id from secret_box where forgotten = 0 and closed_at <= {now - MarksKept} limit 200",
+            cancellation
+        );
+        await JobTurn.Each(due, async id =>
             await commands.Run(
                 new Changes()
                     .May($"delete from secret_box_voter where box = {id}")
                     .Must($"update secret_box set forgotten = 1 where id = {id}")
-            );
-        }
+            )
+        );
     }
 
     /// <summary>

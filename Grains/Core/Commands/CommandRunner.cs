@@ -125,7 +125,15 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
         var facts = changes.Facts(actor, command, now);
         if (await journal.AppendAsync(facts) is not Storage.Journal.Commit.Done and var outcome)
         {
-            return Rulebook.Of(outcome) with { FaultId = facts.FaultId };
+            if (outcome != Storage.Journal.Commit.Fenced || facts.FaultId is not null)
+            {
+                JobTurn.CommitFailed(facts.FaultId);
+            }
+
+            return Rulebook.Of(outcome) with
+            {
+                FaultId = facts.FaultId,
+            };
         }
 
         changes.Notify(grains);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Dapper;
+using Microsoft.Extensions.Logging;
 using Storage;
 using Storage.Audit;
 
@@ -37,7 +38,7 @@ public sealed record RetentionView(
 /// Deletes what has expired, once a day and in small steps. It keeps no place: whatever stops it, the next try finds what is left.
 /// So several processes may run it at once.
 /// </summary>
-public sealed class RetentionJob(
+public sealed partial class RetentionJob(
     HubDatabase database,
     IEnumerable<IExpiring> features,
     RetentionPolicies policies,
@@ -47,10 +48,27 @@ public sealed class RetentionJob(
     AuditRetention audit,
     HubCalendar calendar,
     TimeProvider clock,
-    IPeakLoad load
-) : IFeature
+    IPeakLoad load,
+    ILogger<RetentionJob> log
+) : IFeature, IDueSource
 {
     private static readonly TimeOnly Hour = new(3, 0);
+
+    public Job Job { get; } =
+        new("retention", "检查并清理到期数据", "Delete expired data when it is due")
+        {
+            Every = TimeSpan.FromMinutes(5),
+            StartsAfter = TimeSpan.FromMinutes(5),
+            Patience = Job.Lengthy,
+        };
+
+    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    {
+        if (await RunIfDue(cancellation) is { } deleted)
+        {
+            Done(deleted);
+        }
+    }
 
     /// <summary>
     /// Answers how much today's run deleted. Null: it is done already, or has given way to a gathering and is still
@@ -129,7 +147,7 @@ public sealed class RetentionJob(
 
     private async Task<long?> Run(CancellationToken cancellation)
     {
-        var deleted = 0L;
+        var (deleted, isComplete) = (0L, true);
         // Files go last, so that they go on the same day as the rows that named them.
         Func<Task<int>>[] steps =
         [
@@ -146,7 +164,8 @@ public sealed class RetentionJob(
                     return null;
                 }
 
-                some = await step();
+                some = 0;
+                isComplete &= await JobTurn.Try(async () => some = await step());
             }
         }
 
@@ -158,7 +177,7 @@ public sealed class RetentionJob(
             }
         }
 
-        return deleted;
+        return isComplete ? deleted : null;
     }
 
     private async Task<IEnumerable<Expiry>> Expiries(DateTimeOffset now) =>
@@ -170,4 +189,7 @@ public sealed class RetentionJob(
 
     private async Task<bool> HasRun(DateOnly day) =>
         await database.First<long>($"select count(*) from retention_run where day = {day}") > 0;
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Retention took {Count} entries")]
+    private partial void Done(long count);
 }

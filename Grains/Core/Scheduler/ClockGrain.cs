@@ -1,22 +1,21 @@
 using System.Data.Common;
-using Microsoft.Extensions.Logging;
 using Storage;
 
 namespace Grains.Core;
 
-/// <summary>Finds work that is due, and starts it. It stores nothing: a round repeats what failed.</summary>
+/// <summary>Runs the background jobs, in one silo for the whole hub.</summary>
 internal sealed class ClockGrain(
     IEnumerable<IDueSource> sources,
     PartSwitches parts,
     TimeProvider clock,
-    ILogger<ClockGrain> log
-) : Grain, IClockGrain
+    IServiceProvider services
+) : Grain, IClockGrain, IDisposable
 {
     /// <summary>Every silo wakes it; the work is done at most this often.</summary>
     private static readonly TimeSpan Least = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
-    private readonly DueRounds _rounds = new(sources.OrderBy(static source => source.Priority), log);
+    private readonly DueRounds _rounds = new(services, sources);
     private PartStates _parts = new(Enum.GetValues<OptionalPart>());
     private long? _last;
 
@@ -29,8 +28,13 @@ internal sealed class ClockGrain(
 
         _last = clock.GetTimestamp();
         await ReadParts();
-        await _rounds.Next(GrainFactory, clock.Now(), _parts);
+        await _rounds.Next(GrainFactory, _parts);
     }
+
+    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) =>
+        _rounds.Stop();
+
+    public void Dispose() => _rounds.Dispose();
 
     private async Task ReadParts()
     {

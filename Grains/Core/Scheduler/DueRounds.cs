@@ -1,65 +1,123 @@
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 
 namespace Grains.Core;
 
-/// <summary>
-/// Gives each source its turn. One that throws tries again in the next round, and one that is still busy is left out.
-/// </summary>
-internal sealed class DueRounds(IEnumerable<IDueSource> sources, ILogger log)
+/// <summary>Gives each job its turn, and reports how the jobs are doing. No job waits for another, or for the report.</summary>
+public sealed class DueRounds : IDisposable
 {
-    /// <summary>
-    /// Most sources finish within this time, so a round uses only a few database connections at once.
-    /// </summary>
+    /// <summary>Most jobs finish within this time, so a round uses only a few database connections at once.</summary>
     private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan ReportEvery = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan StopWithin = TimeSpan.FromSeconds(3);
 
-    private readonly Runner[] _runners = [.. sources.Select(source => new Runner(source, log))];
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly JobRunner[] _runners;
+    private readonly JobStore _store;
+    private readonly TimeProvider _clock;
+    private readonly ILogger _log;
+    private readonly string _node;
+    private Task _reporting = Task.CompletedTask;
+    private (JobState, bool)[] _reported = [];
+    private DateTimeOffset _reportedAt;
+    private bool _hasResumed;
 
-    /// <summary>Ends when every source that is free has been started.</summary>
-    public async Task Next(IGrainFactory grains, DateTimeOffset now, PartStates parts)
+    /// <param name="node">Names this process, for jobs that each process runs for itself.</param>
+    public DueRounds(IServiceProvider services, IEnumerable<IDueSource> sources, string node = "")
     {
-        foreach (var runner in _runners.Where(it => it.Turn.IsCompleted && parts.Runs(it.Source)))
+        var logs = services.GetRequiredService<ILoggerFactory>();
+        var hold = services.GetRequiredService<RestoreHold>();
+        _store = services.GetRequiredService<JobStore>();
+        _clock = services.GetRequiredService<TimeProvider>();
+        _log = logs.CreateLogger<DueRounds>();
+        _node = node;
+        _runners =
+        [
+            .. sources
+                .OrderBy(static it => it.Job.Priority)
+                .Select(it => new JobRunner(it, hold, _clock, LogOf(it.Job))),
+        ];
+
+        // Repeats are counted by logger, so one job's fault does not hide the same fault of another.
+        ILogger LogOf(Job job) => job.IsConfidential ? NullLogger.Instance : logs.CreateLogger($"Grains.Jobs.{job.Id}");
+    }
+
+    /// <summary>Ends when every job that is due has been started.</summary>
+    public async Task Next(IGrainFactory grains, PartStates parts)
+    {
+        var stopping = _stopping.Token;
+        foreach (var runner in _runners)
         {
-            runner.Turn = Task.Run(() => runner.Run(grains, now));
-            await Task.WhenAny(runner.Turn, Task.Delay(HeadStart));
+            if (runner.StartIfDue(grains, parts, stopping) is { IsCompleted: false } turn)
+            {
+                await Task.WhenAny(turn, Task.Delay(HeadStart, stopping));
+            }
+        }
+
+        if (_reporting.IsCompleted)
+        {
+            _reporting = Task.Run(() => Report(stopping), CancellationToken.None);
         }
     }
 
-    private sealed class Runner(IDueSource source, ILogger log)
+    /// <summary>Cancels the running turns, and gives them a moment to clean up.</summary>
+    public async Task Stop()
     {
-        private bool _recounted;
-        private bool _failing;
+        await _stopping.CancelAsync();
+        await Task.WhenAny(Task.WhenAll(Idle(), _reporting), Task.Delay(StopWithin));
+    }
 
-        public IDueSource Source => source;
+    public void Dispose() => _stopping.Dispose();
 
-        public Task Turn { get; set; } = Task.CompletedTask;
+    internal Task Idle() => Task.WhenAll(_runners.Select(static it => it.Idle));
 
-        public async Task Run(IGrainFactory grains, DateTimeOffset now)
+    /// <summary>Reports now what the next round would.</summary>
+    internal async Task Flush()
+    {
+        await _reporting;
+        await Report(_stopping.Token);
+    }
+
+    private async Task Report(CancellationToken stopping)
+    {
+        try
         {
-            _recounted = _recounted || await Try(source.RecountDeadlines);
-            if (await Try(() => source.Wake(grains, now, CancellationToken.None)) && _recounted)
+            if (!_hasResumed)
             {
-                _failing = false;
+                await Resume(stopping);
+            }
+
+            var now = _clock.Now();
+            JobRecord[] records =
+            [
+                .. _runners.Where(static it => !it.Job.IsConfidential).Select(static it => it.Record),
+            ];
+            var states = Array.ConvertAll(records, static it => (it.State, it.IsAlarming));
+            if ((now - _reportedAt).Duration() >= ReportEvery || !states.SequenceEqual(_reported))
+            {
+                await _store.Write(_node, records, now, stopping);
+                (_reported, _reportedAt) = (states, now);
             }
         }
-
-        private async Task<bool> Try(Func<Task> work)
+        catch (Exception fault)
         {
-            try
+            if (!stopping.IsCancellationRequested)
             {
-                await work();
-                return true;
-            }
-            catch (Exception fault)
-            {
-                if (!_failing)
-                {
-                    log.Fault(fault, $"Scheduled work of {source.GetType().Name}", LogLevel.Warning);
-                }
-
-                _failing = true;
-                return false;
+                _log.Fault(fault, "Recording the state of background jobs", LogLevel.Warning);
             }
         }
+    }
+
+    private async Task Resume(CancellationToken stopping)
+    {
+        await _store.ForgetGoneNodes(_clock.Now(), stopping);
+        foreach (var row in (await _store.Read(stopping)).Where(it => it.Node == _node))
+        {
+            Array.Find(_runners, it => it.Job.Id == row.Job)?.Resume(row.Record);
+        }
+
+        _hasResumed = true;
     }
 }

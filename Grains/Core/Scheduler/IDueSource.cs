@@ -1,20 +1,18 @@
 namespace Grains.Core;
 
-/// <summary>Work that starts on time: finds what is due and starts it, without waiting for it to finish.</summary>
+/// <summary>
+/// A background job. It finds what is due and awaits the work, item by item through <see cref="JobTurn"/>. It starts no
+/// task and swallows no exception: <see cref="JobRunner"/> has to see it fail.
+/// </summary>
 public interface IDueSource
 {
-    DuePriority Priority => DuePriority.Normal;
+    Job Job { get; }
+
+    /// <summary>False while the settings leave it nothing to do.</summary>
+    ValueTask<bool> IsEnabled() => ValueTask.FromResult(true);
 
     Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation);
 
     /// <summary>Runs before the first turn, because holidays may have been entered since the hub last ran.</summary>
     Task RecountDeadlines() => Task.CompletedTask;
-}
-
-/// <summary>The order in which a round starts its sources.</summary>
-public enum DuePriority
-{
-    OpensRooms,
-    RingsPhones,
-    Normal,
 }

@@ -5,14 +5,13 @@ namespace Grains.Core;
 /// </summary>
 public sealed class DeskDeadlines(IEnumerable<IDeskDeadlines> features, WorkingDays days) : IFeature, IDueSource
 {
+    public Job Job { get; } = new("desk-deadlines", "按节假日重算待办期限", "Adjust to-do deadlines for holidays");
+
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Task.CompletedTask;
 
     public async Task RecountDeadlines()
     {
-        foreach (var feature in features)
-        {
-            await feature.Recount(days);
-        }
+        await JobTurn.Each(features, async feature => await feature.Recount(days));
     }
 }
 

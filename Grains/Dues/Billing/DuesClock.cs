@@ -1,56 +1,49 @@
-using Microsoft.Extensions.Logging;
 using Storage;
 
 namespace Grains.Dues;
 
-/// <summary>
-/// Starts the work that is due. Each kind runs on its own, so a slow provider or a new month holds up nothing else.
-/// </summary>
+/// <summary>Bills each month, and follows branches that move. A new month does not hold up the moves.</summary>
 [PartOf(OptionalPart.Dues)]
-public sealed class DuesClock(
-    HubDatabase database,
-    Orders orders,
-    Refunds refunds,
-    Statements statements,
-    Billing billing,
-    BranchMoves moves,
-    RestoreHold hold,
-    ILogger<DuesClock> logger
-) : IFeature, IDueSource
+public sealed class DuesClock(HubDatabase database, Billing billing, BranchMoves moves) : IFeature, IDueSource
 {
-    private readonly Dictionary<string, Task> _running = [];
+    public Job Job { get; } = new("dues-billing", "生成党费账单", "Bill dues") { Patience = Job.Lengthy };
+
+    public async ValueTask<bool> IsEnabled() =>
+        await database.First<string>($"select node from books limit 1") is not null;
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        if (await database.First<string>($"select node from books limit 1", cancellation) is null)
-        {
-            return;
-        }
+        await JobTurn.Beside(billing.Run, nameof(billing));
+        await JobTurn.Beside(moves.Follow, nameof(moves));
+    }
+}
 
-        Start(nameof(billing), billing.Run);
-        Start(nameof(moves), moves.Follow);
-        if (await hold.IsOn())
-        {
-            return;
-        }
+/// <summary>Asks providers about orders, refunds and statements. A slow provider holds up no other.</summary>
+[PartOf(OptionalPart.Dues)]
+public sealed class PaymentClock(DuesClock dues, Orders orders, Refunds refunds, Statements statements)
+    : IFeature,
+        IDueSource
+{
+    private bool _hasRun;
 
+    public Job Job { get; } =
+        new("dues-payments", "党费查单、退款和对账", "Check payments, refunds and statements")
+        {
+            Patience = TimeSpan.FromHours(1),
+            SendsOut = true,
+        };
+
+    public ValueTask<bool> IsEnabled() => dues.IsEnabled();
+
+    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    {
+        var isFirst = !_hasRun;
+        _hasRun = true;
         foreach (var channel in Merchants.Channels)
         {
-            var restarted = !_running.ContainsKey($"{channel} orders");
-            Start($"{channel} orders", () => orders.QueryDue(channel, all: restarted));
-            Start($"{channel} refunds", () => refunds.SendDue(channel));
-            Start($"{channel} statements", () => statements.FetchDue(channel));
+            await JobTurn.Beside(() => orders.QueryDue(channel, all: isFirst), $"{channel} orders");
+            await JobTurn.Beside(() => refunds.SendDue(channel), $"{channel} refunds");
+            await JobTurn.Beside(() => statements.FetchDue(channel), $"{channel} statements");
         }
-    }
-
-    private void Start(string name, Func<Task> work)
-    {
-        var last = _running.GetValueOrDefault(name, Task.CompletedTask);
-        if (last.Exception is { } fault)
-        {
-            logger.Fault(fault, $"Dues: {name}", LogLevel.Warning);
-        }
-
-        _running[name] = last.IsCompleted ? Task.Run(work) : last;
     }
 }

@@ -140,10 +140,8 @@ public sealed class Orders(
         var watched = await database.Query<Order>(
             $"select * from dues_order where recheck_at <= {clock.Now()} and channel = {channel} order by recheck_at"
         );
-        await Parallel.ForEachAsync(
-            due.Concat(watched),
-            new ParallelOptions { MaxDegreeOfParallelism = 8 },
-            async (order, _) => await (order.State == OrderState.Open ? QueryOpen(order) : Recheck(order))
+        await JobTurn.All(due.Concat(watched), atOnce: 8, order =>
+            order.State == OrderState.Open ? QueryOpen(order) : Recheck(order)
         );
     }
 

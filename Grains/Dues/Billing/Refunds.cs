@@ -103,10 +103,10 @@ public sealed class Refunds(
     internal Task<StoredRefund?> Find(string? id) => database.First<StoredRefund>(Select($"r.id = {id ?? ""}"));
 
     internal async Task SendDue(PayChannel channel) =>
-        await Parallel.ForEachAsync(
+        await JobTurn.All(
             await database.Query<StoredRefund>(Select($"r.next_at <= {clock.Now()} and o.channel = {channel}")),
-            new ParallelOptions { MaxDegreeOfParallelism = 8 },
-            async (refund, _) => await Send(refund)
+            atOnce: 8,
+            Send
         );
 
     /// <summary>Ends a failed refund whose money went back by transfer, or through the provider's own console.</summary>

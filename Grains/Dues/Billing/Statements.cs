@@ -209,12 +209,10 @@ public sealed class Statements(
     private async Task<bool> CatchUp(Sql which, bool includingToday)
     {
         var (complete, today) = (true, calendar.DateOf(clock.Now()));
-        foreach (
-            var (books, channel, first) in await database.Query<Due>(
-                $"select books, channel, day from statement_due where {which}"
-            )
-        )
+        var due = await database.Query<Due>($"select books, channel, day from statement_due where {which}");
+        await JobTurn.Each(due, async row =>
         {
+            var (books, channel, first) = row;
             var day = first;
             // A merchant that was taken out of the settings sends no more statements.
             while (
@@ -237,7 +235,7 @@ public sealed class Statements(
                     $"update statement_due set next_at = {clock.Now().AddMinutes(10)} where books = {books} and channel = {channel}"
                 )
             );
-        }
+        });
 
         return complete;
     }

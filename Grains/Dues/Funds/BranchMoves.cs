@@ -89,16 +89,19 @@ public sealed class BranchMoves(
     internal async Task Follow()
     {
         var (map, today, complete) = (await directory.Map(), calendar.DateOf(clock.Now()), true);
-        foreach (var id in _followed == (map, today) ? [] : await database.Query<string>($"select node from books"))
-        {
-            var books = await BooksState.ReadOwn(database, map, id);
-            var moves = MoveBalances(books, today).Then(MoveCash(books, today)).Then(MoveDebts(books, today));
-            complete &=
-                moves.Writes.Count == 0
-                || await commands.Run(books.Claim().Then(moves).Then(await directory.TellDesks(map, id))) is null;
-        }
+        var noneThrew = await JobTurn.Each(
+            _followed == (map, today) ? [] : await database.Query<string>($"select node from books"),
+            async id =>
+            {
+                var books = await BooksState.ReadOwn(database, map, id);
+                var moves = MoveBalances(books, today).Then(MoveCash(books, today)).Then(MoveDebts(books, today));
+                complete &=
+                    moves.Writes.Count == 0
+                    || await commands.Run(books.Claim().Then(moves).Then(await directory.TellDesks(map, id))) is null;
+            }
+        );
 
-        _followed = complete ? (map, today) : default;
+        _followed = complete && noneThrew ? (map, today) : default;
     }
 
     private static Changes MoveBalances(BooksState books, DateOnly today)

@@ -38,6 +38,8 @@ public sealed class EvaluationService(
     WorkingDays workingDays
 ) : IFeature, IDueSource, INodeEnds
 {
+    public Job Job { get; } = new("evaluations", "公布民主评议结果", "Announce evaluation results");
+
     public Task<CommandOutcome> Start(Actor by, string node, StartEvaluation asked) =>
         commands.RunFor(by.Member, asked.RequestId, $"evaluate {node} {asked.Year}", async now =>
             await constituencies.Find(by, node) switch
@@ -213,12 +215,11 @@ public sealed class EvaluationService(
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        foreach (
-            var due in await database.Query<Evaluation>(
-                $"select * from evaluation where stage = 'Review' and review_ends_at <= {now} limit 50",
-                cancellation
-            )
-        )
+        var reviewed = await database.Query<Evaluation>(
+            $"select * from evaluation where stage = 'Review' and review_ends_at <= {now} limit 50",
+            cancellation
+        );
+        await JobTurn.Each(reviewed, async due =>
         {
             var members = await database.Query<string>(
                 $"select member from evaluation_grade where evaluation = {due.Id}",
@@ -228,18 +229,11 @@ public sealed class EvaluationService(
                 Save(due with { Stage = EvaluationStage.Announced })
                     .Then(ElectionNotices.Send(ElectionNews.Announced, due.Id, due.Node, members, now))
             );
-        }
+        });
 
         // A dissolved branch can't finish, and its members must be free to be evaluated at their next one.
-        foreach (
-            var orphan in await database.Query<Evaluation>(
-                $"select * from evaluation where abandoned = 1",
-                cancellation
-            )
-        )
-        {
-            await commands.Run(Discard(orphan, now));
-        }
+        var abandoned = await database.Query<Evaluation>($"select * from evaluation where abandoned = 1", cancellation);
+        await JobTurn.Each(abandoned, async orphan => await commands.Run(Discard(orphan, now)));
     }
 
     void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>

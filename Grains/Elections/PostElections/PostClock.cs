@@ -14,14 +14,15 @@ public sealed class PostClock(
     SecretBoxes boxes
 ) : IFeature, IDueSource
 {
+    public Job Job { get; } = new("post-elections", "推进岗位选举", "Advance elections to posts");
+
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        foreach (
-            var election in await database.Query<PostElection>(
-                $"select * from post_election where ends_at <= {now} order by ends_at limit 50",
-                cancellation
-            )
-        )
+        var due = await database.Query<PostElection>(
+            $"select * from post_election where ends_at <= {now} order by ends_at limit 50",
+            cancellation
+        );
+        await JobTurn.Each(due, async election =>
         {
             var branch = await organisation.Node(election.Node, cancellation);
             await commands.Run(
@@ -43,7 +44,7 @@ public sealed class PostClock(
                     _ => End(election, PostStage.Declined),
                 }
             );
-        }
+        });
     }
 
     private async Task<Changes> OpenBallot(

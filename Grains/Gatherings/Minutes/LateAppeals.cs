@@ -15,6 +15,8 @@ public sealed class LateAppeals(
 
     internal static readonly Actor Hub = new("hub", "", Category.Guest, Relation.Unknown, "", "", []);
 
+    public Job Job { get; } = new("late-appeals", "上报超时未办的申诉", "Escalate overdue appeals");
+
     public DateTimeOffset DueAt(DateTimeOffset appealed) => workingDays.EndOf(appealed, Days);
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
@@ -29,7 +31,7 @@ public sealed class LateAppeals(
             """,
             cancellation
         );
-        foreach (var appeal in waiting.Where(it => DueAt(it.At) <= now))
+        await JobTurn.Each(waiting.Where(it => DueAt(it.At) <= now), async appeal =>
         {
             RoomCommand[] escalate = [new EscalateAppeal(Hub, appeal.Seq)];
             await (
@@ -49,6 +51,6 @@ public sealed class LateAppeals(
             {
                 grains.Tell(officer, new Notice(NoticeKinds.Moderation, appeal.Gathering));
             }
-        }
+        });
     }
 }

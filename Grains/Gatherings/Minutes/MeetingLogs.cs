@@ -19,11 +19,14 @@ public sealed class MeetingLogs(
     internal const string Blank = """{"authorName":"","text":""}""";
 
     private static readonly TimeSpan LifeLogKept = TimeSpan.FromDays(30);
-    private static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
-
-    private DateTimeOffset _last;
 
     private static Sql IsLife => $"g.type in ({GatheringType.OrganisationalLife}, {GatheringType.DemocraticLife})";
+
+    public Job Job { get; } =
+        new("meeting-log-cleanup", "清除到期的生活会发言", "Erase expired logs of life meetings")
+        {
+            Every = TimeSpan.FromMinutes(1),
+        };
 
     /// <summary>Null if a person who can see the meeting may also read its log.</summary>
     public async Task<Refusal?> Ask(string gathering, string member) =>
@@ -42,22 +45,12 @@ public sealed class MeetingLogs(
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        if ((now - _last).Duration() < Every)
-        {
-            return;
-        }
-
-        _last = now;
         // These go on the minute, as their members were promised; all others with the daily job.
-        foreach (
-            var gathering in await database.Query<string>(
-                $"select g.id from gathering g where g.log_erased_at is null and {LifeLogExpired(now)} limit {ErasedAtOnce}",
-                cancellation
-            )
-        )
-        {
-            await commands.Run(Erase(gathering, now));
-        }
+        var due = await database.Query<string>(
+            $"select g.id from gathering g where g.log_erased_at is null and {LifeLogExpired(now)} limit {ErasedAtOnce}",
+            cancellation
+        );
+        await JobTurn.Each(due, async gathering => await commands.Run(Erase(gathering, now)));
     }
 
     public async Task<IEnumerable<Expiry>> Expiries(DateTimeOffset now)

@@ -15,6 +15,8 @@ public sealed class MeetingReminders(HubDatabase database) : IFeature, IDueSourc
     /// </summary>
     private readonly HashSet<(string Id, DateTimeOffset OpensAt)> _told = [];
 
+    public Job Job { get; } = new("meeting-reminders", "发送会前提醒", "Send meeting reminders");
+
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var near = await database.Query<GatheringData>(
@@ -22,21 +24,22 @@ public sealed class MeetingReminders(HubDatabase database) : IFeature, IDueSourc
             cancellation
         );
         _told.IntersectWith(near.Select(static row => (row.Id, row.OpensAt)));
-        foreach (
-            var charter in near.Where(row => !_told.Contains((row.Id, row.OpensAt))).Select(static row => row.Charter)
-        )
-        {
-            var at = charter.OpensAt - Ahead is var due && due > charter.SummonedAt ? due : charter.SummonedAt;
-            var line = $"{charter.Id}/{at.ToUnixTimeMilliseconds()}";
-            Sql members = $"""
-                select distinct w.member from ({Rosters.Invited(charter)}) w
-                where not exists (select 1 from excuse e where e.gathering = {charter.Id} and e.member = w.member
-                    and e.reason <> '')
-                    and not exists (select 1 from inbox i where i.member = w.member and i.place = {charter.Id}
-                        and i.urgency = {Urgency.Meeting} and i.at > {at})
-                """;
-            await database.Execute(InboxLines.Add(members, line, Urgency.Meeting, charter.Id, at), cancellation);
-            _told.Add((charter.Id, charter.OpensAt));
-        }
+        await JobTurn.Each(
+            near.Where(row => !_told.Contains((row.Id, row.OpensAt))).Select(static row => row.Charter),
+            async charter =>
+            {
+                var at = charter.OpensAt - Ahead is var due && due > charter.SummonedAt ? due : charter.SummonedAt;
+                var line = $"{charter.Id}/{at.ToUnixTimeMilliseconds()}";
+                Sql members = $"""
+                    select distinct w.member from ({Rosters.Invited(charter)}) w
+                    where not exists (select 1 from excuse e where e.gathering = {charter.Id} and e.member = w.member
+                        and e.reason <> '')
+                        and not exists (select 1 from inbox i where i.member = w.member and i.place = {charter.Id}
+                            and i.urgency = {Urgency.Meeting} and i.at > {at})
+                    """;
+                await database.Execute(InboxLines.Add(members, line, Urgency.Meeting, charter.Id, at), cancellation);
+                _told.Add((charter.Id, charter.OpensAt));
+            }
+        );
     }
 }

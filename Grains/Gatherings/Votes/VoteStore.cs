@@ -38,6 +38,8 @@ internal sealed class VoteStore(
 {
     private const int SweptAtOnce = 20;
 
+    public Job Job { get; } = new("vote-cleanup", "清除无记名表决的投票痕迹", "Erase traces of secret votes");
+
     public async Task<VoteRows> Load(string gathering)
     {
         var boxes = await database.Query<(string Body, string Rolls)>(
@@ -93,33 +95,33 @@ internal sealed class VoteStore(
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        foreach (
-            var (gathering, vote) in await database.Query<(string, string)>(
-                $"select gathering, id from vote where forget_at <= {now} limit {SweptAtOnce}",
-                cancellation
-            )
-        )
+        var expired = await database.Query<(string, string)>(
+            $"select gathering, id from vote where forget_at <= {now} limit {SweptAtOnce}",
+            cancellation
+        );
+        await JobTurn.Each(expired, async row =>
         {
+            var (gathering, vote) = row;
             await commands.Run(
                 new Changes()
                     .May($"delete from ballot where gathering = {gathering} and poll = {BallotBox.Prefix + vote}")
                     .May($"update vote set forget_at = null where gathering = {gathering} and id = {vote}")
             );
-        }
+        });
 
-        foreach (
-            var (gathering, key) in await database.Query<(string, string)>(
-                $"""
-                select c.gathering, c.poll from ballot_count c cross join gathering g
-                where g.id = c.gathering and c.poll like {WrittenOpinions.Prefix + "%"}
-                    and g.state not in ('Planned', 'Open') limit {SweptAtOnce}
-                """,
-                cancellation
-            )
-        )
+        var unused = await database.Query<(string, string)>(
+            $"""
+            select c.gathering, c.poll from ballot_count c cross join gathering g
+            where g.id = c.gathering and c.poll like {WrittenOpinions.Prefix + "%"}
+                and g.state not in ('Planned', 'Open') limit {SweptAtOnce}
+            """,
+            cancellation
+        );
+        await JobTurn.Each(unused, async row =>
         {
+            var (gathering, key) = row;
             await commands.Run(new Changes().Write(new UnusedOpinions(gathering, key)));
-        }
+        });
     }
 
     /// <summary>Destroys written opinions on a vote that the meeting never held.</summary>

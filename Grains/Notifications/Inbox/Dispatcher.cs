@@ -1,6 +1,5 @@
 using Dapper;
 using Grains.Organisation;
-using Microsoft.Extensions.Logging;
 using Storage;
 
 namespace Grains.Notifications;
@@ -22,8 +21,7 @@ public sealed class Dispatcher(
     TimeProvider clock,
     RestoreHold hold,
     Reasons reasons,
-    DueLines queue,
-    ILogger<Dispatcher> log
+    DueLines queue
 ) : IFeature, IDueSource
 {
     /// <summary>People whose lines are checked before any of them is rung.</summary>
@@ -42,19 +40,18 @@ public sealed class Dispatcher(
         static channel => (channel, new SemaphoreSlim(Beside))
     );
 
-    private Task _deciding = Task.CompletedTask;
-
-    public DuePriority Priority => DuePriority.RingsPhones;
+    public Job Job { get; } =
+        new("messages", "发送消息和短信", "Send messages and SMS")
+        {
+            Priority = DuePriority.RingsPhones,
+            RetriesWithin = 2 * SetAside,
+        };
 
     /// <summary>The next round goes on while providers take their time: one that hangs delays no other.</summary>
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        if (_deciding.IsCompleted)
-        {
-            _deciding = Task.Run(() => Begin(grains), CancellationToken.None);
-        }
-
-        return Task.CompletedTask;
+        var sending = await Begin(grains);
+        await JobTurn.Beside(() => Task.WhenAll(sending));
     }
 
     /// <summary>Ends when all that was due has been tried.</summary>
@@ -63,7 +60,7 @@ public sealed class Dispatcher(
     private async Task<List<Task>> Begin(IGrainFactory grains)
     {
         var begun = new List<Task>();
-        await Guard(async () =>
+        await JobTurn.Try(async () =>
         {
             for (var now = clock.Now(); await queue.Due(now) is { Count: > 0 } due; now = clock.Now())
             {
@@ -98,26 +95,14 @@ public sealed class Dispatcher(
                     doubted.Contains(line.Member)
                     && line.Urgency is not (Urgency.Now or Urgency.Emergency or Urgency.Security)
                 );
-                begun.Add(Guard(() => Ring(grains, [.. checks[false]], now)));
-                begun.Add(Guard(() => CheckAndRing(grains, checks[true], now)));
+                begun.Add(JobTurn.Try(() => Ring(grains, [.. checks[false]], now)));
+                begun.Add(JobTurn.Try(() => CheckAndRing(grains, checks[true], now)));
                 var texts = moves[new Move(Step.Sms)].ToList();
                 await queue.Next(texts, at: null);
-                begun.Add(Guard(() => Text(grains, texts, now)));
+                begun.Add(JobTurn.Try(() => Text(grains, texts, now)));
             }
         });
         return begun;
-    }
-
-    private async Task Guard(Func<Task> work)
-    {
-        try
-        {
-            await work();
-        }
-        catch (Exception fault)
-        {
-            log.Fault(fault, "Sending messages", LogLevel.Warning);
-        }
     }
 
     /// <summary>Who has a device connected, while that still decides anything.</summary>
@@ -152,7 +137,7 @@ public sealed class Dispatcher(
             var standing = new List<DueLine>();
             foreach (var alike in people.SelectMany(static person => person).GroupBy(static line => line.Event))
             {
-                await Guard(async () =>
+                await JobTurn.Try(async () =>
                 {
                     var members = await reasons.StillFor(alike.Key, [.. alike.Select(static line => line.Member)], now);
                     await queue.Next(alike.ExceptBy(members, static line => line.Member), at: null);
@@ -160,7 +145,7 @@ public sealed class Dispatcher(
                 });
             }
 
-            rung.Add(Guard(() => Ring(grains, standing, now)));
+            rung.Add(JobTurn.Try(() => Ring(grains, standing, now)));
         }
 
         await Task.WhenAll(rung);

@@ -22,17 +22,10 @@ public sealed class MorningDigest(
     private const int Some = 100;
     private (DateOnly Day, string Member) _last;
     private DateOnly _skipped;
-    private Task _asking = Task.CompletedTask;
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
-    {
-        if (_asking.IsCompleted)
-        {
-            _asking = Task.Run(Next, CancellationToken.None);
-        }
+    public Job Job { get; } = new("morning-digest", "生成早间待办摘要", "Prepare the morning digest");
 
-        return Task.CompletedTask;
-    }
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Next();
 
     /// <summary>
     /// Asks for the next officers whose phone can ring. False: it is not the time, or everybody has had their turn.

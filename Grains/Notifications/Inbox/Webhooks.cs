@@ -37,7 +37,6 @@ public sealed partial class Webhooks(
     HubDatabase database,
     CommandRunner commands,
     Outside outside,
-    RestoreHold hold,
     TimeProvider clock,
     ILogger<Webhooks> log,
     IOperatorDirectory operators
@@ -59,7 +58,7 @@ public sealed partial class Webhooks(
         TimeSpan.FromHours(24),
     ];
 
-    private Task _calling = Task.CompletedTask;
+    public Job Job { get; } = new("webhooks", "发送回调", "Call webhooks") { SendsOut = true };
 
     public Task<IReadOnlyList<Webhook>> Read(CancellationToken cancellation) =>
         database.Query<Webhook>(
@@ -128,26 +127,13 @@ public sealed partial class Webhooks(
             by
         );
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
-    {
-        if (_calling.IsCompleted)
-        {
-            _calling = Task.Run(Round, CancellationToken.None);
-        }
-
-        return Task.CompletedTask;
-    }
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Round();
 
     /// <summary>
     /// Makes all calls that are due, beside each other: one address that hangs delays no other for long.
     /// </summary>
     internal async Task Round()
     {
-        if (await hold.IsOn())
-        {
-            return;
-        }
-
         var due = await database.Query<Call>(
             $"""
             select c.id, c.webhook, c.kind, c.subject, c.at, c.tries, w.url, w.secret from webhook_call c
@@ -155,9 +141,7 @@ public sealed partial class Webhooks(
             where c.next_at <= {clock.Now()} and w.paused_at is null order by c.next_at, c.id limit {Page}
             """
         );
-        await Parallel.ForEachAsync(due, new ParallelOptions { MaxDegreeOfParallelism = Beside }, async (call, _) =>
-            await Make(call)
-        );
+        await JobTurn.All(due, atOnce: Beside, Make);
     }
 
     public static Sql PauseAll(DateTimeOffset now) => $"update webhook set paused_at = {now} where paused_at is null";

@@ -14,24 +14,20 @@ public sealed class FactorDuty(
 ) : IFeature, IDueSource
 {
     public static readonly TimeSpan Grace = TimeSpan.FromDays(14);
-    private static readonly TimeSpan Every = TimeSpan.FromHours(1);
 
-    /// <summary>A hub that has just started has more urgent work.</summary>
-    private DateTimeOffset _next = clock.Now().AddMinutes(5);
+    public Job Job { get; } =
+        new("second-factor", "检查谁须开启两步验证", "Check who needs a second factor")
+        {
+            Every = TimeSpan.FromHours(1),
+            StartsAfter = TimeSpan.FromMinutes(5),
+        };
 
     /// <summary>In the demo, whose passwords are for everybody.</summary>
     public bool IsOff { get; set; }
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
-    {
-        if (!IsOff && now >= _next)
-        {
-            _next = now + Every;
-            Task.Run(Sweep, CancellationToken.None).Ignore();
-        }
+    public ValueTask<bool> IsEnabled() => ValueTask.FromResult(!IsOff);
 
-        return Task.CompletedTask;
-    }
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Sweep();
 
     internal async Task Sweep()
     {

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Storage;
 
 namespace Grains.Organisation;
@@ -12,13 +11,11 @@ public sealed class DistrictKeeper(
     HubDatabase database,
     IEnumerable<ITallies> features,
     HubCalendar calendar,
-    TimeProvider clock,
-    ILogger<DistrictKeeper> log
+    TimeProvider clock
 ) : IFeature, IDueSource
 {
     /// <summary>However busy a district is, it is counted at most this often.</summary>
     public static readonly TimeSpan Rest = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan Round = TimeSpan.FromMinutes(1);
 
     /// <summary>Some counts change with the date alone, such as who has not been seen for six months.</summary>
     private static readonly TimeSpan Oldest = TimeSpan.FromDays(1);
@@ -28,21 +25,19 @@ public sealed class DistrictKeeper(
     /// </summary>
     private static readonly TimeSpan SettledRest = TimeSpan.FromDays(30);
 
-    private Task _running = Task.CompletedTask;
-    private long? _woken;
-
     /// <summary>A subtree of this many organisations is cut. A smaller one is counted in a tenth of a second.</summary>
     internal int WideFrom { get; set; } = 1_000;
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
-    {
-        if (_running.IsCompleted && (_woken is not { } last || clock.GetElapsedTime(last) >= Round))
+    public Job Job { get; } =
+        new("district-counts", "汇总大型组织的统计数据", "Total the figures of large organisations")
         {
-            (_running, _woken) = (Task.Run(Turn, CancellationToken.None), clock.GetTimestamp());
-        }
+            Every = TimeSpan.FromMinutes(1),
+            Patience = Job.Lengthy,
+        };
 
-        return Task.CompletedTask;
-    }
+    // Rooms come first: this leaves them at least half of the time.
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
+        Settle(took => Task.Delay(TimeSpan.FromTicks(Math.Min(took.Ticks, TimeSpan.TicksPerSecond)), cancellation));
 
     /// <summary>Brings every count up to date that is due, and tells how many there were.</summary>
     /// <param name="rested">Is given the time that each district took.</param>
@@ -75,47 +70,33 @@ public sealed class DistrictKeeper(
             )
         ).ToHashSet();
         var counted = 0;
-        foreach (
-            var (path, alone) in districts.Where(district =>
-                tallies.Any(it => !good.Contains((district.Path, it.Name)))
-            )
-        )
-        {
-            var (started, at, changes) = (clock.GetTimestamp(), clock.Now(), new Changes());
-            foreach (var tally in tallies.Where(it => !good.Contains((path, it.Name))))
+        await JobTurn.Each(
+            districts.Where(district => tallies.Any(it => !good.Contains((district.Path, it.Name)))),
+            async row =>
             {
-                changes.Then(
-                    DistrictTotals.Store(
-                        tally,
-                        [(path, await tally.Body(DistrictTotals.StretchOf(path, alone), at))],
-                        at
-                    )
-                );
-            }
+                var (path, alone) = row;
+                var (started, at, changes) = (clock.GetTimestamp(), clock.Now(), new Changes());
+                foreach (var tally in tallies.Where(it => !good.Contains((path, it.Name))))
+                {
+                    changes.Then(
+                        DistrictTotals.Store(
+                            tally,
+                            [(path, await tally.Body(DistrictTotals.StretchOf(path, alone), at))],
+                            at
+                        )
+                    );
+                }
 
-            counted += await commands.Run(changes) is null ? 1 : 0;
-            await (rested?.Invoke(clock.GetElapsedTime(started)) ?? Task.CompletedTask);
-        }
+                counted += await commands.Run(changes) is null ? 1 : 0;
+                await (rested?.Invoke(clock.GetElapsedTime(started)) ?? Task.CompletedTask);
+            }
+        );
 
         // What no page offers is not renewed, so it is not kept either.
         await database.Execute(
             $"delete from district_tally where at < {now - Rest} and not (name in {Array.ConvertAll(tallies, static it => it.Name)})"
         );
         return counted;
-    }
-
-    private async Task Turn()
-    {
-        try
-        {
-            // Rooms come first: this leaves them at least half of the time.
-            await Settle(static took => Task.Delay(TimeSpan.FromTicks(Math.Min(took.Ticks, TimeSpan.TicksPerSecond))));
-        }
-        catch (Exception fault) when (fault is not OperationCanceledException)
-        {
-            // The next turn goes on from what is stored.
-            log.Fault(fault, "Counting districts", LogLevel.Warning);
-        }
     }
 
     /// <summary>Marks the districts in which something has happened since the last round.</summary>
@@ -139,7 +120,7 @@ public sealed class DistrictKeeper(
         // An import says nothing of single nodes. A book may be committed a moment after its time.
         Sql entered = $"from audit where id > {was.Entry} and id <= {entry}";
         var unaudited = features
-            .Select(feature => feature.ChangedSince(was.At - Round))
+            .Select(feature => feature.ChangedSince(was.At - Job.Every))
             .OfType<Sql>()
             .Aggregate((Sql)$"", static (all, nodes) => $"{all} union {nodes}");
         var touched =

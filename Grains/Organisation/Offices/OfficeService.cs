@@ -82,6 +82,8 @@ public sealed class OfficeService(
     /// <summary>Terms that are ended at one turn of the clock; the others wait for the next.</summary>
     private const int EndedAtOnce = 200;
 
+    public Job Job { get; } = new("terms-of-office", "登记任期届满", "Record expired terms of office");
+
     public Task<Refusal?> Appoint(Actor by, string node, Appoint asked) =>
         commands.Run(by.Member, asked.RequestId, $"{node}/{asked.Role}/{asked.Member}", now =>
             Appointment(by, node, asked, now)
@@ -180,33 +182,31 @@ public sealed class OfficeService(
             now,
             cancellation
         );
-        await Task.WhenAll(
-            over.Select(term =>
-            {
-                var change = Change(OfficeActions.Expired, term.Node, term.Member, term.Role)
-                    .Must(
-                        $"""
-                        update office set ended_at = until, ended_why = 'expired'
-                        where member = {term.Member} and node = {term.Node} and role = {term.Role}
-                            and since = {term.Since} and ended_at is null
-                        """
-                    )
-                    .May(new Word(term.Member, Urgency.Soon, term.Until).Line);
-                foreach (
-                    var member in KeeperLine.Nearest(
-                        NodePaths.Upwards(term.Path),
-                        above: !Rights.IsPostOfWork(term.Role),
-                        keepers,
-                        term.Member
-                    )
+        await JobTurn.All(over, term =>
+        {
+            var change = Change(OfficeActions.Expired, term.Node, term.Member, term.Role)
+                .Must(
+                    $"""
+                    update office set ended_at = until, ended_why = 'expired'
+                    where member = {term.Member} and node = {term.Node} and role = {term.Role}
+                        and since = {term.Since} and ended_at is null
+                    """
                 )
-                {
-                    change.Tell(member, NoticeKinds.Offices, term.Node);
-                }
+                .May(new Word(term.Member, Urgency.Soon, term.Until).Line);
+            foreach (
+                var member in KeeperLine.Nearest(
+                    NodePaths.Upwards(term.Path),
+                    above: !Rights.IsPostOfWork(term.Role),
+                    keepers,
+                    term.Member
+                )
+            )
+            {
+                change.Tell(member, NoticeKinds.Offices, term.Node);
+            }
 
-                return commands.Run(change);
-            })
-        );
+            return commands.Run(change);
+        });
     }
 
     void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>

@@ -30,12 +30,15 @@ public sealed class VirtualService(
     /// <summary>Woken at one turn of the clock; the others wait for the next.</summary>
     private const int WokenMost = 200;
 
+    public Job Job { get; } =
+        new("virtual-branches", "处理虚拟党支部的到期事项", "Act on deadlines of virtual branches");
+
     /// <summary>Wakes those whose secretary may be silent or whose election is over.</summary>
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         foreach (var node in await queries.Due(now, WokenMost, cancellation))
         {
-            grains.GetGrain<IBranchGrain>(node).Tick().Ignore();
+            await JobTurn.Beside(grains.GetGrain<IBranchGrain>(node).Tick);
         }
     }
 

@@ -120,6 +120,8 @@ public sealed class CardService(
     /// <summary>Cards that are ended at one turn of the clock; the others wait for the next.</summary>
     private const int EndedAtOnce = 200;
 
+    public Job Job { get; } = new("activity-cards", "结束到期的活动证", "End expired activity cards");
+
     public Task<Refusal?> Ask(Actor by, AskCard asked) =>
         commands.Run(by.Member, asked.RequestId, $"{asked.Id}/{nameof(AskCard)}", async now =>
         {
@@ -239,10 +241,8 @@ public sealed class CardService(
             Select($"where until <= {now} and state in ('Requested', 'Running') order by until limit {EndedAtOnce}"),
             cancellation
         );
-        await Task.WhenAll(
-            over.Select(async card =>
-                await commands.Run(await Save(Over(card, CardState.Ended, "", now), CardActions.Over, now))
-            )
+        await JobTurn.All(over, async card =>
+            await commands.Run(await Save(Over(card, CardState.Ended, "", now), CardActions.Over, now))
         );
     }
 

@@ -37,6 +37,8 @@ public sealed class CorrectionService(
     /// <summary>Reminded of at one turn of the clock; the others wait for the next.</summary>
     private const int RemindedAtOnce = 200;
 
+    public Job Job { get; } = new("correction-reminders", "提醒处理更正申请", "Remind officers of correction requests");
+
     /// <summary>Answers the id of the new correction.</summary>
     public Task<CommandOutcome> File(string member, FileCorrection asked) =>
         FigureOf(asked.Field) is not null || asked.Field == CorrectionField.Attendance
@@ -473,30 +475,28 @@ public sealed class CorrectionService(
             now,
             cancellation
         );
-        await Task.WhenAll(
-            waiting.Select(async one =>
-            {
-                var changes = new Changes()
-                    .Must(
-                        $"update correction set reminded_at = {now} where id = {one.Id} and state = 'Open' and reminded_at is null"
-                    )
-                    .Audit(CorrectionActions.Remind, await DeskOf(one) ?? one.MemberId, $"{one.Id} {one.Field}")
-                    .TellPage(one.Node, Notice, one.Id);
-                foreach (
-                    var member in KeeperLine.Nearest(
-                        NodePaths.Upwards(one.DecidedIn ?? one.Path),
-                        IsAbove(one),
-                        [.. keepers.Where(it => !one.Barred.Split(' ').Contains(it.Member))],
-                        one.MemberId
-                    )
+        await JobTurn.All(waiting, async one =>
+        {
+            var changes = new Changes()
+                .Must(
+                    $"update correction set reminded_at = {now} where id = {one.Id} and state = 'Open' and reminded_at is null"
                 )
-                {
-                    changes.Tell(member, Notice, one.Id);
-                }
+                .Audit(CorrectionActions.Remind, await DeskOf(one) ?? one.MemberId, $"{one.Id} {one.Field}")
+                .TellPage(one.Node, Notice, one.Id);
+            foreach (
+                var member in KeeperLine.Nearest(
+                    NodePaths.Upwards(one.DecidedIn ?? one.Path),
+                    IsAbove(one),
+                    [.. keepers.Where(it => !one.Barred.Split(' ').Contains(it.Member))],
+                    one.MemberId
+                )
+            )
+            {
+                changes.Tell(member, Notice, one.Id);
+            }
 
-                return await commands.Run(changes);
-            })
-        );
+            await commands.Run(changes);
+        });
     }
 
     private Task<Correction?> Find(string id) => database.First<Correction>(Select($"where c.id = {id}"));

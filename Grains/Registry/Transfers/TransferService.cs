@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Grains.Organisation;
 using Microsoft.Extensions.Options;
 using Storage;
@@ -27,7 +26,8 @@ public sealed class TransferService(
     /// <summary>Cases woken at one turn of the clock; the others wait for the next.</summary>
     private const int WokenAtOnce = 200;
     private const int AlarmsAtOnce = 4;
-    private readonly ConcurrentDictionary<string, bool> _woken = [];
+
+    public Job Job { get; } = new("transfers", "组织关系转接的催办和报备", "Follow up and file transfers");
 
     /// <summary>Opens a member's own case. Idempotent by id and by request.</summary>
     public Task<Refusal?> Begin(Actor by, BeginTransfer asked) => Begin(by, by, asked);
@@ -268,40 +268,28 @@ public sealed class TransferService(
     {
         foreach (var id in await queries.Due(now, WokenAtOnce, cancellation))
         {
-            // Not awaited: an addressee that is slow to answer holds up its own case only.
-            Task.Run(() => Tick(id), CancellationToken.None).Ignore();
+            // An addressee that is slow to answer holds up its own case only.
+            await JobTurn.Beside(() => Tick(id), key: id);
         }
     }
 
     /// <summary>Looks at the clocks of the case and at its filings. Harmless when nothing is due.</summary>
     internal async Task Tick(string id)
     {
-        if (!_woken.TryAdd(id, true))
+        var now = clock.Now();
+        // Several alarms may be due after a long sleep; each is a step of its own.
+        for (
+            var alarm = 0;
+            alarm < AlarmsAtOnce && await queries.Find(id) is { } it && (await Rules(it, now)).Tick() is { } due;
+            alarm++
+        )
         {
-            return;
+            await commands.Run(due);
         }
 
-        try
+        foreach (var filing in (await queries.Filings(id)).Where(f => f.Receipt is null && f.NextAt <= now))
         {
-            var now = clock.Now();
-            // Several alarms may be due after a long sleep; each is a step of its own.
-            for (
-                var alarm = 0;
-                alarm < AlarmsAtOnce && await queries.Find(id) is { } it && (await Rules(it, now)).Tick() is { } due;
-                alarm++
-            )
-            {
-                await commands.Run(due);
-            }
-
-            foreach (var filing in (await queries.Filings(id)).Where(f => f.Receipt is null && f.NextAt <= now))
-            {
-                await File(id, filing, now);
-            }
-        }
-        finally
-        {
-            _woken.TryRemove(id, out _);
+            await File(id, filing, now);
         }
     }
 

@@ -22,6 +22,8 @@ public sealed class Bidding(
     ActivityNotices notices
 ) : IFeature, IDueSource
 {
+    public Job Job { get; } = new("activity-bids", "活动竞办到期开标", "Open bids for activities");
+
     /// <summary>Neither the audit nor other people's pages learn of it: the organisers read both.</summary>
     public Task<Refusal?> Bid(Actor by, string id, PlaceBid asked) =>
         commands.Run(by.Member, asked.RequestId, $"bid {id} {asked.Unit}", async now =>
@@ -85,7 +87,8 @@ public sealed class Bidding(
     /// <summary>Opens the bids whose deadline has passed. If nobody has bid, the rota decides.</summary>
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        foreach (var row in await store.Read($"a.state = {ActivityState.Seeking} and a.due_at <= {now}"))
+        var due = await store.Read($"a.state = {ActivityState.Seeking} and a.due_at <= {now}");
+        await JobTurn.Each(due, async row =>
         {
             var changes =
                 await database.First<string>($"select node from activity_bid where activity = {row.Id}", cancellation)
@@ -97,7 +100,7 @@ public sealed class Bidding(
                         .Then(next)
                 : HostSearch.Back(row);
             await commands.Run(changes.Must($"update activity set due_at = null where id = {row.Id}"));
-        }
+        });
     }
 
     internal static Changes Call(ActivityRow row, SeekHost asked, DateTimeOffset now) =>

@@ -18,6 +18,8 @@ public sealed class ProjectClock(
     private const int GraceDays = 5;
     private static readonly TimeSpan Night = TimeSpan.FromHours(7);
 
+    public Job Job { get; } = new("projects", "催报项目进展", "Ask for project progress");
+
     public async Task RecountDeadlines()
     {
         Sql last = $"(select max(e.at) from project_entry e where e.project = project.id)";
@@ -36,7 +38,8 @@ public sealed class ProjectClock(
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        foreach (var row in await projects.Read($"p.due_at <= {now}"))
+        var due = await projects.Read($"p.due_at <= {now}");
+        await JobTurn.Each(due, async row =>
         {
             // The days count from the asking, however late that is. Asked in the night after the tenth day, the unit has all of the next one.
             var asked = row.Step is null && now - row.DueAt < Night ? row.DueAt!.Value.AddMilliseconds(-1) : now;
@@ -57,7 +60,7 @@ public sealed class ProjectClock(
                 : row.Becomes(ProjectState.Free, ProjectEntryKind.Freed, "", now)
                     .Then(await Tell(row, ActivityNews.ProjectFreed, now))
             );
-        }
+        });
     }
 
     /// <summary>

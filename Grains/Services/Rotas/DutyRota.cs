@@ -21,6 +21,8 @@ public sealed class DutyRota(
 {
     public const int DaysAhead = 56;
 
+    public Job Job { get; } = new("duty-rota", "安排值班", "Plan the duty rota");
+
     /// <summary>The coming days that nobody has booked, swapped or cancelled are dealt anew.</summary>
     public Task<Refusal?> Set(Actor by, string node, SetRota asked) =>
         commands.Run(by.Member, asked.RequestId, $"rota {node} {asked.Version}", async now =>
@@ -72,29 +74,27 @@ public sealed class DutyRota(
     {
         var today = days.Calendar.DateOf(now);
         // The days of an agency that has left the directory go back to the rota.
-        foreach (
-            var row in await duties.Read($"d.starts_at > {now} and d.cancelled_at is null and a.removed_at is not null")
-        )
-        {
+        var orphaned = await duties.Read(
+            $"d.starts_at > {now} and d.cancelled_at is null and a.removed_at is not null"
+        );
+        await JobTurn.Each(orphaned, async row =>
             await commands.Run(
                 (await dutyDays.Cancel(row, "", now))
                     .May($"update duty_day set by_rota = 0 where id = {row.Id}")
                     .May($"update rota set planned_on = {today.AddDays(-1)} where node = {row.Node}")
-            );
-        }
+            )
+        );
 
-        foreach (
-            var rota in await database.Query<RotaRow>($"select * from rota where planned_on < {today}", cancellation)
-        )
-        {
+        var due = await database.Query<RotaRow>($"select * from rota where planned_on < {today}", cancellation);
+        await JobTurn.Each(due, async rota =>
             await commands.Run(
                 new Changes()
                     .Must(
                         $"update rota set planned_on = {today} where node = {rota.Node} and version = {rota.Version} and planned_on < {today}"
                     )
                     .Then(await Deal(rota.Node, rota.Plan, today, []))
-            );
-        }
+            )
+        );
     }
 
     public static Changes Save(string node, RotaPlan plan, long version, DateOnly plannedOn) =>

@@ -41,6 +41,8 @@ public sealed class VenueBookings(
     private const int HeldDays = 2;
     private const int MinutesLeast = 15;
 
+    public Job Job { get; } = new("venue-bookings", "释放超时未确认的场地", "Release unconfirmed venue bookings");
+
     /// <summary>Answers the booking's id. A series is one booking.</summary>
     public Task<CommandOutcome> Book(Actor by, string id, BookVenue asked) =>
         commands.RunFor(by.Member, asked.RequestId, $"book {id}", async now =>
@@ -156,13 +158,13 @@ public sealed class VenueBookings(
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        foreach (var row in await venues.Bookings($"b.held_until <= {now}"))
-        {
+        var due = await venues.Bookings($"b.held_until <= {now}");
+        await JobTurn.Each(due, async row =>
             await commands.Run(
                 row.Becomes(BookingState.Lapsed, null, "")
                     .Then(await Tell(row, ActivityNews.VenueLapsed, await venues.TimesOf(row.Id), "", now))
-            );
-        }
+            )
+        );
     }
 
     public Task<IEnumerable<Expiry>> Expiries(DateTimeOffset now) =>

@@ -16,6 +16,12 @@ public sealed class BestLessons(
     HubCalendar calendar
 ) : IFeature, IDueSource
 {
+    public Job Job { get; } =
+        new("best-lessons", "评选每月精品党课", "Choose the best lessons of the month")
+        {
+            Patience = TimeSpan.FromHours(1),
+        };
+
     /// <summary>
     /// Chooses for every month that is over. After a failure the next turn goes on with the committees that are
     /// missing.

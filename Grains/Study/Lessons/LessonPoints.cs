@@ -15,6 +15,8 @@ public sealed class LessonPoints(
     HubCalendar calendar
 ) : IFeature, IDueSource
 {
+    public Job Job { get; } = new("lesson-points", "发放党课积分", "Award points for lessons");
+
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Settle();
 
     /// <summary>The ledger gives one award per source group, and the group is the week.</summary>
@@ -36,11 +38,10 @@ public sealed class LessonPoints(
 
     internal async Task Settle()
     {
-        foreach (
-            var award in await database.Query<Award>(
-                $"select member, rule, source, at, reverses from lesson_award order by at, source, reverses limit {Paging.Default}"
-            )
-        )
+        var due = await database.Query<Award>(
+            $"select member, rule, source, at, reverses from lesson_award order by at, source, reverses limit {Paging.Default}"
+        );
+        await JobTurn.Each(due, async award =>
         {
             await grains.GetGrain<IMemberGrain>(award.Member).Award([award]);
             Sql same = $"member = {award.Member} and rule = {award.Rule} and source = {award.Source}";
@@ -55,7 +56,7 @@ public sealed class LessonPoints(
                     """
                 )
             );
-        }
+        });
     }
 
     private async Task<Changes> Due(Award award) =>

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using Dapper;
 using Grains.Registry;
-using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Storage;
 
@@ -19,8 +18,7 @@ public sealed class MonthClose(
     FilingPost post,
     IOptions<MonthOptions> options,
     HubCalendar calendar,
-    TimeProvider clock,
-    ILogger<MonthClose> log
+    TimeProvider clock
 ) : IFeature, IDueSource
 {
     /// <summary>Members whose lines are written together: some 50,000 events.</summary>
@@ -39,37 +37,25 @@ public sealed class MonthClose(
         "month, member, about, since, until, node, centre, office, days, columns, items, reflections, articles, lessons, suggestions, spoke, expected, attended"
     );
 
-    private Task _running = Task.CompletedTask;
+    public Job Job { get; } =
+        new("month-close", "月度结算和报备", "Close and file the month") { Patience = Job.Lengthy };
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
-    {
-        if (_running.IsCompleted)
-        {
-            _running = Task.Run(() => Turn(now), CancellationToken.None);
-        }
-
-        return Task.CompletedTask;
-    }
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
+        Turn(now, cancellation);
 
     /// <summary>
     /// Closes every month that has ended and sends the filings that are due. Does nothing if there are none.
     /// </summary>
-    internal async Task Turn(DateTimeOffset now)
+    internal async Task Turn(DateTimeOffset now, CancellationToken cancellation = default)
     {
-        try
+        await JobTurn.Try(async () =>
         {
             while (await Next(now) is var month && month.FreezesAt(calendar) <= now)
             {
-                await Close(month);
+                await Close(month, cancellation);
             }
-
-            await Send(now);
-        }
-        catch (Exception fault) when (fault is not OperationCanceledException)
-        {
-            // The next turn goes on from what is stored.
-            log.Fault(fault, "Closing a month", LogLevel.Warning);
-        }
+        });
+        await Send(now);
     }
 
     /// <summary>Freezes a month and files it. Done again, it adds nothing.</summary>
@@ -444,14 +430,13 @@ public sealed class MonthClose(
     /// <summary>Sends the filings that are due. A retry keeps the filing's id.</summary>
     private async Task Send(DateTimeOffset now)
     {
-        foreach (
-            var filing in await database.Query<Filing>(
-                $"""
-                select id, sent_to as "to", addressee, body, next_at, attempts, receipt from filing
-                where next_at <= {now} and sent_to in ('Centre', 'County') order by next_at, id limit {SentAtOnce}
-                """
-            )
-        )
+        var due = await database.Query<Filing>(
+            $"""
+            select id, sent_to as "to", addressee, body, next_at, attempts, receipt from filing
+            where next_at <= {now} and sent_to in ('Centre', 'County') order by next_at, id limit {SentAtOnce}
+            """
+        );
+        await JobTurn.Each(due, async filing =>
         {
             var month = Month.Parse(filing.Id.Split('/')[0])!.Value;
             var file = (
@@ -471,7 +456,7 @@ public sealed class MonthClose(
                 now
             );
             await commands.Run(noted);
-        }
+        });
     }
 
     private async Task<MonthHead> Head(

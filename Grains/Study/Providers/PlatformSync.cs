@@ -1,5 +1,4 @@
 using Dapper;
-using Microsoft.Extensions.Logging;
 using Storage;
 
 namespace Grains.Study;
@@ -15,9 +14,7 @@ public sealed class PlatformSync(
     StudyService study,
     MediaStore media,
     IPlatformPort port,
-    RestoreHold hold,
-    TimeProvider clock,
-    ILogger<PlatformSync> log
+    TimeProvider clock
 ) : IFeature, IDueSource
 {
     private const int BatchSize = 20;
@@ -29,33 +26,17 @@ public sealed class PlatformSync(
     /// </summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
 
-    private Task _round = Task.CompletedTask;
-
-    internal Task RunningRound => _round;
-
-    /// <summary>Does not wait, because a gateway that hangs must not hold up the clock.</summary>
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
-    {
-        if (_round.IsCompleted)
+    public Job Job { get; } =
+        new("platform-posts", "同步外部平台的内容", "Update posts on other platforms")
         {
-            if (_round.Exception is { } fault)
-            {
-                log.Fault(fault, "Updating posts on other platforms", LogLevel.Warning);
-            }
+            Patience = TimeSpan.FromHours(1),
+            SendsOut = true,
+        };
 
-            _round = Task.Run(Round, CancellationToken.None);
-        }
-
-        return Task.CompletedTask;
-    }
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Round();
 
     internal async Task Round()
     {
-        if (await hold.IsOn())
-        {
-            return;
-        }
-
         var now = clock.Now();
         var due = await database.Query<DuePost>(
             $"""
@@ -68,7 +49,7 @@ public sealed class PlatformSync(
             order by p.next_at limit {BatchSize}
             """
         );
-        await Task.WhenAll(due.Select(post => Send(post, now)));
+        await JobTurn.All(due, post => Send(post, now));
     }
 
     private async Task Send(DuePost post, DateTimeOffset now)

@@ -71,6 +71,8 @@ public sealed class Quiz(
     /// </summary>
     private readonly ConcurrentDictionary<string, QuizQuestion> _parsed = new(StringComparer.Ordinal);
 
+    public Job Job { get; } = new("quiz-points", "发放答题积分", "Award points for quizzes");
+
     public async Task<(Refusal? Refusal, QuizView? View)> Open(
         Actor by,
         OpenQuiz asked,
@@ -142,13 +144,12 @@ public sealed class Quiz(
 
     /// <summary>Days that the process did not come to, and those that a corrected key concerns.</summary>
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
-        await Task.WhenAll(
-            (
-                await database.Query<(string Member, DateOnly Day)>(
-                    $"select member, day from quiz_due order by member, day limit {AtOnce}",
-                    cancellation
-                )
-            ).Select(due => Settle(due.Member, due.Day))
+        await JobTurn.All(
+            await database.Query<(string Member, DateOnly Day)>(
+                $"select member, day from quiz_due order by member, day limit {AtOnce}",
+                cancellation
+            ),
+            due => Settle(due.Member, due.Day)
         );
 
     /// <summary>

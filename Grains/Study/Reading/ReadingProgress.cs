@@ -73,12 +73,14 @@ public sealed class ReadingPauses(HubDatabase database) : IFeature, IDueSource
     public static readonly TimeSpan Pause = ReadingBeats.ReportEvery * 2;
     private const int ReadersPerRound = 200;
 
+    public Job Job { get; } = new("reading-progress", "记录阅读进度", "Record reading progress");
+
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var paused = await database.Query<string>(
             $"select member from reading_progress where at <= {now - Pause} order by at limit {ReadersPerRound}",
             cancellation
         );
-        await Task.WhenAll(paused.Select(member => grains.Known<IReadingGrain>(member).Finish()));
+        await JobTurn.All(paused, member => grains.Known<IReadingGrain>(member).Finish());
     }
 }

@@ -16,6 +16,8 @@ public sealed class ReadingReminders(
 {
     internal const string Place = "reading";
 
+    public Job Job { get; } = new("reading-reminders", "发送学习提醒", "Send reading reminders");
+
     public async Task<Refusal?> Set(string member, SetReminder asked)
     {
         var changes = new Changes()
@@ -36,12 +38,11 @@ public sealed class ReadingReminders(
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        foreach (
-            var minute in await database.Query<int>(
-                $"select distinct minute from reading_reminder where next_at <= {now}",
-                cancellation
-            )
-        )
+        var due = await database.Query<int>(
+            $"select distinct minute from reading_reminder where next_at <= {now}",
+            cancellation
+        );
+        await JobTurn.Each(due, async minute =>
         {
             // The line is dated at the chosen time, so after an outage it lapses instead of ringing late.
             var next = Next(minute, now);
@@ -56,7 +57,7 @@ public sealed class ReadingReminders(
                     .May(InboxLines.Add(members, line, Urgency.Chosen, Place, at))
                     .May($"update reading_reminder set next_at = {next} where minute = {minute} and next_at <= {now}")
             );
-        }
+        });
     }
 
     private DateTimeOffset Next(int minute, DateTimeOffset after)

@@ -180,6 +180,8 @@ public sealed class ReflectionDues(HubDatabase database) : IFeature, IDueSource
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
     private const int Some = 500;
 
+    public Job Job { get; } = new("reflection-points", "发放心得积分", "Award points for reflections");
+
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         // '.' follows '-': everything that begins with s-.
@@ -191,6 +193,8 @@ public sealed class ReflectionDues(HubDatabase database) : IFeature, IDueSource
             """,
             cancellation
         );
-        Earnings.Pay(grains, due);
+        await JobTurn.All(due.GroupBy(static it => it.Member), own =>
+            grains.Known<IMemberGrain>(own.Key).Award([.. own])
+        );
     }
 }

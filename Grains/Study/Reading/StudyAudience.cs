@@ -40,18 +40,19 @@ internal static class StudyAudience
 [PartOf(OptionalPart.Study)]
 public sealed class UnsignedEmergencies(CommandRunner commands, HubDatabase database) : IFeature, IDueSource
 {
+    public Job Job { get; } = new("unsigned-emergencies", "上报未补签的紧急发布", "Escalate unsigned emergency posts");
+
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         string[] roles = [.. StudyRules.Publishers.Select(static role => role.ToString())];
-        foreach (
-            var item in await database.Query<string>(
-                $"""
-                select id from study_item
-                where urgent_at <= {now - StudyRules.SignWithin} and signed_at is null and alarmed_at is null
-                """,
-                cancellation
-            )
-        )
+        var due = await database.Query<string>(
+            $"""
+            select id from study_item
+            where urgent_at <= {now - StudyRules.SignWithin} and signed_at is null and alarmed_at is null
+            """,
+            cancellation
+        );
+        await JobTurn.Each(due, async item =>
         {
             var above = await database.Query<string>(
                 $"""
@@ -80,6 +81,6 @@ public sealed class UnsignedEmergencies(CommandRunner commands, HubDatabase data
             }
 
             await commands.Run(changes);
-        }
+        });
     }
 }

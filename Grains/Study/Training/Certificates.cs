@@ -49,6 +49,9 @@ public sealed class Certificates(
     private const int BatchSize = 200;
     internal static readonly TimeSpan ReminderLead = TimeSpan.FromDays(60);
 
+    public Job Job { get; } =
+        new("training-certificates", "提醒培训证书到期", "Warn of expiring training certificates");
+
     public Task<IReadOnlyList<Certificate>> OfMember(string member) => Query($"t.member = {member}");
 
     public async Task<PublicCertificate?> Verify(string id) =>
@@ -82,13 +85,12 @@ public sealed class Certificates(
 
     /// <summary>Reminds each holder once before the certificate expires.</summary>
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
-        await Task.WhenAll(
-            (
-                await database.Query<(string Id, string Class, string Member)>(
-                    $"select id, class, member from training_certificate where remind_at <= {now} order by remind_at limit {BatchSize}",
-                    cancellation
-                )
-            ).Select(due =>
+        await JobTurn.All(
+            await database.Query<(string Id, string Class, string Member)>(
+                $"select id, class, member from training_certificate where remind_at <= {now} order by remind_at limit {BatchSize}",
+                cancellation
+            ),
+            due =>
                 commands.Run(
                     TrainingNotices
                         .Send(TrainingNoticeKind.Expiring, due.Class, due.Member, now)
@@ -96,7 +98,6 @@ public sealed class Certificates(
                             $"update training_certificate set remind_at = null where id = {due.Id} and remind_at is not null"
                         )
                 )
-            )
         );
 
     /// <summary>

@@ -59,6 +59,8 @@ public sealed class Exams(
     private const char Unanswered = '-';
     private const int OpenDaysAfterClass = 7;
 
+    public Job Job { get; } = new("exams", "考试到时自动交卷", "Hand in exams when time is up");
+
     /// <summary>Starts an attempt. A running one simply continues, so a second device gains no time.</summary>
     public Task<Refusal?> Start(Actor by, string id, TrainingRequest asked) =>
         commands.Run(by.Member, asked.RequestId, $"start exam {id}", async now =>
@@ -111,13 +113,12 @@ public sealed class Exams(
             : new Changes());
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
-        await Task.WhenAll(
-            (
-                await database.Query<AttemptRow>(
-                    $"select * from training_attempt where score is null and ends_at <= {now} order by ends_at limit {BatchSize}",
-                    cancellation
-                )
-            ).Select(async attempt => await commands.Run(await Mark(attempt, now)))
+        await JobTurn.All(
+            await database.Query<AttemptRow>(
+                $"select * from training_attempt where score is null and ends_at <= {now} order by ends_at limit {BatchSize}",
+                cancellation
+            ),
+            async attempt => await commands.Run(await Mark(attempt, now))
         );
 
     internal async Task<ExamView?> View(ClassRow row, string member)

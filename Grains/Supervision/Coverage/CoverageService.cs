@@ -98,7 +98,9 @@ public sealed class CoverageService(
 
     /// <summary>Targets that are measured at one turn of the clock; the others wait for the next.</summary>
     private const int MeasuredAtOnce = 200;
-    private Task _measuring = Task.CompletedTask;
+
+    public Job Job { get; } =
+        new("coverage-targets", "统计覆盖目标进度", "Measure coverage targets") { Patience = TimeSpan.FromHours(1) };
 
     public Task<Refusal?> Set(Actor by, string node, SetTarget asked) =>
         Run(by, node, asked.RequestId, asked.Id, nameof(SetTarget), CoverageActions.Target, async (place, now) =>
@@ -243,19 +245,7 @@ public sealed class CoverageService(
                 )
         );
 
-    /// <summary>
-    /// Measures the targets that are due, soon after each midnight. The clock does not wait for the figures.
-    /// </summary>
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
-    {
-        if (_measuring.IsCompleted)
-        {
-            _measuring = MeasureDue(now);
-            _measuring.Ignore();
-        }
-
-        return Task.CompletedTask;
-    }
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => MeasureDue(now);
 
     internal async Task MeasureDue(DateTimeOffset now)
     {
@@ -267,7 +257,7 @@ public sealed class CoverageService(
             await grains.GetGrain<ICountsGrain>(ICountsGrain.Key).CatchUp();
         }
 
-        foreach (var targets in due.GroupBy(static target => target.Node))
+        await JobTurn.Each(due.GroupBy(static target => target.Node), async targets =>
         {
             var place = await organisation.Node(targets.Key, default);
             var ratios = place is null ? [] : (await Ratios(place)).Ratios;
@@ -291,7 +281,7 @@ public sealed class CoverageService(
             }
 
             await commands.Run(changes);
-        }
+        });
     }
 
     /// <summary>Targets of the node, those that run first; null where the node is gone by now.</summary>

@@ -1,5 +1,4 @@
 using Dapper;
-using Microsoft.Extensions.Logging;
 using Storage;
 
 namespace Grains.Supervision;
@@ -16,24 +15,27 @@ public sealed class DutyBooks(
     GatheringJudge judge,
     DutyReckoner reckoner,
     HubCalendar calendar,
-    TimeProvider clock,
-    ILogger<DutyBooks> log
+    TimeProvider clock
 ) : IFeature, IDueSource, IDisposable
 {
     private const int Part = 50;
     private const int ChangesAtOnce = 2_000;
 
     private readonly SemaphoreSlim _one = new(1);
-    private Task _running = Task.CompletedTask;
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public Job Job { get; } =
+        new("duties", "更新组织生活台账", "Work out the duties of branches") { Patience = Job.Lengthy };
+
+    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        if (_running.IsCompleted)
+        // Rooms come first: this leaves them at least half of the time.
+        for (var started = clock.GetTimestamp(); await Alone(Step); started = clock.GetTimestamp())
         {
-            _running = Task.Run(Turn, CancellationToken.None);
+            await Task.Delay(
+                TimeSpan.FromTicks(Math.Min(clock.GetElapsedTime(started).Ticks, TimeSpan.TicksPerSecond)),
+                cancellation
+            );
         }
-
-        return Task.CompletedTask;
     }
 
     /// <summary>
@@ -85,25 +87,6 @@ public sealed class DutyBooks(
     }
 
     public void Dispose() => _one.Dispose();
-
-    private async Task Turn()
-    {
-        try
-        {
-            // Rooms come first: this leaves them at least half of the time.
-            for (var started = clock.GetTimestamp(); await Alone(Step); started = clock.GetTimestamp())
-            {
-                await Task.Delay(
-                    TimeSpan.FromTicks(Math.Min(clock.GetElapsedTime(started).Ticks, TimeSpan.TicksPerSecond))
-                );
-            }
-        }
-        catch (Exception fault) when (fault is not OperationCanceledException)
-        {
-            // The next turn goes on from what is stored.
-            log.Fault(fault, "Working out duties", LogLevel.Warning);
-        }
-    }
 
     private async Task<bool> Alone(Func<Task<bool>> work)
     {

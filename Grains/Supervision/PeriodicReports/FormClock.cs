@@ -16,43 +16,28 @@ public sealed class FormClock(
     DutyBooks duties,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDueSource, IDisposable
+) : IFeature, IDueSource
 {
     private const int Some = 100;
 
     /// <summary>A form that comes again with questions is shown this long before its deadline.</summary>
     private static readonly TimeSpan ToAnswer = TimeSpan.FromDays(7);
-    private readonly SemaphoreSlim _one = new(1);
-    private Task _turn = Task.CompletedTask;
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
-    {
-        _turn = _turn.IsCompleted ? Task.Run(Turn, CancellationToken.None) : _turn;
-        return Task.CompletedTask;
-    }
+    public Job Job { get; } =
+        new("periodic-reports", "下发和报送定期报表", "Issue and send periodic reports")
+        {
+            Patience = TimeSpan.FromHours(1),
+        };
+
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Turn();
 
     public async Task Turn()
     {
-        await _one.WaitAsync();
-        try
-        {
-            await Pass(clock.Now());
-        }
-        finally
-        {
-            _one.Release();
-        }
-    }
-
-    public void Dispose() => _one.Dispose();
-
-    private async Task Pass(DateTimeOffset now)
-    {
-        foreach (
-            var form in await book.Forms(
-                $"f.passed_at is null and (f.due_at <= {now} or (f.told = 0 and f.shown_at <= {now}))"
-            )
-        )
+        var now = clock.Now();
+        var due = await book.Forms(
+            $"f.passed_at is null and (f.due_at <= {now} or (f.told = 0 and f.shown_at <= {now}))"
+        );
+        await JobTurn.Each(due, async form =>
         {
             if (form.DueAt > now)
             {
@@ -69,7 +54,7 @@ public sealed class FormClock(
                 );
                 await commands.Run(form.Repeats ? passed.Then(await forms.Open(await Next(form), now)) : passed);
             }
-        }
+        });
     }
 
     private async Task<Refusal?> SendAll(ReportForm form, DateTimeOffset now)

@@ -30,7 +30,8 @@ public sealed class TaskReminders(
 ) : IFeature, IDueSource
 {
     private const int AboveDays = 10;
-    private Task _sending = Task.CompletedTask;
+
+    public Job Job { get; } = new("task-reminders", "提醒任务期限", "Send task reminders");
 
     /// <summary>When the reminder that follows this one is due; null after the last.</summary>
     public DateTimeOffset? After(TaskReminder last, DateOnly deadline) =>
@@ -72,17 +73,7 @@ public sealed class TaskReminders(
         }
     }
 
-    /// <summary>The clock does not wait for the proofs to be read.</summary>
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
-    {
-        if (_sending.IsCompleted)
-        {
-            _sending = SendDue(now);
-            _sending.Ignore();
-        }
-
-        return Task.CompletedTask;
-    }
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => SendDue(now);
 
     internal async Task SendDue(DateTimeOffset now)
     {
@@ -91,10 +82,8 @@ public sealed class TaskReminders(
         if (due.Length > 0)
         {
             var held = await holders.Of(due.SelectMany(static it => new[] { it.Path, it.BookPath }));
-            await Task.WhenAll(
-                due.Zip(await tasks.Evidence(due), (it, evidence) =>
-                    commands.Run(Remind(it, evidence.Share == TaskProgress.Whole, held, now))
-                )
+            await JobTurn.All(due.Zip(await tasks.Evidence(due)), it =>
+                commands.Run(Remind(it.First, it.Second.Share == TaskProgress.Whole, held, now))
             );
         }
     }

@@ -154,7 +154,6 @@ public sealed class AuditExportTests(HubServer hub) : IDisposable
             hub.Services.GetRequiredService<HubDatabase>(),
             hub.Services.GetRequiredService<AuditTrail>(),
             Options.Create(options),
-            hub.Services.GetRequiredService<RestoreHold>(),
             hub.Clock
         );
 

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Grains.Core;
 using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -101,6 +102,8 @@ public sealed partial class MonitoringSampleTests
                     .Select(static need => $"{need.Metric} {string.Join(' ', need.Labels)}")
             );
             Assert.Contains("hub_database_writable 1", lines);
+            Assert.Contains("hub_job_alarm{name=\"session-cleanup\"} 0", lines);
+            Assert.Contains(lines, static line => Tells(line, "hub_job_success_age_seconds", ["name"]));
             Assert.Contains("hub_certificate_warning_seconds 0", lines);
             // Anything finer would show a confidential report.
             Assert.Matches(@"(?m)^hub_disk_used_percent \d{1,3}$", string.Join('\n', lines));
@@ -128,6 +131,8 @@ public sealed partial class MonitoringSampleTests
             .Execute($"insert into backup (at, file, bytes, seconds, audit_head) values (1, 'hub.zip', 1, 1, '')");
         await hub.Services.GetServices<IHostedService>().OfType<BackupMeter>().Single().Refresh(default);
 
+        await hub.Services.RunJobsAsync(hub.Services.GetRequiredService<EndedSessions>());
+        await hub.Services.GetRequiredService<JobBoard>().Read();
         var gathering = await hub.OpenAsync();
         await using var client = await RoomClient.EnterAsync(hub, Tenant.Member, gathering);
         await client.Hub.Ask("Hide", gathering, 1, "不行");

@@ -247,6 +247,9 @@ public sealed class SettingsConsoleTests(HubServer hub)
             .AddSingleton(hub.Services.GetRequiredService<CommandRunner>())
             .AddSingleton<IOperatorDirectory, OperatorDirectory>()
             .AddSingleton<SettingService>()
+            .AddSingleton<RestoreHold>()
+            .AddSingleton<JobStore>()
+            .AddSingleton(hub.GrainFactory)
             .AddSingleton(hub.Services.GetRequiredService<Microsoft.AspNetCore.Hosting.Server.IServer>())
             .AddSections(typeof(Section).Assembly);
         return builder.Build();

@@ -130,8 +130,6 @@ public sealed partial class StudyTests
     {
         hub.Clock.Advance(TimeSpan.FromMinutes(minutes));
         await ActivatorUtilities.CreateInstance<PlatformSync>(hub.Services).Round();
-        // The hub's own clock may have claimed a post first.
-        await hub.Services.GetRequiredService<PlatformSync>().RunningRound;
         var view = await hub
             .Services.GetRequiredService<PlatformPosts>()
             .Of(await hub.ActorAsync(Tenant.Officer), item);

@@ -6,12 +6,13 @@ using Web.Core;
 
 namespace Web.Admin;
 
-/// <summary>What a node stands on: its database, disk, memory and certificate. Looked at only when a collector asks.</summary>
+/// <summary>What a node stands on: its database, disk, memory, certificate and jobs. Looked at only when a collector asks.</summary>
 public sealed class NodeGauges(
     IMeterFactory meters,
     HubDatabase database,
     StoreCheck store,
     OwnHttps https,
+    JobBoard jobs,
     TimeProvider clock
 ) : IHostedService
 {
@@ -43,6 +44,17 @@ public sealed class NodeGauges(
             () => OfCertificate(WarningFor),
             "s",
             "With less than this remaining, somebody has to renew the certificate"
+        );
+        meter.CreateObservableGauge(
+            "hub.job.success.age",
+            () => OfJobs(job => (long?)(clock.GetUtcNow() - job.SucceededAt)?.TotalSeconds),
+            "s",
+            "Since a background job's last turn without a fault"
+        );
+        meter.CreateObservableGauge(
+            "hub.job.alarm",
+            () => OfJobs(static job => job.Alarm ? 1 : 0),
+            description: "1 while a background job keeps failing, hangs or is silent"
         );
         return Task.CompletedTask;
     }
@@ -83,4 +95,10 @@ public sealed class NodeGauges(
 
     private IEnumerable<Measurement<long>> OfCertificate(Func<ServedCertificate, TimeSpan> read) =>
         https.Served is { } served ? [new Measurement<long>((long)read(served).TotalSeconds)] : [];
+
+    private IEnumerable<Measurement<long>> OfJobs(Func<JobLine, long?> read) =>
+        from job in jobs.Latest
+        let value = read(job)
+        where value is not null
+        select new Measurement<long>(value.Value, new KeyValuePair<string, object?>("name", job.Id));
 }

@@ -1,0 +1,25 @@
+namespace Grains.Admin;
+
+/// <summary>Asks every minute whether the daily backup is due. It counts as failing until a failed backup is made up.</summary>
+public sealed class BackupJob(DailyBackups backups) : IFeature, IDueSource
+{
+    public Job Job { get; } =
+        new("daily-backup", "检查并执行每日备份", "Make the daily backup when it is due")
+        {
+            Every = TimeSpan.FromMinutes(1),
+            StartsAfter = TimeSpan.FromMinutes(1),
+            Patience = Job.Lengthy,
+            SendsOut = true,
+        };
+
+    public async ValueTask<bool> IsEnabled() => (await backups.Read()).State != DailyState.Off;
+
+    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    {
+        await backups.RunIfDue(cancellation);
+        if (await backups.Read(cancellation) is { Failure: not null } or { Obstacle: not null })
+        {
+            JobTurn.FailWithOwnAlarm();
+        }
+    }
+}

@@ -1,0 +1,53 @@
+namespace Grains.Core;
+
+/// <summary>What a background job is called, and how it wants to be run.</summary>
+/// <param name="Id">Stored, logged and used in metrics: never rename one.</param>
+public sealed record Job(string Id, string Zh, string En)
+{
+    /// <summary>The time between two rounds of the clock.</summary>
+    public static readonly TimeSpan Round = TimeSpan.FromSeconds(2);
+
+    /// <summary>The patience for a job that may go through all members or all media in one turn.</summary>
+    public static readonly TimeSpan Lengthy = TimeSpan.FromHours(6);
+
+    public TimeSpan Every { get; init; } = Round;
+
+    /// <summary>Delays the first turn, because a hub that has just started has more urgent work.</summary>
+    public TimeSpan StartsAfter { get; init; }
+
+    /// <summary>A turn that takes longer raises an alarm.</summary>
+    public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>For a job that sets failed items aside. Until they are back, a turn without a fault proves nothing.</summary>
+    public TimeSpan RetriesWithin { get; init; }
+
+    public DuePriority Priority { get; init; } = DuePriority.Normal;
+
+    /// <summary>It sends something out of the hub, so it waits while <see cref="RestoreHold"/> is on.</summary>
+    public bool SendsOut { get; init; }
+
+    /// <summary>It is neither logged nor shown, because a fault could reveal that a report exists (ADR 19).</summary>
+    public bool IsConfidential { get; init; }
+}
+
+/// <summary>The order in which a round starts its jobs. Only normal ones pause after a failure.</summary>
+public enum DuePriority
+{
+    OpensRooms,
+    RingsPhones,
+    Normal,
+}
+
+/// <summary>Jobs that each process runs for itself. All others run once for the whole hub.</summary>
+public static class NodeJobs
+{
+    public static readonly Job Search = new("search-index", "更新搜索索引", "Update the search index");
+    public static readonly Job Settings = new("settings", "应用设置变更", "Apply changed settings");
+    public static readonly Job Certificate = new("https-certificate", "加载 HTTPS 证书", "Load the HTTPS certificate");
+    public static readonly Job Metrics = new("job-metrics", "更新后台任务监控指标", "Refresh the job metrics")
+    {
+        Every = TimeSpan.FromSeconds(10),
+    };
+
+    public static IEnumerable<Job> All => [Search, Settings, Certificate, Metrics];
+}

@@ -1,0 +1,142 @@
+using System.Collections.Concurrent;
+
+namespace Grains.Core;
+
+/// <summary>
+/// The turn that the calling job is in. A fault in one item fails the turn, and the other items still run. Outside a
+/// turn, as when a request calls the same code, the work is simply awaited and its exception thrown.
+/// </summary>
+public sealed class JobTurn
+{
+    private static readonly AsyncLocal<JobTurn?> Ambient = new();
+
+    private readonly ConcurrentQueue<Task> _beside = new();
+    private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    private readonly JobRunner _runner;
+    private readonly CancellationToken _stopping;
+
+    internal JobTurn(JobRunner runner, long startedAt, CancellationToken stopping) =>
+        (_runner, StartedAt, _stopping) = (runner, startedAt, stopping);
+
+    internal long StartedAt { get; }
+
+    internal Task Ended => _ended.Task;
+
+    internal bool HasFailed { get; private set; }
+
+    /// <summary>It left out work that an earlier turn is still doing, so it cannot count as a success.</summary>
+    internal bool IsPartial { get; private set; }
+
+    internal string? FaultId { get; private set; }
+
+    private static JobTurn? Current => Ambient.Value is { Ended.IsCompleted: false } turn ? turn : null;
+
+    /// <summary>Returns false if the work threw.</summary>
+    public static async Task<bool> Try(Func<Task> work)
+    {
+        if (Current is { } turn)
+        {
+            return await turn.Guard(work);
+        }
+
+        await work();
+        return true;
+    }
+
+    /// <summary>One item after the other. Returns false if any of them threw.</summary>
+    public static async Task<bool> Each<T>(IEnumerable<T> items, Func<T, Task> work)
+    {
+        var isComplete = true;
+        foreach (var item in items)
+        {
+            isComplete &= await Try(() => work(item));
+        }
+
+        return isComplete;
+    }
+
+    /// <summary>All items at once, so that they share commits.</summary>
+    public static Task All<T>(IEnumerable<T> items, Func<T, Task> work) =>
+        Task.WhenAll(items.Select(item => Try(() => work(item))));
+
+    public static Task All<T>(IEnumerable<T> items, int atOnce, Func<T, Task> work) =>
+        Parallel.ForEachAsync(items, new ParallelOptions { MaxDegreeOfParallelism = atOnce }, async (item, _) =>
+            await Try(() => work(item))
+        );
+
+    /// <summary>For work that must not hold up the job's next turn. Its outcome still counts for this one.</summary>
+    /// <param name="key">Work is left out while other work with the same key is running.</param>
+    public static Task Beside(Func<Task> work, string? key = null)
+    {
+        if (Current is not { } turn)
+        {
+            return work();
+        }
+
+        turn.Start(work, key);
+        return Task.CompletedTask;
+    }
+
+    /// <summary>For a failure that the feature's own <see cref="IWatch"/> explains. It raises no second alarm.</summary>
+    public static void FailWithOwnAlarm() => Current?.Fail(null);
+
+    /// <summary>A commit that fails is refused instead of thrown, and would otherwise pass for a success.</summary>
+    public static void CommitFailed(string? faultId) => Current?.NoteCommit(faultId);
+
+    internal void Enter() => Ambient.Value = this;
+
+    internal Task WorkBeside() => Task.WhenAll(_beside);
+
+    internal void End() => _ended.SetResult();
+
+    private void NoteCommit(string? faultId) => Fail(_runner.LogCommit(faultId));
+
+    private void Fail(string? faultId)
+    {
+        HasFailed = true;
+        FaultId ??= faultId;
+    }
+
+    private void Start(Func<Task> work, string? key)
+    {
+        if (key is not null && !_runner.BusyKeys.TryAdd(key, true))
+        {
+            IsPartial = true;
+            return;
+        }
+
+        _beside.Enqueue(
+            Task.Run(
+                async () =>
+                {
+                    await Guard(work);
+                    if (key is not null)
+                    {
+                        _runner.BusyKeys.TryRemove(key, out _);
+                    }
+                },
+                CancellationToken.None
+            )
+        );
+    }
+
+    private async Task<bool> Guard(Func<Task> work)
+    {
+        try
+        {
+            _stopping.ThrowIfCancellationRequested();
+            await work();
+            return true;
+        }
+        catch (Exception fault)
+        {
+            if (!_stopping.IsCancellationRequested)
+            {
+                Fail(_runner.Log(fault));
+            }
+
+            return false;
+        }
+    }
+}
