@@ -1,0 +1,28 @@
+import type zh from './words.zh'
+
+const words: typeof zh = {
+  lead: 'The hub checks regularly for work that is due. A check that finds nothing to do counts as a success. Times are updated once a minute.',
+  allWell: 'No job needs attention',
+  troubled: 'Jobs that need attention: {n}',
+  advice:
+    'Failed jobs are retried, and operators are alerted if one keeps failing. Search the server log for the fault ID to find the cause.',
+  succeeded: 'Last success: {at}',
+  never: 'No success yet',
+  failingSince: 'Failing since {at}',
+  fault: 'Fault ID {id}',
+  seeOverview: 'See Overview for the cause',
+  node: 'Node {node}',
+  seconds: 'every {n} s',
+  minutes: 'every {n} min',
+  states: {
+    off: 'Off',
+    held: 'Paused after restore',
+    waiting: 'Waiting',
+    ok: 'OK',
+    failing: 'Failing',
+    stuck: 'Stuck',
+    silent: 'Not reporting',
+  },
+}
+
+export default words

@@ -1,0 +1,23 @@
+export default {
+  lead: '系统定时检查并处理到期的工作。没有到期工作的检查也算成功，时间每分钟更新一次。',
+  allWell: '没有异常的任务',
+  troubled: '{n} 项任务异常',
+  advice: '失败的任务会自动重试，持续失败会向管理员告警。可凭故障编号在服务器日志中查找原因。',
+  succeeded: '上次成功：{at}',
+  never: '还没有成功记录',
+  failingSince: '自 {at} 起失败',
+  fault: '故障编号 {id}',
+  seeOverview: '到“概况”查看原因',
+  node: '节点 {node}',
+  seconds: '每 {n} 秒',
+  minutes: '每 {n} 分钟',
+  states: {
+    off: '未启用',
+    held: '恢复后暂停',
+    waiting: '等待运行',
+    ok: '正常',
+    failing: '失败',
+    stuck: '运行超时',
+    silent: '无响应',
+  },
+}
