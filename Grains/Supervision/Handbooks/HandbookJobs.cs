@@ -80,6 +80,15 @@ public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, H
 
     public Task<Refusal?> Cancel(Actor by, string node) => commands.Run(Drop(Own(by, node)), by.Member);
 
+    /// <summary>Those that began after <paramref name="startedAfter"/>, and whose process has fallen silent.</summary>
+    public Task<IReadOnlyList<(string Id, string Requester, string Node)>> Abandoned(
+        DateTimeOffset startedAfter,
+        DateTimeOffset silentSince
+    ) =>
+        database.Query<(string, string, string)>(
+            $"select id, requester, node from handbook_job where state = {HandbookJobState.Running} and started_at > {startedAfter} and alive_at < {silentSince}"
+        );
+
     /// <summary>False where the job has been cancelled or replaced.</summary>
     public async Task<bool> Report(string id, HandbookJobState state, int done, string? media = null) =>
         await database.Execute(

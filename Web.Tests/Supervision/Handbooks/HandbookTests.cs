@@ -129,6 +129,30 @@ public sealed partial class HandbookTests(HubServer hub) : IClassFixture<HubServ
     }
 
     [Fact]
+    public async Task A_zip_whose_process_has_ended_is_packed_without_being_asked_for_again()
+    {
+        var committee = await Found("generalBranch", Tenant.Root, "港务党总支");
+        await Found("branch", committee, "码头党支部");
+        var (path, packer) = ($"/api/nodes/{committee}/handbooks", hub.Services.GetRequiredService<HandbookPacker>());
+        await packer.Finished(
+            $"{(await hub.DoAsync(Above, path, new { requestId = Moves.Request() })).Json.GetProperty("id")}"
+        );
+        await hub
+            .Services.GetRequiredService<Storage.HubDatabase>()
+            .Execute(
+                $"update handbook_job set state = 'Running', done = 0, media = null, alive_at = alive_at - 120000 where node = {committee}"
+            );
+        Assert.Equal("handbook.no-zip", (await hub.GetAsync(Above, $"{path}.zip")).Rule);
+
+        await hub.Services.RunJobsAsync(packer);
+
+        await using var zip = new ZipArchive(
+            new MemoryStream((await hub.GetAsync(Above, $"{path}.zip")).Expect(HttpStatusCode.OK).Bytes)
+        );
+        Assert.StartsWith("码头党支部", Assert.Single(zip.Entries).FullName, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_committee_gets_a_zip_with_names_that_Windows_opens_and_only_the_requester_gets_it()
     {
         var committee = await Found("generalBranch", Tenant.Root, "一厂党总支");

@@ -12,8 +12,9 @@ namespace Web.Supervision;
 
 /// <summary>
 /// Makes the zips of committees in the background, one at a time and a branch at a time, so that memory holds one handbook.
-/// If the process ends meanwhile, the job shows as failed and is started again by hand.
+/// If the process ends meanwhile, the zip is begun again by itself.
 /// </summary>
+[PartOf(OptionalPart.Records)]
 public sealed class HandbookPacker(
     HandbookJobs jobs,
     HandbookReader reader,
@@ -26,7 +27,7 @@ public sealed class HandbookPacker(
     HubCalendar calendar,
     TimeProvider clock,
     ILogger<HandbookPacker> log
-) : IFeature, IDisposable
+) : IFeature, IDueSource, IDisposable
 {
     private const long BytesMost = 1L << 30;
 
@@ -34,8 +35,27 @@ public sealed class HandbookPacker(
     private static readonly TimeSpan SilenceMost = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan Beat = TimeSpan.FromSeconds(30);
 
+    /// <summary>A zip that brings its process down must not do so all day.</summary>
+    private static readonly TimeSpan ResumedWithin = TimeSpan.FromHours(1);
+
     private readonly SemaphoreSlim _turn = new(1);
     private readonly ConcurrentDictionary<string, Lazy<Task>> _running = new(StringComparer.Ordinal);
+
+    public Job Job { get; } =
+        new("handbook-zips", "重新打包中断的工作手册", "Restart interrupted zips of handbooks")
+        {
+            Every = Beat,
+            Patience = Job.Lengthy,
+        };
+
+    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    {
+        var abandoned = await jobs.Abandoned(now - ResumedWithin, now - (SilenceMost / 2));
+        foreach (var (id, requester, node) in abandoned.Where(it => !_running.ContainsKey(it.Id)))
+        {
+            await JobTurn.Beside(() => Resume(id, requester, node, cancellation), key: id);
+        }
+    }
 
     public async Task<(Refusal? Refusal, HandbookJob? Job)> Start(
         Actor by,
@@ -86,6 +106,25 @@ public sealed class HandbookPacker(
             .Range(1, taken.Count + 1)
             .Select(nth => nth == 1 ? $"{stem}.docx" : $"{stem}（{nth}）.docx")
             .First(taken.Add);
+    }
+
+    private async Task Resume(string id, string requester, string node, CancellationToken cancellation)
+    {
+        if (
+            await organisation.Actor(requester, cancellation) is { } by
+            && await reader.Open(by, node, cancellation) is { } place
+            && await jobs.Of(by, node) is { } job
+            && job.Id == id
+            && await jobs.BranchesBelow(place.Node, new HandbookSpan(job.From, job.To)) is var branches
+            && branches.Count == job.Total
+        )
+        {
+            await Run(job, requester, place.Node, branches);
+            return;
+        }
+
+        // The requester's rights or the branches have changed meanwhile.
+        await jobs.Report(id, HandbookJobState.Failed, 0);
     }
 
     private async Task Run(HandbookJob job, string requester, NodeRow node, List<(string Id, string[] Names)> branches)
