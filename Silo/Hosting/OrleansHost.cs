@@ -62,7 +62,12 @@ internal static class OrleansHost
     {
         if (settings.IsInCluster)
         {
-            AddClockWatch(builder.Services, $"{Environment.MachineName}:{settings.Port}");
+            // The machine's own clock, because Orleans stamps its heartbeats with that.
+            NodeJob.Add(builder.Services, NodeJobs.Clock, static (services, stopping) =>
+                services
+                    .GetRequiredService<ClockWatch>()
+                    .Compare(services.GetRequiredService<NodeName>().Text, TimeProvider.System, stopping)
+            );
         }
 
         // By a clock that is not the machine's, a silo can declare itself dead and end the process.
@@ -182,12 +187,4 @@ internal static class OrleansHost
             return default;
         }
     }
-
-    // The machine's own clock, because Orleans stamps its heartbeats with that.
-    private static void AddClockWatch(IServiceCollection services, string node) =>
-        services.AddSingleton<IHostedService>(provider => new ClockTimer(
-            () => provider.GetRequiredService<ClockWatch>().Compare(node, TimeProvider.System, default),
-            TimeProvider.System,
-            provider.GetRequiredService<ILogger<ClockTimer>>()
-        ));
 }

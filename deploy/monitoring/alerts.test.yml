@@ -261,3 +261,15 @@ tests:
           - exp_labels: { severity: warning, job: hub, name: webhooks }
             exp_annotations:
               summary: "The background job webhooks keeps failing, hangs or does not run."
+
+  - interval: 1m
+    input_series:
+      - { series: 'hub_media_damaged{job="hub", instance="one"}', values: 0x4 2x10 }
+    alert_rule_test:
+      - { alertname: HubMediaDamaged, eval_time: 3m, exp_alerts: [] }
+      - alertname: HubMediaDamaged
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: hub }
+            exp_annotations:
+              summary: "Uploads are missing or damaged. Run hub media repair."

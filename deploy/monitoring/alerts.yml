@@ -134,6 +134,12 @@ groups:
         annotations:
           summary: "A backup on {{ $labels.instance }} failed. Its log says why."
 
+      - alert: HubMediaDamaged
+        expr: max by (job) (hub_media_damaged{job="hub"}) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "Uploads are missing or damaged. Run hub media repair."
+
       - alert: HubJobFailing
         expr: max by (job, name) (hub_job_alarm{job="hub"}) > 0
         for: 2m

@@ -46,6 +46,7 @@ internal static class BackupRules
         "self_made_certificate",
         "alarm",
         "job_state",
+        "wrong_clock",
         "media_pin",
         "backup_copy",
     ];

@@ -44,10 +44,11 @@ public static class NodeJobs
     public static readonly Job Search = new("search-index", "更新搜索索引", "Update the search index");
     public static readonly Job Settings = new("settings", "应用设置变更", "Apply changed settings");
     public static readonly Job Certificate = new("https-certificate", "加载 HTTPS 证书", "Load the HTTPS certificate");
+    public static readonly Job Clock = new("clock-check", "核对节点时钟", "Compare the node's clock");
     public static readonly Job Metrics = new("job-metrics", "更新后台任务监控指标", "Refresh the job metrics")
     {
         Every = TimeSpan.FromSeconds(10),
     };
 
-    public static IEnumerable<Job> All => [Search, Settings, Certificate, Metrics];
+    public static IEnumerable<Job> All => [Search, Settings, Certificate, Clock, Metrics];
 }

@@ -195,8 +195,9 @@ public sealed partial class RestoredAnswerTests(ITestOutputHelper output) : IAsy
     {
         var copy = await StartAsync(async data =>
         {
+            using var backup = OpenBackup.At(order.Path, new Spool(Path.GetDirectoryName(order.Path)!));
             await Restore.RunAsync(
-                order.Path,
+                backup,
                 new StorageOptions { Data = data, Postgres = postgres },
                 order.Key,
                 bucketDays: 0,
