@@ -2,7 +2,6 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using Grains.Core;
 using Grains.Notifications;
-using Microsoft.Extensions.Options;
 using Silo.Settings;
 
 namespace Silo.Check;
@@ -46,11 +45,14 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
     private async IAsyncEnumerable<Finding> AskAsync(Section section)
     {
         var subject = new Bilingual(ChineseName(section.Name), section.Name);
-        if (Faults(section) is { } faults)
+        if (section.Faults(services) is [_, ..] faults)
         {
             yield return Finding.Fail(
                 subject,
-                new($"设置有误：{faults}", faults),
+                new(
+                    string.Join("；", faults.Select(static it => it.Zh)),
+                    string.Join("; ", faults.Select(static it => it.En))
+                ),
                 new("改正之前 Hub 无法启动", "the hub does not start until this is corrected")
             );
             yield break;
@@ -139,19 +141,6 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
             is { } type
             ? (ITriable)services.GetRequiredService(type)
             : null;
-
-    private string? Faults(Section section)
-    {
-        try
-        {
-            section.Running(services);
-            return null;
-        }
-        catch (OptionsValidationException fault)
-        {
-            return fault.Message;
-        }
-    }
 
     /// <summary>For directories and syslog servers.</summary>
     private static async Task<Finding> ConnectAsync(Bilingual subject, Uri address)

@@ -248,7 +248,7 @@ public sealed class CheckTests : IDisposable
     }
 
     [Theory]
-    [InlineData("--lang=zh", "失败  企业微信     设置有误：WeCom:Corp", @"^1 项失败，\d+ 项需要注意$")]
+    [InlineData("--lang=zh", "失败  企业微信     缺少 WeCom:Corp；", @"^1 项失败，\d+ 项需要注意$")]
     [InlineData("--quiet", "FAIL  WeCom        WeCom:Corp is missing; ", @"^1 failed, \d+ to look at$")]
     public async Task Check_speaks_Chinese_on_request_and_never_by_the_locale(string option, string finding, string sum)
     {

@@ -64,14 +64,19 @@ public sealed class ProviderSignatureTests
             ProviderKey = providerKey ?? Convert.ToBase64String(Key.ExportSubjectPublicKeyInfo()),
         };
 
-        Assert.Equal(fault, string.Concat(merchant.Faults("m")));
+        Assert.Equal(fault, string.Concat(merchant.Faults("m").Select(static it => it.En)));
     }
 
     [Theory]
     [InlineData(PayProduct.Jsapi, "m:AppSecret is missing")]
     [InlineData(PayProduct.Wap, "m:Products: Wap is no product of WeChat")]
     public void A_product_that_cannot_work_keeps_the_hub_from_starting(PayProduct product, string fault) =>
-        Assert.Contains(fault, new Merchant { Products = [product] }.Faults("m"));
+        Assert.Contains(
+            fault,
+            new Merchant { Products = [product] }
+                .Faults("m")
+                .Select(static it => it.En)
+        );
 
     private static string Sign(string text) =>
         Convert.ToBase64String(

@@ -27,10 +27,16 @@ public sealed class AuditOptions : IChannelSettings
     /// <summary>A PEM file with the CA of that server, if the system does not trust it.</summary>
     public string SyslogCa { get; set; } = "";
 
-    IEnumerable<string> IChannelSettings.Faults(string name) =>
+    IEnumerable<Bilingual> IChannelSettings.Faults(string name) =>
         Syslog is null or { IsAbsoluteUri: true, Scheme: "tls", Host.Length: > 0 }
             ? []
-            : [$"{name}:{nameof(Syslog)} has to look like tls://host:6514"];
+            :
+            [
+                new Bilingual(
+                    $"{name}:{nameof(Syslog)} 的格式应为 tls://host:6514",
+                    $"{name}:{nameof(Syslog)} has to look like tls://host:6514"
+                ),
+            ];
 }
 
 /// <summary>How far a file or a syslog server has the audit.</summary>

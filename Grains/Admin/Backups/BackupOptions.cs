@@ -39,6 +39,14 @@ public sealed class BackupOptions : IChannelSettings
     /// <summary>Null where <see cref="Secret"/> names none.</summary>
     public BackupKey? Key() => BackupKey.Parse(Secret);
 
-    IEnumerable<string> IChannelSettings.Faults(string name) =>
-        Secret.Length > 0 && Key() is null ? [$"{name}:Secret is not a key; make one with: hub backup-key"] : [];
+    IEnumerable<Bilingual> IChannelSettings.Faults(string name) =>
+        Secret.Length > 0 && Key() is null
+            ?
+            [
+                new Bilingual(
+                    $"{name}:Secret 不是密钥；请用 hub backup-key 生成",
+                    $"{name}:Secret is not a key; make one with: hub backup-key"
+                ),
+            ]
+            : [];
 }

@@ -82,7 +82,7 @@ public sealed partial class DirectoryOptions : IChannelSettings
         return null;
     }
 
-    IEnumerable<string> IChannelSettings.Faults(string name)
+    IEnumerable<Bilingual> IChannelSettings.Faults(string name)
     {
         foreach (
             var missing in SettingFaults.Missing(
@@ -99,24 +99,36 @@ public sealed partial class DirectoryOptions : IChannelSettings
 
         if (Url is not (null or { IsAbsoluteUri: true, Scheme: "ldap" or "ldaps" }))
         {
-            yield return $"{name}:{nameof(Url)} has to begin with ldaps:// or ldap://";
+            yield return new Bilingual(
+                $"{name}:{nameof(Url)} 须以 ldaps:// 或 ldap:// 开头",
+                $"{name}:{nameof(Url)} has to begin with ldaps:// or ldap://"
+            );
         }
 
         if (Url is not null && File.Length > 0)
         {
-            yield return $"{name}:{nameof(Url)} and {name}:{nameof(File)} exclude each other";
+            yield return new Bilingual(
+                $"{name}:{nameof(Url)} 和 {name}:{nameof(File)} 只能设置一个",
+                $"{name}:{nameof(Url)} and {name}:{nameof(File)} exclude each other"
+            );
         }
 
         if (FileStaff.Choices(Columns).Contains(null))
         {
-            yield return $"{name}:{nameof(Columns)} is written like 卡号=工号;备注=状态";
+            yield return new Bilingual(
+                $"{name}:{nameof(Columns)} 的格式应为“卡号=工号;备注=状态”",
+                $"{name}:{nameof(Columns)} is written like 卡号=工号;备注=状态"
+            );
         }
 
         foreach (
             var attribute in Attributes.Append(StaffAttribute).Distinct().Where(static it => !Attribute().IsMatch(it))
         )
         {
-            yield return $"{name}: \"{attribute}\" is not the name of an attribute";
+            yield return new Bilingual(
+                $"{name}：“{attribute}”不是有效的属性名",
+                $"{name}: \"{attribute}\" is not the name of an attribute"
+            );
         }
     }
 

@@ -43,7 +43,7 @@ public sealed partial class BucketOptions : IChannelSettings
     /// <summary>What every key begins with.</summary>
     public string Folder => Prefix.Trim('/') is { Length: > 0 } folder ? $"{folder}/" : "";
 
-    IEnumerable<string> IChannelSettings.Faults(string name)
+    IEnumerable<Bilingual> IChannelSettings.Faults(string name)
     {
         var faults = SettingFaults
             .Missing(
@@ -56,7 +56,12 @@ public sealed partial class BucketOptions : IChannelSettings
             .ToList();
         if (Endpoint is not (null or { Scheme: "http" or "https", PathAndQuery: "/", UserInfo: "" }))
         {
-            faults.Add($"{name}:Endpoint takes an address without a path, such as https://cos.ap-beijing.myqcloud.com");
+            faults.Add(
+                new Bilingual(
+                    $"{name}:Endpoint 不能带路径，应形如 https://cos.ap-beijing.myqcloud.com",
+                    $"{name}:Endpoint takes an address without a path, such as https://cos.ap-beijing.myqcloud.com"
+                )
+            );
         }
         else if (
             !PathStyle
@@ -65,17 +70,32 @@ public sealed partial class BucketOptions : IChannelSettings
             && Endpoint?.Host.StartsWith($"{Bucket}.", StringComparison.Ordinal) == true
         )
         {
-            faults.Add($"{name}:Endpoint begins with the bucket's name: leave that out, and the hub adds it");
+            faults.Add(
+                new Bilingual(
+                    $"{name}:Endpoint 以存储桶名称开头：请去掉，Hub 会自动加上",
+                    $"{name}:Endpoint begins with the bucket's name: leave that out, and the hub adds it"
+                )
+            );
         }
 
         if (Bucket.Length > 0 && !BucketName().IsMatch(Bucket))
         {
-            faults.Add($"{name}:Bucket takes the bucket's name alone: small letters, digits, hyphens and dots");
+            faults.Add(
+                new Bilingual(
+                    $"{name}:Bucket 只填存储桶名称，可含小写字母、数字、连字符和点",
+                    $"{name}:Bucket takes the bucket's name alone: small letters, digits, hyphens and dots"
+                )
+            );
         }
 
         if (!FolderName().IsMatch(Folder))
         {
-            faults.Add($"{name}:Prefix takes letters, digits, hyphens and underscores, with slashes between");
+            faults.Add(
+                new Bilingual(
+                    $"{name}:Prefix 只能含字母、数字、连字符和下划线，各级之间用斜杠分隔",
+                    $"{name}:Prefix takes letters, digits, hyphens and underscores, with slashes between"
+                )
+            );
         }
 
         return faults;

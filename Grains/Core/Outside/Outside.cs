@@ -15,10 +15,13 @@ public sealed class OutsideOptions : IChannelSettings
     internal string[] Hosts =>
         Trusted.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
-    IEnumerable<string> IChannelSettings.Faults(string name) =>
+    IEnumerable<Bilingual> IChannelSettings.Faults(string name) =>
         Hosts
             .Where(static host => Uri.CheckHostName(host) == UriHostNameType.Unknown)
-            .Select(host => $"{name}:{nameof(Trusted)} takes names and addresses of hosts, not {host}");
+            .Select(host => new Bilingual(
+                $"{name}:{nameof(Trusted)} 只能填主机名或 IP 地址，不能填 {host}",
+                $"{name}:{nameof(Trusted)} takes names and addresses of hosts, not {host}"
+            ));
 }
 
 /// <summary>

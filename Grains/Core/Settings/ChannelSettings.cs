@@ -9,7 +9,7 @@ internal interface IChannelSettings
 {
     /// <summary>A sentence for each fault, which names the setting.</summary>
     /// <param name="name">Of the channel in the settings.</param>
-    IEnumerable<string> Faults(string name);
+    IEnumerable<Bilingual> Faults(string name);
 }
 
 /// <summary>Keeps a hub from starting with settings by which a channel would fail.</summary>
@@ -18,7 +18,7 @@ internal sealed class ChannelSettings<T>(string name) : IValidateOptions<T>
 {
     public ValidateOptionsResult Validate(string? _, T options) =>
         (options as IChannelSettings)?.Faults(name).ToList() is { Count: > 0 } faults
-            ? ValidateOptionsResult.Fail(faults)
+            ? ValidateOptionsResult.Fail(faults.Select(static it => it.En))
             : ValidateOptionsResult.Success;
 }
 
@@ -56,8 +56,9 @@ public sealed record Tried(Bilingual? Fault, Bilingual? Doubt = null)
 internal static class SettingFaults
 {
     /// <summary>A channel that is set up by half: whichever of its settings is there needs the others.</summary>
-    public static IEnumerable<string> Missing(string name, params (string Setting, bool IsSet)[] all) =>
+    public static IEnumerable<Bilingual> Missing(string name, params (string Setting, bool IsSet)[] all) =>
         all.Any(static one => one.IsSet)
-            ? all.Where(static one => !one.IsSet).Select(one => $"{name}:{one.Setting} is missing")
+            ? all.Where(static one => !one.IsSet)
+                .Select(one => new Bilingual($"缺少 {name}:{one.Setting}", $"{name}:{one.Setting} is missing"))
             : [];
 }

@@ -76,6 +76,9 @@ public abstract class Section
     /// <summary>The options as everybody in this process reads them.</summary>
     public abstract object Running(IServiceProvider services);
 
+    /// <summary>What keeps a hub from starting with the settings of these services.</summary>
+    public abstract IReadOnlyList<Bilingual> Faults(IServiceProvider services);
+
     /// <summary>Whether a hub would start with these values, and the defaults for the rest.</summary>
     internal abstract bool Accepts(IServiceProvider services, IEnumerable<(Setting Setting, string Value)> values);
 }
@@ -91,6 +94,16 @@ internal sealed class Section<T>() : Section(typeof(T))
     }
 
     public override object Running(IServiceProvider services) => services.GetRequiredService<IOptions<T>>().Value;
+
+    public override IReadOnlyList<Bilingual> Faults(IServiceProvider services)
+    {
+        var options = new OptionsFactory<T>(
+            services.GetServices<IConfigureOptions<T>>(),
+            services.GetServices<IPostConfigureOptions<T>>(),
+            validations: []
+        ).Create(Options.DefaultName);
+        return options is IChannelSettings settings ? [.. settings.Faults(Name)] : [];
+    }
 
     internal override bool Accepts(IServiceProvider services, IEnumerable<(Setting Setting, string Value)> values)
     {

@@ -56,7 +56,7 @@ public sealed class Merchant
             _ => [PayProduct.Native, PayProduct.H5],
         };
 
-    internal IEnumerable<string> Faults(string name)
+    internal IEnumerable<Bilingual> Faults(string name)
     {
         var (isWallet, isWeChat) = (Channel == PayChannel.Wallet, Channel == PayChannel.WeChat);
         (string Setting, string Text)[] keys = [(nameof(PrivateKey), PrivateKey), (nameof(ProviderKey), ProviderKey)];
@@ -76,10 +76,16 @@ public sealed class Merchant
                 (nameof(AppSecret), !Products.Contains(PayProduct.Jsapi) || AppSecret.Length > 0)
             ),
             .. keys.Where(key => !isWallet && key.Text.Length > 0 && MerchantKeys.Blocks(key.Text).Count == 0)
-                .Select(key => $"{name}:{key.Setting} takes the key itself, as PEM or Base64"),
+                .Select(key => new Bilingual(
+                    $"{name}:{key.Setting} 应填密钥的内容（PEM 或 Base64）",
+                    $"{name}:{key.Setting} takes the key itself, as PEM or Base64"
+                )),
             .. Products
                 .Where(product => product.Channel() != Channel)
-                .Select(product => $"{name}:{nameof(Products)}: {product} is no product of {Channel}"),
+                .Select(product => new Bilingual(
+                    $"{name}:{nameof(Products)}：{Channel} 没有 {product} 这个产品",
+                    $"{name}:{nameof(Products)}: {product} is no product of {Channel}"
+                )),
         ];
     }
 }
@@ -93,15 +99,16 @@ public sealed class PaymentOptions : IChannelSettings
     /// <summary>Where <c>hub simulate</c> runs. Books without a merchant then take simulated money.</summary>
     public Uri? Simulator { get; set; }
 
-    IEnumerable<string> IChannelSettings.Faults(string name) =>
+    IEnumerable<Bilingual> IChannelSettings.Faults(string name) =>
         Merchants
             .SelectMany((merchant, nth) => merchant.Faults($"{name}:{nameof(Merchants)}:{nth}"))
             .Concat(
                 Merchants
                     .CountBy(static merchant => (merchant.Channel, merchant.Id))
                     .Where(static count => count.Value > 1)
-                    .Select(count =>
+                    .Select(count => new Bilingual(
+                        $"{name}：商户 {count.Key.Id} 设置了两次，对账单会重复入账",
                         $"{name}: the merchant {count.Key.Id} is set twice, so its statement would be booked twice"
-                    )
+                    ))
             );
 }

@@ -27,7 +27,7 @@ public sealed class MailOptions : IChannelSettings
     /// <summary>The sender's address.</summary>
     public string From { get; set; } = "";
 
-    IEnumerable<string> IChannelSettings.Faults(string name)
+    IEnumerable<Bilingual> IChannelSettings.Faults(string name)
     {
         foreach (
             var missing in SettingFaults
@@ -46,12 +46,18 @@ public sealed class MailOptions : IChannelSettings
 
         if (From.Length > 0 && !MailboxAddress.TryParse(From, out _))
         {
-            yield return $"{name}:{nameof(From)} has to be a mail address";
+            yield return new Bilingual(
+                $"{name}:{nameof(From)} 须是邮箱地址",
+                $"{name}:{nameof(From)} has to be a mail address"
+            );
         }
 
         if (Port is < 1 or > 65_535)
         {
-            yield return $"{name}:{nameof(Port)} lies between 1 and 65535";
+            yield return new Bilingual(
+                $"{name}:{nameof(Port)} 须在 1 到 65535 之间",
+                $"{name}:{nameof(Port)} lies between 1 and 65535"
+            );
         }
     }
 }

@@ -17,9 +17,12 @@ public abstract class MessengerOptions : IChannelSettings
     /// <summary>At most the company is named, and the console may add the rest.</summary>
     private protected virtual bool AwaitsConsole => false;
 
-    IEnumerable<string> IChannelSettings.Faults(string name) =>
+    IEnumerable<Bilingual> IChannelSettings.Faults(string name) =>
         [
-            .. IsSafe ? [] : (string[])[$"{name}:Base has to begin with https://"],
+            .. IsSafe
+                ? []
+                : (Bilingual[])
+                    [new Bilingual($"{name}:Base 须以 https:// 开头", $"{name}:Base has to begin with https://")],
             .. AwaitsConsole ? [] : SettingFaults.Missing(name, [.. Named, (nameof(Secret), Secret.Length > 0)]),
         ];
 

@@ -79,7 +79,7 @@ public sealed class SmsOptions : IChannelSettings
                 or { IsAbsoluteUri: true, Scheme: "https" }
                 or { IsAbsoluteUri: true, IsLoopback: true, Scheme: "http" };
 
-    IEnumerable<string> IChannelSettings.Faults(string name)
+    IEnumerable<Bilingual> IChannelSettings.Faults(string name)
     {
         foreach (var fault in Provider == SmsProvider.Gateway ? GatewayFaults(name) : CloudFaults(name))
         {
@@ -88,20 +88,32 @@ public sealed class SmsOptions : IChannelSettings
 
         if (!IsSafe)
         {
-            yield return $"{name}:{nameof(Gateway)} has to begin with https://";
+            yield return new Bilingual(
+                $"{name}:{nameof(Gateway)} 须以 https:// 开头",
+                $"{name}:{nameof(Gateway)} has to begin with https://"
+            );
         }
 
         if (Daily < 0)
         {
-            yield return $"{name}:{nameof(Daily)} cannot be negative";
+            yield return new Bilingual(
+                $"{name}:{nameof(Daily)} 不能是负数",
+                $"{name}:{nameof(Daily)} cannot be negative"
+            );
         }
     }
 
-    private IEnumerable<string> GatewayFaults(string name)
+    private IEnumerable<Bilingual> GatewayFaults(string name)
     {
         if (KeyId.Length > 0)
         {
-            return [$"{name}:{nameof(KeyId)} needs {name}:{nameof(Provider)}, which is Aliyun or Tencent"];
+            return
+            [
+                new Bilingual(
+                    $"使用 {name}:{nameof(KeyId)} 时，须把 {name}:{nameof(Provider)} 设为 Aliyun 或 Tencent",
+                    $"{name}:{nameof(KeyId)} needs {name}:{nameof(Provider)}, which is Aliyun or Tencent"
+                ),
+            ];
         }
 
         var missing = SettingFaults.Missing(
@@ -111,10 +123,15 @@ public sealed class SmsOptions : IChannelSettings
         );
         return Secret.Length == 0 || IsKey(Secret)
             ? missing
-            : missing.Append($"{name}:{nameof(Secret)} has to be at least {SecretBytes} bytes in Base64");
+            : missing.Append(
+                new Bilingual(
+                    $"{name}:{nameof(Secret)} 须是 Base64 编码，至少 {SecretBytes} 字节",
+                    $"{name}:{nameof(Secret)} has to be at least {SecretBytes} bytes in Base64"
+                )
+            );
     }
 
-    private IEnumerable<string> CloudFaults(string name)
+    private IEnumerable<Bilingual> CloudFaults(string name)
     {
         var isTencent = Provider == SmsProvider.Tencent;
         (string Setting, string Value)[] templates =
@@ -137,7 +154,10 @@ public sealed class SmsOptions : IChannelSettings
             ),
             .. templates
                 .Where(template => isTencent && template.Value.Length > 0 && !long.TryParse(template.Value, out _))
-                .Select(template => $"{name}:{template.Setting} has to be the number of a template"),
+                .Select(template => new Bilingual(
+                    $"{name}:{template.Setting} 须是模板的数字 ID",
+                    $"{name}:{template.Setting} has to be the number of a template"
+                )),
         ];
     }
 

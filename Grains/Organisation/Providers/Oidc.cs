@@ -39,11 +39,17 @@ public sealed class OidcOptions : IChannelSettings
     /// <summary>A part of the User-Agent of the employer's app. In that app the sign-in starts by itself.</summary>
     public string App { get; set; } = "";
 
-    IEnumerable<string> IChannelSettings.Faults(string name) =>
+    IEnumerable<Bilingual> IChannelSettings.Faults(string name) =>
         [
             .. Issuer is null || IsSafe(Issuer)
                 ? []
-                : (string[])[$"{name}:{nameof(Issuer)} has to begin with https://"],
+                : (Bilingual[])
+                    [
+                        new Bilingual(
+                            $"{name}:{nameof(Issuer)} 须以 https:// 开头",
+                            $"{name}:{nameof(Issuer)} has to begin with https://"
+                        ),
+                    ],
             .. SettingFaults.Missing(
                 name,
                 (nameof(Issuer), Issuer is not null),

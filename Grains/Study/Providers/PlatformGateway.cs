@@ -21,10 +21,20 @@ public sealed class PlatformOptions : IChannelSettings
     internal static bool IsSafe(Uri address) =>
         address is { IsAbsoluteUri: true } and ({ Scheme: "https" } or { Scheme: "http", IsLoopback: true });
 
-    IEnumerable<string> IChannelSettings.Faults(string name) =>
+    IEnumerable<Bilingual> IChannelSettings.Faults(string name) =>
         SettingFaults
             .Missing(name, (nameof(Gateway), Gateway is not null), (nameof(Secret), Secret.Length > 0))
-            .Concat(Gateway is null || IsSafe(Gateway) ? [] : [$"{name}:{nameof(Gateway)} has to begin with https://"]);
+            .Concat(
+                Gateway is null || IsSafe(Gateway)
+                    ? []
+                    :
+                    [
+                        new Bilingual(
+                            $"{name}:{nameof(Gateway)} 须以 https:// 开头",
+                            $"{name}:{nameof(Gateway)} has to begin with https://"
+                        ),
+                    ]
+            );
 }
 
 /// <summary>The port over HTTP, as docs/integrations.md describes it.</summary>
