@@ -81,6 +81,17 @@ public sealed class EveryJobTests(HubServer hub) : IClassFixture<HubServer>
                 .Order(StringComparer.Ordinal)
         );
 
+    [Fact]
+    public void A_timer_wakes_nothing_but_the_runner() =>
+        Assert.Equal(
+            ["ClockTimer.cs", "Composition.cs", "NodeJob.cs"],
+            Directory
+                .EnumerateFiles(Path.Combine(Repository.Root(), "Silo"), "*.cs", SearchOption.AllDirectories)
+                .Where(static it => File.ReadAllText(it).Contains(nameof(ClockTimer), StringComparison.Ordinal))
+                .Select(Path.GetFileName)
+                .Order(StringComparer.Ordinal)
+        );
+
     private static bool IsPartOf(Type type, MemberInfo? member) =>
         member is not null && (member == type || IsPartOf(type, member.DeclaringType));
 
