@@ -385,6 +385,17 @@ public abstract partial class DutySuite
         );
     }
 
+    [Fact]
+    public async Task A_debrief_from_before_Hub_counts_for_the_secretary_who_came_with_the_roster()
+    {
+        var year = await YearScene.Found(hub, "2026-11-10 10:00");
+
+        await year.Hold("2026-03-20 16:00", ThemeDay, year.Members, agenda: "书记述职");
+        year.Go("2026-11-11 10:00");
+
+        Assert.Equal(Done, await year.State(DutyIds.Debrief, "2026"));
+    }
+
     private static async Task Store(YearScene year, Changes changes) =>
         Assert.Null(await year.Get<CommandRunner>().Run(changes.TouchDuties(year.Branch.Id)));
 }

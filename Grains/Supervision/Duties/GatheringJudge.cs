@@ -271,8 +271,8 @@ public sealed class GatheringJudge(
         database.Query<SecretaryPost>(
             $"""
             select o.member, o.node, n.kind, n.path from office o join node n on n.id = o.node
-            where o.role = 'Secretary' and o.since <= {gathering.EndsAt}
-                and (o.ended_at is null or o.ended_at > {gathering.OpensAt})
+            where o.role = 'Secretary' and (({RosterAsItWas.HeldPost(gathering.OpensAt)})
+                or (o.since <= {gathering.EndsAt} and (o.ended_at is null or o.ended_at > {gathering.OpensAt})))
                 and (o.member in {came.Concat(
                     Proceedings.Parse(gathering.Plan).Observers.Select(static it => it.Member)
                 ).ToArray()})
