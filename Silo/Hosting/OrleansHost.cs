@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Net;
 using Grains.Admin;
+using Grains.Core;
 using Microsoft.AspNetCore.Connections;
 using Orleans.Configuration;
 using Orleans.Dashboard;

@@ -57,6 +57,8 @@ public sealed class OperateScreenTests(DemoHub hub) : IClassFixture<DemoHub>
         await using var phone = await hub.VisitAsync("admin-phone", phone: true, "en-GB");
         await SignInFirstAsync(desk, "wang.yunwei");
 
+        await Expect(desk.At("recovery")).ToContainTextAsync("如果数据库所在的磁盘现在损坏");
+
         await desk.At("admin-nav-channels").ClickAsync();
         await desk.At("address-weCom").FillAsync("wang");
         await desk.At("try-weCom").ClickAsync();

@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Grains.Core;
 using Grains.Organisation;
 using Microsoft.Extensions.Logging.Abstractions;
+using Web.Core;
 using Web.Live;
 
 namespace Web.Tests.Live;

@@ -53,10 +53,10 @@ public sealed record BackupCause(string Zh, string En)
             $"{folder} is no longer on its separate disk. Mount that disk again, or set another folder."
         );
 
-    internal static BackupCause BucketAway(string place, string why) =>
+    internal static BackupCause BucketAway(string place, BucketException why) =>
         new(
-            $"无法使用存储桶 {place}（{why}）。请检查网络和 Offsite 的各项设置，再运行 hub check --lang zh。",
-            $"The bucket {place} cannot be used ({why}). Check the network and the Offsite settings, then run hub check."
+            $"无法使用存储桶 {place}（{why.Zh}）。请检查网络和 Offsite 的各项设置，再运行 hub check --lang zh。",
+            $"The bucket {place} cannot be used ({why.Message}). Check the network and the Offsite settings, then run hub check."
         );
 
     internal static BackupCause NotSent(BackupCause why) =>

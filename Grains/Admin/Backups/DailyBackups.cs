@@ -259,7 +259,7 @@ public sealed partial class DailyBackups(
             {
                 BackupRefusedException refused => refused.Cause,
                 BackupException { Fault: BackupFault.Damaged } => BackupCause.Damaged(place),
-                BucketException => BackupCause.BucketAway(place, fault.Message),
+                BucketException away => BackupCause.BucketAway(place, away),
                 BackupException or IOException or UnauthorizedAccessException => BackupCause.Unwritable(
                     place,
                     (fault.InnerException ?? fault).Message

@@ -44,8 +44,14 @@ public sealed class OffsiteOptions : IChannelSettings
             OwnDomain = OwnDomain,
         };
 
-    IEnumerable<string> IChannelSettings.Faults(string name) =>
+    IEnumerable<Bilingual> IChannelSettings.Faults(string name) =>
         Folder.Length > 0 && Endpoint is not null
-            ? [$"set either {name}:Folder or {name}:Endpoint, not both"]
+            ?
+            [
+                new Bilingual(
+                    $"{name}:Folder 和 {name}:Endpoint 只能设置一个",
+                    $"set either {name}:Folder or {name}:Endpoint, not both"
+                ),
+            ]
             : ((IChannelSettings)ToBucket()).Faults(name);
 }

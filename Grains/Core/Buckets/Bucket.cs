@@ -20,8 +20,6 @@ public sealed class Bucket(IOptions<BucketOptions> settings, TimeProvider clock)
     /// <summary>A store that is silent for so long is taken to be away.</summary>
     internal static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    private const string PublicEndpointAdvice =
-        ". This account may not use the public address of OSS: set Endpoint to the -internal one, or to a domain bound to the bucket with OwnDomain=true";
     private const int SlowestBytesASecond = 256 * 1024;
     private static readonly TimeSpan FaultShown = TimeSpan.FromMinutes(15);
 
@@ -44,8 +42,8 @@ public sealed class Bucket(IOptions<BucketOptions> settings, TimeProvider clock)
                 [
                     new Trouble(
                         "bucket",
-                        $"对象存储无法使用，图片和文件暂时不能上传或打开（{it.Why}）。请在服务器上运行 hub check。",
-                        $"The object storage fails, so pictures and files can't be sent or opened ({it.Why}). Run hub check on the server.",
+                        $"对象存储无法使用，图片和文件暂时不能上传或打开（{it.Why.Zh}）。请在服务器上运行 hub check。",
+                        $"The object storage fails, so pictures and files can't be sent or opened ({it.Why.En}). Run hub check on the server.",
                         "/admin"
                     ),
                 ]
@@ -85,7 +83,7 @@ public sealed class Bucket(IOptions<BucketOptions> settings, TimeProvider clock)
             isWrite: true
         );
         return answer is null
-            ? throw Failed("the bucket refuses: NoSuchKey", null)
+            ? throw Failed(BucketFaults.NoSuchKey, null)
             : answer.VersionId is not (null or "" or "null");
     }
 
@@ -113,7 +111,13 @@ public sealed class Bucket(IOptions<BucketOptions> settings, TimeProvider clock)
         if (answer is not null && answer.ContentLength != count)
         {
             answer.Dispose();
-            throw Failed($"the bucket sent {answer.ContentLength} bytes of {name} instead of {count}", null);
+            throw Failed(
+                new(
+                    $"存储桶返回的 {name} 有 {answer.ContentLength} 字节，应为 {count} 字节",
+                    $"the bucket sent {answer.ContentLength} bytes of {name} instead of {count}"
+                ),
+                null
+            );
         }
 
         return answer?.ResponseStream;
@@ -146,7 +150,7 @@ public sealed class Bucket(IOptions<BucketOptions> settings, TimeProvider clock)
         do
         {
             var page = await CallAsync(within => Client().ListObjectsV2Async(request, within), Patience, cancellation)
-                ?? throw Failed("the bucket refuses: NoSuchKey", null);
+                ?? throw Failed(BucketFaults.NoSuchKey, null);
             foreach (var one in page.S3Objects ?? [])
             {
                 yield return (
@@ -192,7 +196,13 @@ public sealed class Bucket(IOptions<BucketOptions> settings, TimeProvider clock)
     {
         if (!Options.IsOn)
         {
-            throw Failed("media lie in a bucket, but S3:Endpoint is not set", null);
+            throw Failed(
+                new(
+                    "有文件存放在存储桶里，但没有设置 S3:Endpoint",
+                    "media lie in a bucket, but S3:Endpoint is not set"
+                ),
+                null
+            );
         }
 
         using var silence = new CancellationTokenSource(patience, clock);
@@ -221,26 +231,14 @@ public sealed class Bucket(IOptions<BucketOptions> settings, TimeProvider clock)
             )
         {
             cancellation.ThrowIfCancellationRequested();
-            throw Failed(
-                fault switch
-                {
-                    AmazonServiceException { StatusCode: > 0 } it =>
-                        $"the bucket refuses: {(int)it.StatusCode} {it.ErrorCode}"
-                            + (string.IsNullOrEmpty(it.RequestId) ? "" : $", request {it.RequestId}")
-                            + (it.ErrorCode == "PublicEndpointForbidden" ? PublicEndpointAdvice : ""),
-                    _ when silence.IsCancellationRequested => "the bucket does not answer",
-                    _ => $"the bucket cannot be reached: {fault.GetBaseException().Message}",
-                },
-                fault,
-                isWrite
-            );
+            throw Failed(BucketFaults.Explain(fault, silence.IsCancellationRequested), fault, isWrite);
         }
     }
 
-    private BucketException Failed(string why, Exception? fault, bool isWrite = false)
+    private BucketException Failed(Bilingual why, Exception? fault, bool isWrite = false)
     {
         _failures[isWrite] = new Failure(clock.GetUtcNow(), why);
-        return new BucketException(why, fault);
+        return new BucketException(why.En, fault) { Zh = why.Zh };
     }
 
     // Keys, region, address and mode are all given, so the SDK never asks the machine or its metadata service for any.
@@ -302,7 +300,7 @@ public sealed class Bucket(IOptions<BucketOptions> settings, TimeProvider clock)
         }
     }
 
-    private sealed record Failure(DateTimeOffset At, string Why);
+    private sealed record Failure(DateTimeOffset At, Bilingual Why);
 
     private sealed class OneClient(HttpClient http) : HttpClientFactory
     {

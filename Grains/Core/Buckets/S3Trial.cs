@@ -28,7 +28,7 @@ public sealed class S3Trial(Bucket bucket) : IFeature, ITriable
             catch (BucketException refused)
             {
                 fault = new Bilingual(
-                    $"{step.Zh}测试对象失败：{refused.Message}",
+                    $"{step.Zh}测试对象失败：{refused.Zh}",
                     $"{step.En} a trial object: {refused.Message}"
                 );
             }
@@ -59,10 +59,7 @@ public sealed class S3Trial(Bucket bucket) : IFeature, ITriable
         catch (BucketException refused)
         {
             return new Tried(
-                new Bilingual(
-                    $"{step.Zh}测试对象失败：{refused.Message}",
-                    $"{step.En} a trial object: {refused.Message}"
-                )
+                new Bilingual($"{step.Zh}测试对象失败：{refused.Zh}", $"{step.En} a trial object: {refused.Message}")
             );
         }
     }
