@@ -6,7 +6,7 @@ namespace Grains.Study;
 public sealed record ProsePicture(string Id, int Width, int Height);
 
 /// <summary>
-/// The one form of an item's text: lines, of which a few begin with a mark (docs/adr/0017). Here it is only measured and
+/// The one form of an item's text: lines, of which a few begin with a mark (ADR 17). Here it is only measured and
 /// checked; pages draw it from the same lines.
 /// </summary>
 public static class Prose

@@ -36,8 +36,8 @@ const words: typeof zh = {
   submitPlain: 'Summon',
   trial: 'Trial (nothing is kept)',
   trialNote:
-    'A trial is a flash gathering that starts now. Everyone is summoned as usual, and can take a seat, speak and vote. No attendance, points or minutes are kept.',
-  trialTopic: 'Try taking a seat, speaking and voting',
+    'A trial is a flash gathering that starts now. Everyone is summoned as usual, and can take a seat, speak and answer polls. No attendance, points or minutes are kept.',
+  trialTopic: 'Try taking a seat, speaking and answering a poll',
   submitTrial: 'Summon {n} for a trial',
   quickTrial: 'Trial with {n} now, for {minutes} minutes',
   quick: 'Call 1 person now, for {minutes} minutes | Call {n} people now, for {minutes} minutes',
