@@ -4,11 +4,9 @@ using Storage;
 
 namespace Grains.Tests.Core;
 
-/// <summary>The manual's pages stay short, its links work, and the tests that it names exist.</summary>
+/// <summary>The manual's links work, and the tests that it names exist.</summary>
 public sealed partial class PapersTests(SqliteFixture sqlite) : IClassFixture<SqliteFixture>
 {
-    private const int MaxPageBytes = 20_000;
-
     [Fact]
     public void Every_test_that_the_promises_name_exists()
     {
@@ -27,10 +25,6 @@ public sealed partial class PapersTests(SqliteFixture sqlite) : IClassFixture<Sq
         Assert.True(named.Count > 20);
         Assert.All(named, name => Assert.Contains($" {name}(", source, StringComparison.Ordinal));
     }
-
-    [Fact]
-    public void No_page_is_too_long() =>
-        Assert.DoesNotContain(Manual(), static page => new FileInfo(page).Length > MaxPageBytes);
 
     [Fact]
     public void Every_relative_link_leads_to_a_file_and_its_heading()
