@@ -100,7 +100,8 @@ public sealed class PersonalDuties(
                     OwnTalk = isTalk ? own.GetValueOrDefault(it.Member) : null,
                 })
                 .OrderBy(static it => it.Day is not null)
-                .ThenBy(static it => it.Name, StringComparer.Ordinal),
+                .ThenBy(static it => it.Name, StringComparer.Ordinal)
+                .ThenBy(static it => it.Member, StringComparer.Ordinal),
         ];
     }
 

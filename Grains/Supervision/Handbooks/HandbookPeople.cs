@@ -60,7 +60,7 @@ public sealed class HandbookPeople(HubDatabase database, HubCalendar calendar, T
                 case when n.kind = 'Group' then n.name else '' end as "group", home.path
             from
                 ({RosterAsItWas.OnRoster(TreeAsItWas.IdsOfPartsAt([branch.Id], at), at)}) p join member m on m.id = p.id
-            join ({TreeAsItWas.Nodes(at)}) n on n.id = p.node join node home on home.id = m.node
+            join ({TreeAsItWas.Nodes(at)}) n on n.id = p.node join node home on home.id = m.node order by m.number
             """
         );
 
@@ -85,6 +85,7 @@ public sealed class HandbookPeople(HubDatabase database, HubCalendar calendar, T
             select c.day, m.id, m.name, c.wanted from roster_change c join member m on m.id = c.member
             join organisation_change o on o.subject = c.member and o.source = c.id and o.from_node in ({parts})
             where c.kind = 'End' and c.state = 'Done' and {TreeAsItWas.WasPartOf(branch.Id, $"o.from_node", $"o.at")}
+            order by m.number, c.id
             """
         );
         var firstHome = RosterAsItWas.NodeOf($"m", $"m.created_at - 1");
@@ -93,6 +94,7 @@ public sealed class HandbookPeople(HubDatabase database, HubCalendar calendar, T
             select m.id, m.name, m.created_at, m.came_later, m.arrived_on, m.joined_on from member m
             where m.id in ({RosterAsItWas.EverOn(parts)}) and {RosterAsItWas.IsReal($"m.id")}
                 and {TreeAsItWas.WasPartOf(branch.Id, firstHome, $"m.created_at")}
+            order by m.number
             """
         );
         var merges = await database.Query<(DateTimeOffset At, string From, string Into)>(

@@ -16,7 +16,7 @@ using Xunit.Abstractions;
 namespace Web.Tests.Releases;
 
 /// <summary>
-/// A hub on SQLite is restored into PostgreSQL, and the demo into SQLite too. With their clocks stopped at the same moment,
+/// A hub on SQLite is restored into PostgreSQL and into SQLite. With their clocks stopped at the same moment,
 /// all are asked the same questions in the same order, and have to give the same answers and files.
 /// </summary>
 [Trait("Category", "Slow")]
@@ -49,11 +49,8 @@ public sealed partial class RestoredAnswerTests(ITestOutputHelper output) : IAsy
         List<HubServer> copies =
         [
             await RestoreAsync(order, await (await PostgresServer.SharedAsync()).CreateDatabaseAsync()),
+            await RestoreAsync(order, postgres: null),
         ];
-        if (dataSet == TheDemo)
-        {
-            copies.Add(await RestoreAsync(order, postgres: null));
-        }
 
         var answers = await Task.WhenAll(copies.Prepend(source).Select(hub => AskAsync(hub, numbers, questions)));
 
@@ -121,6 +118,8 @@ public sealed partial class RestoredAnswerTests(ITestOutputHelper output) : IAsy
         await database.Execute($"update credential set hash = {QuickHash.Of(Person.Password)}");
         if (dataSet != TheDemo)
         {
+            // Among namesakes, a list that is sorted by name alone comes in each database's own order.
+            await database.Execute($"update member set name = '张伟'");
             return (hub, Array.ConvertAll([Story.Secretary, Story.Head, Story.Member], Story.NumberOf));
         }
 
