@@ -192,8 +192,8 @@ export default defineConfig({
   server: {
     fs: { allow: ['.', '../../docs'] },
     proxy: {
-      '/api': { target: process.env.HUB_ORIGIN ?? 'http://127.0.0.1:8080' },
-      '/hub': { target: process.env.HUB_ORIGIN ?? 'http://127.0.0.1:8080', ws: true },
+      '/api': { target: process.env.HUB_ORIGIN ?? 'http://127.0.0.1:5080' },
+      '/hub': { target: process.env.HUB_ORIGIN ?? 'http://127.0.0.1:5080', ws: true },
     },
   },
   test: {

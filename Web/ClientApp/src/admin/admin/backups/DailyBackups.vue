@@ -53,6 +53,12 @@ const moment = (at: number) => `${date(at)} ${clock(at)}`
 .path {
   overflow-wrap: anywhere;
 }
+dd {
+  text-align: end;
+}
+code {
+  white-space: nowrap;
+}
 dt {
   flex: none;
 }

@@ -37,7 +37,7 @@ const words: typeof zh = {
   copy: 'Set Offsite:Endpoint (a bucket) or Offsite:Folder (a second disk) on the server to send an encrypted copy of each backup there.',
   offsite: 'Off-site',
   offsiteUnset: 'Not set',
-  offsiteAt: 'Newest off-site backup',
+  offsiteAt: 'Newest there',
   offsiteNone: 'None yet',
   shared: 'The backups share one copy of each upload, so always copy the whole folder.',
   selfContained: 'Each backup holds all uploads. To save disk space, let them share one copy under Settings.',

@@ -35,7 +35,7 @@ export default {
   copy: '在服务器上设置 Offsite:Endpoint（存储桶）或 Offsite:Folder（第二块磁盘），每份备份就会加密后另存一份。',
   offsite: '异地备份',
   offsiteUnset: '未设置',
-  offsiteAt: '最近一份异地备份',
+  offsiteAt: '异地最新',
   offsiteNone: '还没有',
   shared: '上传的文件只存一份，由各份备份共用。复制备份时，请复制整个目录。',
   selfContained: '每份备份都包含全部上传的文件。在设置中改为共用，可以节省磁盘空间。',

@@ -47,7 +47,7 @@ watch(files, () => (fault.value = refusal.value = undefined))
   <Sheet v-slot="{ close }" :title="$t('https.upload')" @close="emit('close')">
     <form :ref="attach" class="stack" @submit.prevent="submit">
       <template v-if="checked">
-        <p role="status">{{ $t('https.checked') }}</p>
+        <p v-if="!checked.facts.warnings.length" role="status">{{ $t('https.checked') }}</p>
         <CertificateDetails :facts="checked.facts" />
         <p v-if="!checked.facts.isTrusted" class="fault small">{{ $t('https.untrusted') }}</p>
         <p class="small">{{ $t('https.effect') }}</p>

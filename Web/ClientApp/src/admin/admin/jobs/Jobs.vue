@@ -22,7 +22,7 @@ const every = (seconds: number) =>
       <ul class="list" data-testid="jobs">
         <li v-for="job in data.jobs" :key="job.id" :data-testid="`job-${job.id}`">
           <p class="spread">
-            <b>{{ say(job) }}</b>
+            <b>{{ say({ zh: job.zh, en: job.en }) }}</b>
             <span class="tag" :class="{ pine: job.state === 'ok', ochre: isTroubled(job) }">{{
               t(`jobs.states.${job.state}`)
             }}</span>
