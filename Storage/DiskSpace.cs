@@ -1,3 +1,5 @@
+using Microsoft.Data.Sqlite;
+
 namespace Storage;
 
 /// <summary>Bytes on a folder's disk, as <c>df</c> counts them: what the system keeps for itself is neither used nor free.</summary>
@@ -16,4 +18,11 @@ public sealed record DiskSpace(long Used, long Free, long Total)
             return null;
         }
     }
+
+    /// <summary>ENOSPC, Windows' ERROR_DISK_FULL, SQLITE_FULL, or SQLITE_IOERR_SHMSIZE as a database is opened.</summary>
+    public static bool IsExhausted(Exception fault) =>
+        fault.GetBaseException()
+            is IOException { HResult: 28 or unchecked((int)0x80070070) }
+                or SqliteException { SqliteErrorCode: 13 }
+                or SqliteException { SqliteExtendedErrorCode: 4874 };
 }

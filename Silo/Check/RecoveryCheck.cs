@@ -34,7 +34,13 @@ internal static class RecoveryCheck
                     clock.Now(),
                     cancellation
                 );
-                findings.AddRange(settings.Demo ? [] : Of(view));
+                using var place = new Offsite(Options.Create(offsite), clock);
+                var doubt = await DoubtAsync(
+                    new OffsiteWatch(database, place, new BackupKeys(database, Options.Create(options))),
+                    offsite.Place,
+                    cancellation
+                );
+                findings.AddRange(settings.Demo ? [] : Of(view, doubt));
             }
         }
         catch (Exception fault) when (fault is DbException or TimeoutException or DatabaseUnavailableException)
@@ -45,10 +51,33 @@ internal static class RecoveryCheck
         return findings;
     }
 
-    private static IEnumerable<Finding> Of(DisasterRecoveryView view)
+    /// <summary>Null where nothing speaks against the off-site backup that the hub counts on.</summary>
+    private static async Task<Bilingual?> DoubtAsync(OffsiteWatch watch, string place, CancellationToken cancellation)
+    {
+        try
+        {
+            return await watch.IsGone(cancellation)
+                ? new($"最新的异地备份已不在 {place}", $"the newest off-site backup is gone from {place}")
+                : null;
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or BackupRefusedException)
+        {
+            return new($"无法查看 {place} 中的异地备份", $"the off-site backups in {place} cannot be listed");
+        }
+    }
+
+    private static IEnumerable<Finding> Of(DisasterRecoveryView view, Bilingual? doubt)
     {
         var (subject, state) = (new Bilingual("灾难恢复", "recovery"), new Bilingual(view.Zh, view.En));
-        if (view.NeedsCopy)
+        if (doubt is not null)
+        {
+            yield return Finding.Fail(
+                subject,
+                doubt,
+                new("请查明原因，再运行 hub daily-backup run", "find out why, then: hub daily-backup run")
+            );
+        }
+        else if (view.NeedsCopy)
         {
             yield return Finding.Warn(subject, state, new(BackupCause.NoCopy.Zh, BackupCause.NoCopy.En));
         }

@@ -160,12 +160,19 @@ internal static class BackupCommand
             );
         }
 
-        var damaged = await new MediaDamage(database).Uploads(manifest.DamagedMedia, cancellation);
+        var damage = new MediaDamage(database);
+        var damaged = await damage.Uploads(manifest.DamagedMedia, cancellation);
         var isWhole = manifest.MediaMissing == 0;
         var outcome = isWhole
             ? "This backup is whole, because a daily backup still had them"
             : "This backup is NOT whole";
-        var code = await MediaRepair.ReportAsync(damaged, $"{outcome}. {MediaRepair.Advice}", output);
+        var code = await MediaRepair.ReportAsync(damage, damaged, $"{outcome}. {MediaRepair.Advice}", output);
+        if (await Grains.Admin.Backup.UnrestorableAsync(database, cancellation) is { } cause)
+        {
+            await output.WriteLineAsync(cause.En);
+            return ExitCode.CheckFailed;
+        }
+
         return isWhole ? ExitCode.Done : code;
     }
 
@@ -215,6 +222,13 @@ internal static class BackupCommand
 
         await output.WriteLineAsync($"restored {Contents(report.Manifest)}");
         await MissingAsync(report.Manifest, output);
+        if (fromOffsite && Members(report.Manifest) == 0)
+        {
+            await output.WriteLineAsync(
+                "WARNING: this backup has no members. An empty hub may have made it after the loss. Restore again with the key that you saved earlier"
+            );
+        }
+
         if (report.Steps > 0)
         {
             await output.WriteLineAsync($"brought the schema up to date in {report.Steps} step(s)");
@@ -263,8 +277,10 @@ internal static class BackupCommand
             report.Manifest.SharedMedia.Count > 0 && !fromOffsite
                 ? $"This daily backup takes its media from the folder media-{report.Manifest.Hub} beside it. "
                 : "";
+        var damage = new MediaDamage(database);
         var lacking = await MediaRepair.ReportAsync(
-            await new MediaDamage(database).Uploads(cancellation),
+            damage,
+            await damage.Uploads(cancellation),
             $"{where}The rest is restored. To add these from a backup that has them: hub media repair FILE",
             output
         );
@@ -292,6 +308,8 @@ internal static class BackupCommand
         );
         return ExitCode.Done;
     }
+
+    internal static long Members(BackupManifest it) => it.Tables.Single(static table => table.Name == "member").Rows;
 
     internal static long MediaFiles(BackupManifest it) =>
         it.SharedMedia.Count > 0 ? it.SharedMedia.Count - it.MediaMissing : it.Media.Rows;
@@ -350,7 +368,7 @@ internal static class BackupCommand
     private static string Contents(BackupManifest it) =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"the state of {it.At:u}, {it.Tables.Single(static table => table.Name == "member").Rows:N0} members, {it.Tables.Sum(static table => table.Rows):N0} rows in {it.Tables.Length} tables, {MediaFiles(it):N0} media files, audit head {it.AuditHead}"
+            $"the state of {it.At:u}, {Members(it):N0} members, {it.Tables.Sum(static table => table.Rows):N0} rows in {it.Tables.Length} tables, {MediaFiles(it):N0} media files, audit head {it.AuditHead}"
         );
 
     private static Task MissingAsync(BackupManifest manifest, TextWriter output) =>

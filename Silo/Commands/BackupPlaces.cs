@@ -28,6 +28,12 @@ internal sealed class BackupPlaces(ServerSettings? server, string data, string? 
             : _options.Key() ?? (File.Exists(own) ? BackupKey.Read(own) : null);
     }
 
+    /// <summary>Newest first.</summary>
+    public List<string> DailyFiles() =>
+        Directory.Exists(Folder)
+            ? [.. Directory.GetFiles(Folder, "hub-????-??-??-??????.zip").OrderDescending(StringComparer.Ordinal)]
+            : [];
+
     public OffsiteBackups OpenOffsite()
     {
         if (!Offsite.Settings.IsOn)

@@ -42,6 +42,13 @@ internal static class CommandLine
                 }
             );
         }
+        catch (Exception fault) when (DiskSpace.IsExhausted(fault))
+        {
+            return Say(
+                fault is IOException ? ExitCode.FileFault : CodeOf(fault),
+                $"{fault.Message} (the disk is full; 磁盘已满)"
+            );
+        }
         catch (Exception fault)
         {
             return Say(

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Grains.Admin;
 using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
+using Storage;
 using Storage.Backups;
 
 namespace Silo.Commands;
@@ -18,8 +19,16 @@ internal static class DailyBackupCommand
                 server,
                 static (_, services, cancellation) => RunAsync(services, Console.Out, cancellation)
             ),
-            Reading("list", "list them, newest first", server, ListAsync),
-            Reading("verify", "read the newest one in each place, with all its media", server, VerifyAsync),
+            Reading("list", "list them, newest first", server, static (places, _, cancellation) =>
+                ListAsync(places, Console.Out, cancellation)
+            ),
+            Reading(
+                "verify",
+                "read the newest one in each place, with all its media",
+                server,
+                static (places, storage, cancellation) =>
+                    new BackupVerification(places, storage, Console.Out).RunAsync(cancellation)
+            ),
         };
 
     internal static async Task<int> RunAsync(
@@ -57,13 +66,13 @@ internal static class DailyBackupCommand
 
         var recovery = await services.GetRequiredService<DisasterRecovery>().Read(made.At, cancellation);
         await output.WriteLineAsync($"{recovery.En}\n{recovery.Zh}");
-        var damaged = await services.GetRequiredService<MediaDamage>().Uploads(cancellation);
-        return await MediaRepair.ReportAsync(damaged, MediaRepair.Advice, output);
+        var damage = services.GetRequiredService<MediaDamage>();
+        return await MediaRepair.ReportAsync(damage, await damage.Uploads(cancellation), MediaRepair.Advice, output);
     }
 
     internal static async Task<int> ListAsync(BackupPlaces places, TextWriter output, CancellationToken cancellation)
     {
-        var local = DailyFiles(places);
+        var local = places.DailyFiles();
         await output.WriteLineAsync($"{local.Count} backup(s) in {places.Folder}");
         foreach (var path in local)
         {
@@ -89,74 +98,19 @@ internal static class DailyBackupCommand
             );
     }
 
-    internal static async Task<int> VerifyAsync(BackupPlaces places, TextWriter output, CancellationToken cancellation)
-    {
-        var results = new List<bool>();
-        if (DailyFiles(places) is [var newest, ..])
-        {
-            results.Add(await IsWholeAsync(newest, () => Task.FromResult(OpenBackup.At(newest, places.Spool))));
-        }
-
-        if (places.Offsite.Settings.IsOn)
-        {
-            var offsite = places.OpenOffsite();
-            foreach (var (name, _) in (await offsite.ListAsync(cancellation)).DistinctBy(static it => it.Hub))
-            {
-                results.Add(await IsWholeAsync($"off-site {name}", () => offsite.OpenAsync(name, cancellation)));
-            }
-        }
-
-        if (results.Count == 0)
-        {
-            throw new CommandException(ExitCode.CheckFailed, $"there is no backup in {places.Folder}");
-        }
-
-        return results.Contains(false) ? ExitCode.CheckFailed : ExitCode.Done;
-
-        async Task<bool> IsWholeAsync(string name, Func<Task<OpenBackup>> open)
-        {
-            try
-            {
-                using var backup = await open();
-                var lacking = await backup.VerifyAsync(cancellation);
-                await output.WriteLineAsync(
-                    lacking.Count == 0
-                        ? $"ok    {name}: {Contents(backup.Manifest)}"
-                        : $"FAIL  {name} lacks {lacking.Count} media file(s). Run hub media repair, then hub daily-backup run"
-                );
-                return lacking.Count == 0;
-            }
-            catch (BackupException)
-            {
-                await output.WriteLineAsync($"FAIL  {name} is damaged or cannot be read. Run hub daily-backup run");
-                return false;
-            }
-        }
-    }
-
-    private static string Contents(BackupManifest manifest) =>
-        $"{manifest.Tables.Single(static table => table.Name == "member").Rows} members, {BackupCommand.MediaFiles(manifest)} media files"
-        + (manifest.MediaMissing > 0 ? $", {manifest.MediaMissing} MISSING" : "");
-
-    private static List<string> DailyFiles(BackupPlaces places) =>
-        Directory.Exists(places.Folder)
-            ?
-            [
-                .. Directory
-                    .GetFiles(places.Folder, "hub-????-??-??-??????.zip")
-                    .OrderDescending(StringComparer.Ordinal),
-            ]
-            : [];
+    internal static string Contents(BackupManifest manifest) =>
+        $"{BackupCommand.Members(manifest)} members, {BackupCommand.MediaFiles(manifest)} media files"
+        + (manifest.MediaMissing > 0 ? $", {manifest.MediaMissing} MISSING ({manifest.MediaGivenUp} given up)" : "");
 
     private static Command Reading(
         string name,
         string description,
         ServerSettings server,
-        Func<BackupPlaces, TextWriter, CancellationToken, Task<int>> action
+        Func<BackupPlaces, StorageOptions, CancellationToken, Task<int>> action
     )
     {
-        var (data, key) = (DataOptions.Data(), BackupCommand.KeyFile());
-        var command = new Command(name, description) { data, key };
+        var (data, database, key) = (DataOptions.Data(), DataOptions.Database(), BackupCommand.KeyFile());
+        var command = new Command(name, description) { data, database, key };
         command.SetAction(
             async (parsed, cancellation) =>
             {
@@ -165,7 +119,11 @@ internal static class DailyBackupCommand
                     DataOptions.Writable(parsed.GetValue(data)!),
                     parsed.GetValue(key)
                 );
-                return await action(places, Console.Out, cancellation);
+                return await action(
+                    places,
+                    DataOptions.Storage(parsed.GetValue(data)!, parsed.GetValue(database)),
+                    cancellation
+                );
             }
         );
         return command;

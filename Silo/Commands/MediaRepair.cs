@@ -41,7 +41,12 @@ internal sealed class MediaRepair(IServiceProvider services, TextWriter output)
     }
 
     /// <summary>Names the uploads, and answers the exit code. Those that were given up do not count.</summary>
-    public static async Task<int> ReportAsync(List<DamagedUpload> uploads, string advice, TextWriter output)
+    public static async Task<int> ReportAsync(
+        MediaDamage damage,
+        List<DamagedUpload> uploads,
+        string advice,
+        TextWriter output
+    )
     {
         if (uploads.Count > 0)
         {
@@ -50,7 +55,9 @@ internal sealed class MediaRepair(IServiceProvider services, TextWriter output)
 
         foreach (var upload in uploads)
         {
-            await output.WriteLineAsync($"  {Describe(upload)}{(upload.IsGivenUp ? " (given up)" : "")}");
+            await output.WriteLineAsync(
+                $"  {await DescribeAsync(damage, upload)}{(upload.IsGivenUp ? " (given up)" : "")}"
+            );
         }
 
         if (uploads.TrueForAll(static it => it.IsGivenUp))
@@ -63,7 +70,7 @@ internal sealed class MediaRepair(IServiceProvider services, TextWriter output)
     }
 
     public async Task<int> CheckAsync(bool downloads, CancellationToken cancellation) =>
-        await ReportAsync(await FindAsync(downloads, cancellation), Advice, output);
+        await ReportAsync(_damage, await FindAsync(downloads, cancellation), Advice, output);
 
     public async Task<int> RepairAsync(string? from, bool givesUp, CancellationToken cancellation)
     {
@@ -87,16 +94,18 @@ internal sealed class MediaRepair(IServiceProvider services, TextWriter output)
         }
 
         return await ReportAsync(
+            _damage,
             await _damage.Uploads(cancellation),
             "No whole copy was found. Name another backup (hub media repair FILE), or accept the loss (hub media repair --give-up)",
             output
         );
     }
 
-    private static string Describe(DamagedUpload upload)
+    private static async Task<string> DescribeAsync(MediaDamage damage, DamagedUpload upload)
     {
-        var name = upload.Name is null ? "" : $", \"{PlainText.Clean(upload.Name, lines: false)}\"";
-        return $"{upload.En}{name}{(upload.Gathering is null ? "" : $", in {upload.Gathering}")}, file {upload.Sha256}";
+        var name = upload.Name is null ? "" : $", \"{upload.Name}\"";
+        var origin = await damage.Origin(upload, CancellationToken.None);
+        return $"{upload.En}{PlainText.Clean(name + origin, lines: false)}, file {upload.Sha256}";
     }
 
     private async Task<List<DamagedUpload>> FindAsync(bool downloads, CancellationToken cancellation)
@@ -123,7 +132,10 @@ internal sealed class MediaRepair(IServiceProvider services, TextWriter output)
         {
             if (await new MediaAudit(_database, _clock).RepairAsync(uploads.Key, sources, cancellation))
             {
-                await output.WriteLineAsync(string.Join('\n', uploads.Select(static it => $"repaired {Describe(it)}")));
+                foreach (var upload in uploads)
+                {
+                    await output.WriteLineAsync($"repaired {await DescribeAsync(_damage, upload)}");
+                }
             }
         }
 

@@ -44,6 +44,9 @@ public sealed record BackupManifest(
     /// <summary>Hashes of the media that were gone or damaged in the hub, even if an earlier backup supplied them.</summary>
     public IReadOnlyList<string> DamagedMedia { get; init; } = [];
 
+    /// <summary>How many of <see cref="MediaMissing"/> an operator had accepted as lost.</summary>
+    public long MediaGivenUp { get; init; }
+
     /// <summary>The files of the folder <c>verification</c>.</summary>
     public IReadOnlyDictionary<string, byte[]> Verification { get; init; } = new Dictionary<string, byte[]>();
 }

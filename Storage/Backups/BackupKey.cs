@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 
@@ -28,7 +29,13 @@ public sealed class BackupKey
     public static BackupKey? Parse(string text)
     {
         var key = new byte[KeyBytes];
-        return Convert.TryFromBase64String(text, key, out var length) && length == KeyBytes ? new BackupKey(key) : null;
+        // Editors and chat programs add byte order marks and unusual spaces.
+        var visible = string.Concat(
+            text.Where(static it => !char.IsWhiteSpace(it) && char.GetUnicodeCategory(it) != UnicodeCategory.Format)
+        );
+        return Convert.TryFromBase64String(visible, key, out var length) && length == KeyBytes
+            ? new BackupKey(key)
+            : null;
     }
 
     /// <exception cref="BackupException">The file cannot be read, or holds no key.</exception>

@@ -113,6 +113,17 @@ public static class Backup
         }
     }
 
+    /// <summary>
+    /// Null unless a restore would refuse this database's rows. SQLite's own shell does not enforce foreign keys, so an
+    /// edit by hand can break one.
+    /// </summary>
+    public static async Task<BackupCause?> UnrestorableAsync(HubDatabase database, CancellationToken cancellation)
+    {
+        Sql dangling = $"""select distinct "table" from pragma_foreign_key_check""";
+        var tables = database.Product == "sqlite" ? await database.Query<string>(dangling, cancellation) : [];
+        return tables.Any(BackupRules.Holds) ? BackupCause.Dangling(string.Join(", ", tables)) : null;
+    }
+
     /// <summary>Reads a backup as a restore would before it writes. Null: it is missing or damaged.</summary>
     internal static async Task<BackupManifest?> VerifyAsync(string path, CancellationToken cancellation)
     {
@@ -195,6 +206,9 @@ public static class Backup
         var entry = await file.AddAsync("media", CompressionLevel.NoCompression, writer =>
             media.WriteAsync(writer, hasObjects, cancellation)
         );
+        var givenUp = tables.Exists(static table => table.Name == "media_damage")
+            ? await moment.Query<string>($"select sha256 from media_damage where given_up_at is not null")
+            : [];
         var manifest = new BackupManifest(
             media.Shared.Count > 0 ? BackupManifest.CurrentFormat : BackupManifest.SelfContainedFormat,
             at,
@@ -205,10 +219,11 @@ public static class Backup
             head,
             [.. tables],
             new BackupPart("media", [], entry.Rows, entry.Sha256),
-            media.Missing
+            media.Missing.Count
         )
         {
             MediaInBucket = media.InBucket,
+            MediaGivenUp = givenUp.Count(media.Missing.Contains),
             Hub = order.Hub,
             SharedMedia = media.Shared,
             DamagedMedia = [.. media.Checked.Where(static it => !it.Value).Select(static it => it.Key)],

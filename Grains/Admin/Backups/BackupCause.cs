@@ -14,8 +14,8 @@ public sealed record BackupCause(string Zh, string En)
     );
 
     public static readonly BackupCause NoCopy = new(
-        "数据库所在的磁盘之外，还没有经过核实的近期备份。请设置异地备份：存储桶（Offsite:Endpoint）或第二块磁盘（Offsite:Folder）。",
-        "No recent backup is known to lie off the database's disk. Set up off-site backups in a bucket (Offsite:Endpoint) or on a second disk (Offsite:Folder)."
+        "数据库所在的磁盘之外，还没有经过核实的近期备份。如果还没有设置异地备份，请指定存储桶（Offsite:Endpoint）或第二块磁盘（Offsite:Folder）；设置后，复制成功时这条提醒会消失。",
+        "No recent backup is known to lie off the database's disk. If you have not yet, name a bucket (Offsite:Endpoint) or a second disk (Offsite:Folder). This reminder ends once a copy has arrived there."
     );
 
     internal static readonly BackupCause KeyUnsaved = new(
@@ -69,6 +69,18 @@ public sealed record BackupCause(string Zh, string En)
         new(
             $"{folder} 中的备份未通过校验，旧备份都已保留。请检查磁盘。",
             $"A backup in {folder} did not read back as it was written. The older ones were kept. Check the disk."
+        );
+
+    internal static BackupCause Dangling(string tables) =>
+        new(
+            $"数据表 {tables} 引用了不存在的记录，这样的备份无法恢复，旧备份都已保留。数据库可能被手工改动过，请用 SQLite 的 pragma foreign_key_check 找出并修正。",
+            $"Rows in {tables} refer to rows that do not exist, so a backup of this database cannot be restored. Earlier backups were kept. It may have been edited by hand: find the rows with SQLite's pragma foreign_key_check."
+        );
+
+    internal static BackupCause FailedVerification(string place) =>
+        new(
+            $"{place} 中最新的备份已丢失或损坏，系统即将重新备份。请检查磁盘或存储桶。",
+            $"The newest backup in {place} is gone or damaged, and is about to be made again. Check the disk or bucket."
         );
 
     internal static BackupCause KeyFile(string path) =>

@@ -5,7 +5,7 @@ namespace Grains.Admin;
 /// <summary>Warns while the daily backups that are kept need different keys: the operators' copy opens only some of them.</summary>
 public sealed class BackupKeyWatch(HubDatabase database) : IFeature, IWatch
 {
-    /// <summary>Null where one key opens them all.</summary>
+    /// <summary>Null where one key opens them all, or the newest key has been saved.</summary>
     public static async Task<BackupCause?> Changed(HubDatabase database, CancellationToken cancellation)
     {
         var files = await database.Query<(string File, string Key)>(
@@ -17,7 +17,8 @@ public sealed class BackupKeyWatch(HubDatabase database) : IFeature, IWatch
             cancellation
         );
         var newest = files.TakeWhile(it => it.Key == files[0].Key).ToList();
-        return newest.Count < files.Count ? BackupCause.KeyChanged(newest[^1].File) : null;
+        var saved = await database.First<string>($"select saved_key from daily_backup", cancellation);
+        return newest.Count < files.Count && saved != files[0].Key ? BackupCause.KeyChanged(newest[^1].File) : null;
     }
 
     public async Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation) =>

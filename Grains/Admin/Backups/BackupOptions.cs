@@ -6,7 +6,7 @@ namespace Grains.Admin;
 [Section("Backups", Applies.AtOnce)]
 public sealed class BackupOptions : IChannelSettings
 {
-    /// <summary>Null: on where <see cref="Folder"/> is set, and on a SQLite hub that began with daily backups.</summary>
+    /// <summary>Null: on where <see cref="Folder"/> or an off-site place is set, and on a SQLite hub that began with daily backups.</summary>
     public bool? Daily { get; set; }
 
     /// <summary>Empty: <c>daily-backups</c> in the data folder, on SQLite only.</summary>

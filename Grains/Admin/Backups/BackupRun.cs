@@ -24,7 +24,10 @@ public sealed partial class BackupRun(
     /// <summary>Writes the backup into the folder, and rotates there.</summary>
     internal async Task Make(BackupPlan plan, string file, CancellationToken cancellation)
     {
-        if ((plan.Obstacle ?? await BackupPlan.UnmountedAsync(database, plan.Folder, cancellation)) is { } obstacle)
+        var obstacle = plan.Obstacle
+            ?? await BackupPlan.UnmountedAsync(database, plan.Folder, cancellation)
+            ?? await Backup.UnrestorableAsync(database, cancellation);
+        if (obstacle is not null)
         {
             throw new BackupRefusedException(obstacle);
         }
@@ -37,6 +40,7 @@ public sealed partial class BackupRun(
         PrivateFiles.Create(plan.Folder);
         var (shelf, hub) = (new BackupShelf(database, plan.Folder), await HubId(cancellation));
         var pool = new MediaPool(new FolderStore(plan.Folder), hub);
+        var sizeOf = await pool.SizesAsync(cancellation);
         await shelf.Tidy(cancellation);
         if (await plan.RoomAsync(Options, database, plan.Folder, cancellation) is not null)
         {
@@ -60,6 +64,7 @@ public sealed partial class BackupRun(
         }
 
         await shelf.Keep(file, manifest, cancellation);
+        WarnOfReplaced(pool.Written.Count(it => sizeOf(it) is not null), plan.Folder);
         var copy = new BackupCopy(
             CopyKind.Folder,
             plan.Folder,
@@ -118,7 +123,13 @@ public sealed partial class BackupRun(
         var key = Key();
         var backups = offsite.Open(key, _spool, Options.FreeMegabytes);
         var isDue = MediaSources.DailyShare(manifest.SharedMedia.Values.Sum(), clock.Now());
-        var added = await backups.AddAsync(path, sha256 => readsAll || isDue(sha256), cancellation);
+        var isTrusted =
+            !readsAll
+            && (await BackupCopy.All(database, cancellation)).Any(it =>
+                it.Kind == CopyKind.Offsite && it.Place == place
+            );
+        var (added, replaced) = await backups.AddAsync(path, sha256 => !isTrusted || isDue(sha256), cancellation);
+        WarnOfReplaced(replaced, place);
         var disk = isFolder ? BackupCopy.DiskOf(database, place) : BackupDisk.Other;
         await database.Execute(new BackupCopy(CopyKind.Offsite, place, manifest.At, disk, key.Id).Save(), cancellation);
         Sent(added.Name, place);
@@ -183,6 +194,14 @@ public sealed partial class BackupRun(
         if (await BackupKeyWatch.Changed(database, cancellation) is { } changed)
         {
             Warn(changed.En);
+        }
+    }
+
+    private void WarnOfReplaced(int count, string place)
+    {
+        if (count > 0)
+        {
+            Warn($"Replaced {count} damaged media file(s) in {place}. Its storage may be failing");
         }
     }
 

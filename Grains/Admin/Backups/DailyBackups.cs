@@ -152,6 +152,24 @@ public sealed partial class DailyBackups(
         );
     }
 
+    /// <summary>Stops counting on a place whose newest backup has failed a check, raises the alarm, and makes a run due.</summary>
+    public static async Task Distrust(
+        HubDatabase database,
+        string place,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
+    {
+        var cause = BackupCause.FailedVerification(place);
+        if (await database.Execute($"delete from backup_copy where place = {place}", cancellation) > 0)
+        {
+            await database.Execute(
+                $"update daily_backup set failed_at = {now}, failure_zh = {cause.Zh}, failure_en = {cause.En}",
+                cancellation
+            );
+        }
+    }
+
     /// <summary>Null where the last try succeeded.</summary>
     public static Task<BackupFailure?> LastFailure(HubDatabase database, CancellationToken cancellation) =>
         database.First<BackupFailure>(

@@ -53,7 +53,7 @@ public sealed class OffsiteBackups
         throw hasOthers
             ? new BackupException(
                 BackupFault.Key,
-                $"the backups in {_place} were made with another key. Give the saved one with --key-file"
+                $"{_place} has no backup for this key, only ones made with another key. If those are yours, give their key with --key-file"
             )
             : new BackupException(
                 BackupFault.File,
@@ -104,7 +104,11 @@ public sealed class OffsiteBackups
 
     /// <summary>Sends a daily backup and the media that the store lacks, and reads back what it sent.</summary>
     /// <param name="isDue">Which of the media that are there already to read again.</param>
-    internal async Task<OffsiteFile> AddAsync(string path, Func<string, bool> isDue, CancellationToken cancellation)
+    internal async Task<(OffsiteFile File, int ReplacedMedia)> AddAsync(
+        string path,
+        Func<string, bool> isDue,
+        CancellationToken cancellation
+    )
     {
         using var local = OpenBackup.At(path, _spool);
         var (manifest, lacking) = (local.Manifest, 0);
@@ -138,7 +142,7 @@ public sealed class OffsiteBackups
         }
 
         sent.File.Verify(sent.Manifest);
-        return new OffsiteFile(name, file.Length);
+        return (new OffsiteFile(name, file.Length), pool.Written.Count(it => sizeOf(it) is not null));
     }
 
     /// <summary>Deletes this hub's oldest backups, and then the media that only they needed.</summary>

@@ -68,6 +68,7 @@ public sealed class DamagedMediaTests
         Assert.Equal(ExitCode.CheckFailed, await hub.RepairAsync());
         Assert.Equal(ExitCode.Done, await hub.RepairAsync(givesUp: true));
         Assert.Equal(ExitCode.Done, await ByHandAsync("accepted.zip"));
+        Assert.Equal(1, BackupFolder.ManifestOf(hub.Folder["accepted.zip"])!.MediaGivenUp);
         Assert.Empty(await hub.TroublesAsync<MediaDamage>());
 
         await hub.RepairAsync(hub.Folder["good.zip"]);

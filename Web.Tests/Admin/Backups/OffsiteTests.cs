@@ -60,7 +60,7 @@ public sealed class OffsiteTests : IDisposable
         using var places = new BackupPlaces(settings, copy.Storage.Data, keyFile: null);
         await DailyBackupCommand.ListAsync(places, copy.Said, default);
         Assert.Matches(@"\n  \w{8}/hub-[-\d]+\.zip .* 0 members, 1 media files", copy.Said.ToString());
-        Assert.Equal(ExitCode.Done, await DailyBackupCommand.VerifyAsync(places, copy.Said, default));
+        Assert.Equal(ExitCode.Done, await new BackupVerification(places, copy.Storage, copy.Said).RunAsync(default));
     }
 
     [Fact]
@@ -143,6 +143,7 @@ public sealed class OffsiteTests : IDisposable
         await hub.NightsAsync();
         _bucket.Objects.Single(static it => it.Key.Contains("/media-", StringComparison.Ordinal)).Value[^1] ^= 1;
         await hub.NightsAsync();
+        Assert.Contains("Replaced 1 damaged media file", hub.Logs.Text, StringComparison.Ordinal);
 
         await hub.ZeroAsync(film);
         File.Delete(Assert.Single(hub.Pooled()));
@@ -211,6 +212,10 @@ public sealed class OffsiteTests : IDisposable
         await hub.NightsAsync();
         await SaysAsync("全部数据都可能丢失", "backup key unsaved");
 
+        Assert.Single(await hub.TroublesAsync<BackupKeyWatch>());
+        await keys.ConfirmSaved(hub.Backups.Key(), "hub", hub.Clock.Now(), default);
+        Assert.Empty(await hub.TroublesAsync<BackupKeyWatch>());
+
         Task<int> SaveAsync(string path)
         {
             BackupScenes.Key.Save(path);
@@ -226,6 +231,59 @@ public sealed class OffsiteTests : IDisposable
             );
             Assert.Equal(troubles, (await hub.TroublesAsync<DisasterRecovery>()).Select(static it => it.Key));
         }
+    }
+
+    [Fact]
+    public async Task A_failed_verification_raises_the_alarm_and_the_next_turn_mends_the_backup()
+    {
+        await using var hub = await BackupScenes.OpenAsync();
+        await hub.UploadAsync(100);
+        hub.Offsite.Folder = Directory.CreateDirectory(hub.Folder["second"]).FullName;
+        await hub.NightsAsync();
+        Directory.Delete(
+            Directory.GetDirectories(hub.Offsite.Folder, "media-*", SearchOption.AllDirectories)[0],
+            recursive: true
+        );
+        var settings = new ServerSettings
+        {
+            Given =
+            {
+                ["Backups:Folder"] = new(hub.Backups.Folder, SettingSource.Environment),
+                ["Backups:Secret"] = new($"\uFEFF{hub.Backups.Secret}\u3000", SettingSource.Environment),
+                ["Offsite:Folder"] = new(hub.Offsite.Folder, SettingSource.Environment),
+            },
+        };
+        using var places = new BackupPlaces(settings, hub.Storage.Data, keyFile: null);
+
+        Assert.Equal(
+            ExitCode.CheckFailed,
+            await new BackupVerification(places, hub.Storage, hub.Said).RunAsync(default)
+        );
+
+        Assert.Contains(
+            "second is gone or damaged",
+            Assert.Single(await hub.TroublesAsync<DailyBackups>()).En,
+            StringComparison.Ordinal
+        );
+        Assert.Null((await hub.Get<DailyBackups>().Read()).OffsiteAt);
+        Assert.True(await hub.Get<DailyBackups>().RunIfDue());
+        await AllAreWholeAsync(hub);
+    }
+
+    [Fact]
+    public async Task A_bucket_that_was_emptied_is_noticed_before_the_next_night_and_filled_again()
+    {
+        await using var hub = await OpenAsync();
+        var watch = hub.Get<OffsiteWatch>();
+        await hub.NightsAsync();
+        Assert.False(await watch.IsGone(default));
+        _bucket.Objects.Clear();
+
+        await watch.Wake(null!, hub.Clock.Now(), default);
+
+        Assert.True((await hub.Get<DisasterRecovery>().Read(hub.Clock.Now(), default)).NeedsCopy);
+        Assert.True(await hub.Get<DailyBackups>().RunIfDue());
+        await AllAreWholeAsync(hub);
     }
 
     private static async Task AllAreWholeAsync(StoredHub hub)

@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using Dapper;
 using Grains.Admin;
 using Silo.Commands;
 using Storage;
@@ -109,5 +110,30 @@ public sealed class SharedMediaTests
             await copy.ServesAsync(scan, film);
             Assert.Equal("ours", await File.ReadAllTextAsync(Path.Combine(copy.Storage.Data, proof)));
         }
+    }
+
+    [Fact]
+    public async Task A_database_that_no_restore_would_take_rotates_nothing_away()
+    {
+        await using var hub = await StoredHub.OpenAsync(
+            fill: static it => Migrated.SqliteAsync(it.Storage.Data),
+            fillsSqlite: true
+        );
+        (hub.Backups.Folder, hub.Backups.Keep) = (hub.Folder["backups"], 1);
+        await hub.NightsAsync();
+        var good = hub.Zips();
+        using (var lease = await hub.Database.WriteAsync(default))
+        {
+            await lease.Connection.ExecuteAsync(
+                "pragma foreign_keys = off; insert into privacy (member, audience, changed_at) values ('nobody', 'Nobody', 1)"
+            );
+        }
+
+        Assert.Contains("Rows in privacy", await hub.FailingNightAsync(), StringComparison.Ordinal);
+        Assert.Equal(good, hub.Zips());
+        Assert.Equal(
+            ExitCode.CheckFailed,
+            await BackupCommand.BackupAsync(hub.Folder["1.zip"], hub.Storage, null, hub.Said, default)
+        );
     }
 }

@@ -68,7 +68,7 @@ public sealed class BackupRoutes : IRoutes
             ) =>
                 Answers.Done(
                     await keys.ConfirmSaved(
-                        BackupKey.Parse(copy.Secret?.Trim() ?? ""),
+                        BackupKey.Parse(copy.Secret ?? ""),
                         by.Operator.Id,
                         clock.GetUtcNow(),
                         cancellation

@@ -16,7 +16,8 @@ internal sealed class MediaBackup(HubDatabase database, DbTransaction moment, Ba
 
     public Dictionary<string, long> Shared { get; } = [];
 
-    public long Missing { get; private set; }
+    /// <summary>Those of which no whole copy was found.</summary>
+    public HashSet<string> Missing { get; } = [];
 
     public long InBucket { get; private set; }
 
@@ -41,7 +42,11 @@ internal sealed class MediaBackup(HubDatabase database, DbTransaction moment, Ba
             if (order.Pool is { } pool)
             {
                 Shared[sha256] = bytes;
-                Missing += await pool.KeepAsync(sha256, order.Earlier.Prepend(own), cancellation) ? 0 : 1;
+                if (!await pool.KeepAsync(sha256, order.Earlier.Prepend(own), cancellation))
+                {
+                    Missing.Add(sha256);
+                }
+
                 continue;
             }
 
@@ -53,7 +58,7 @@ internal sealed class MediaBackup(HubDatabase database, DbTransaction moment, Ba
             }
             else
             {
-                Missing++;
+                Missing.Add(sha256);
             }
         }
 

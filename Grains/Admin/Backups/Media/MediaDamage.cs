@@ -49,6 +49,28 @@ public sealed class MediaDamage(HubDatabase database) : IFeature, IWatch
         return uploads;
     }
 
+    /// <summary>Who sent an upload and for which meeting, so that the original can be found. For commands on the server only.</summary>
+    public async Task<string> Origin(DamagedUpload upload, CancellationToken cancellation)
+    {
+        // A consultation may be anonymous.
+        var sender = await database.First<string>(
+            $"select p.name || ' (' || p.number || ')' from media m join member p on p.id = m.owner where m.id = {upload.Id} and m.consultation is null",
+            cancellation
+        );
+        var meeting =
+            upload.Purpose == MediaPurpose.Record
+                ? await database.First<string>(
+                    $"select gathering from minutes_photo where media = {upload.Id}",
+                    cancellation
+                )
+                : upload.Gathering;
+        var topic = await database.First<string>(
+            $"select n.name || ' ' || g.topic from gathering g join node n on n.id = g.node where g.id = {meeting ?? ""}",
+            cancellation
+        );
+        return (sender is null ? "" : $", from {sender}") + (meeting is null ? "" : $", in {topic} ({meeting})");
+    }
+
     /// <param name="found">Whether each medium that a check has read was whole.</param>
     public async Task Record(Dictionary<string, bool> found, DateTimeOffset now, CancellationToken cancellation)
     {

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Storage.Backups;
 
 namespace Grains.Admin;
@@ -9,6 +10,9 @@ internal sealed class MediaPool(IBackupStore store, string hub, BackupKey? key =
     public const string Prefix = "media-";
 
     public MediaSource Source => (sha256, cancellation) => store.OpenAsync(NameOf(sha256), cancellation);
+
+    /// <summary>The hashes that <see cref="KeepAsync"/> had to write.</summary>
+    public ConcurrentQueue<string> Written { get; } = new();
 
     /// <summary>Lists the pool once. The answer gives a medium's size there, or null.</summary>
     public async Task<Func<string, long?>> SizesAsync(CancellationToken cancellation)
@@ -32,6 +36,7 @@ internal sealed class MediaPool(IBackupStore store, string hub, BackupKey? key =
         }
 
         await store.PutAsync(NameOf(sha256), whole, cancellation);
+        Written.Enqueue(sha256);
         if (!await Source.HasWholeAsync(sha256, cancellation))
         {
             throw new BackupException(BackupFault.Damaged, $"{NameOf(sha256)} did not read back as it was written");
