@@ -39,6 +39,23 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
     public Task DisposeAsync() => Task.CompletedTask;
 
     [Fact]
+    public async Task A_room_that_cannot_be_indexed_holds_up_no_other_and_is_found_again()
+    {
+        var other = await _scene.MemberAsync(_scene.Village);
+        Assert.Empty(await FindAsync(_member, "防汛"));
+        await using (await UnwritableRows.InAsync(hub.Database, "search_text", "place", _chat))
+        {
+            await SayAsync("防汛值班");
+            await SayAsync("防汛物资", other, RoomId.OfChat(_scene.Village.Id));
+            Assert.Equal(JobState.Failing, await hub.TurnAsync(new Indexing(Index)));
+            Assert.Equal(["防汛物资"], await LookAsync(other, "防汛"));
+        }
+
+        hub.Clock.Elapse(TimeSpan.FromMinutes(1));
+        Assert.Equal(["防汛值班"], await FindAsync(_member, "防汛"));
+    }
+
+    [Fact]
     public async Task A_card_holder_finds_items_of_the_home_line_only_after_following_it()
     {
         var home = await _scene.MemberAsync(_scene.Village);
@@ -362,4 +379,14 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
                 TextOf
             ),
         ];
+
+    private sealed class Indexing(SearchIndex index) : IDueSource
+    {
+        public Job Job => NodeJobs.Search;
+
+        public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+        {
+            while (await index.Follow(cancellation)) { }
+        }
+    }
 }

@@ -231,6 +231,21 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_committee_whose_award_cannot_be_stored_holds_up_no_other_and_gets_it_later()
+    {
+        await Get<BestLessons>().Wake(hub.Grains, hub.Clock.Now(), default);
+        await SharersAsync(await RecordAsync(), 3);
+        GoTo(Month.Of(Today).Add(1).First);
+        await using (await UnwritableRows.InAsync(hub.Database, "lesson_best", "node", _scene.Beijing.Id))
+        {
+            Assert.Equal(JobState.Failing, await hub.TurnAsync(Get<BestLessons>()));
+            Assert.Equal(2, (await Lessons.WonBy(_speaker.Member, DateTimeOffset.UnixEpoch)).Count);
+        }
+
+        Assert.Equal(3, (await EndMonthAsync()).Count);
+    }
+
+    [Fact]
     public async Task In_a_tie_the_lesson_that_got_there_first_wins_then_the_earlier_upload()
     {
         var earlier = await RecordAsync();

@@ -54,6 +54,32 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_file_that_cannot_be_stored_keeps_the_month_open_and_holds_up_no_other()
+    {
+        await _scene.MemberAsync(_scene.Branch);
+        await _scene.MemberAsync(_scene.Village);
+        await Closing.Turn(hub.Clock.Now());
+        GoTo(_month.Add(1).First.AddDays(1), TimeOnly.MinValue);
+        Sql closed = $"select count(*) from month_close where month = {_month.Text}";
+        await using (
+            await UnwritableRows.InAsync(
+                hub.Database,
+                "month_file",
+                "addressee",
+                Addressees.Min(StringComparer.Ordinal)!
+            )
+        )
+        {
+            Assert.Equal(JobState.Failing, await hub.TurnAsync(Closing));
+            Assert.Equal((2, 0L), ((await FilesAsync()).Count, await CountAsync(closed)));
+        }
+
+        hub.Clock.Advance(BadItems.Pause);
+        await hub.TurnAsync(Closing);
+        Assert.Equal((3, 1L), ((await FilesAsync()).Count, await CountAsync(closed)));
+    }
+
+    [Fact]
     public async Task Each_figure_counts_what_the_rule_says_and_opens_to_the_events_behind_it()
     {
         var member = await _scene.MemberAsync(_scene.Branch);

@@ -41,7 +41,10 @@ public enum DuePriority
 /// <summary>Jobs that each process runs for itself. All others run once for the whole hub.</summary>
 public static class NodeJobs
 {
-    public static readonly Job Search = new("search-index", "更新搜索索引", "Update the search index");
+    public static readonly Job Search = new("search-index", "更新搜索索引", "Update the search index")
+    {
+        RetriesWithin = BadItems.RetriedWithin,
+    };
     public static readonly Job Settings = new("settings", "应用设置变更", "Apply changed settings");
     public static readonly Job Certificate = new("https-certificate", "加载 HTTPS 证书", "Load the HTTPS certificate");
     public static readonly Job Clock = new("clock-check", "核对节点时钟", "Compare the node's clock");

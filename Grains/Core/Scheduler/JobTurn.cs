@@ -30,6 +30,8 @@ public sealed class JobTurn
 
     internal string? FaultId { get; private set; }
 
+    internal static bool IsActive => Current is not null;
+
     private static JobTurn? Current => Ambient.Value is { Ended.IsCompleted: false } turn ? turn : null;
 
     /// <summary>Returns false if the work threw.</summary>

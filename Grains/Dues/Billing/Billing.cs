@@ -24,6 +24,9 @@ public sealed class Billing(
     internal const int FinanceStep = 3;
     private const int SecretaryStep = 5;
 
+    private readonly BadItems _bad = new(clock);
+    private Backlog? _backlog;
+
     /// <summary>
     /// For a command that changes books, policies or rates: everybody's months from this one on are worked out again.
     /// </summary>
@@ -45,40 +48,43 @@ public sealed class Billing(
         }
 
         var month = calendar.DateOf(clock.Now()).FirstOfMonth();
+        var backlog = _backlog is { } kept && kept.Stored == run && kept.Month == month ? kept : null;
+        string[] unbilled = [];
         if (billed < month)
         {
-            await UseCredits();
-            for (
-                var last = "";
-                await database.Query<string>(
-                    $"""
-                    select id from member m where id > {last} and (relation = 'Registered' or exists (select 1
-                        from dues_account a where a.member = m.id)) order by id limit {Some}
-                    """
-                )
-                    is { Count: > 0 } members;
-                last = members[^1]
-            )
+            unbilled = backlog is { Unbilled.Length: > 0 }
+                ? await BillMonth(backlog.Unbilled, billed)
+                : await BillEverybody(billed);
+            if (unbilled.Length == 0)
             {
-                await Bill([.. members], billed);
+                await commands.Run(
+                    new Changes().May($"update dues_run set billed = {month} where settings = {run.Settings}")
+                );
+                run = run with { Billed = month };
             }
-
-            await commands.Run(
-                new Changes().May($"update dues_run set billed = {month} where settings = {run.Settings}")
-            );
         }
 
-        for (
-            var seq = run.Seq;
-            await database.Query<(long Seq, string Subject)>(
-                $"select seq, subject from organisation_change where seq > {seq} order by seq limit {Some}"
-            )
-                is { Count: > 0 } changes;
-            seq = changes[^1].Seq
-        )
+        var (seq, unfollowed) = (backlog?.Seq ?? run.Seq, await Follow(backlog?.Unfollowed ?? []));
+        while (true)
         {
-            await Bill([.. changes.Select(static it => it.Subject)], default);
-            await commands.Run(new Changes().May($"update dues_run set seq = {changes[^1].Seq}"));
+            if (unfollowed.Length == 0 && seq != run.Seq)
+            {
+                await commands.Run(new Changes().May($"update dues_run set seq = {seq}"));
+                run = run with { Seq = seq };
+            }
+
+            _backlog =
+                unbilled.Length + unfollowed.Length == 0 ? null : new Backlog(run, month, unbilled, seq, unfollowed);
+            var changes = await database.Query<(long Seq, string Subject)>(
+                $"select seq, subject from organisation_change where seq > {seq} order by seq limit {Some}"
+            );
+            if (changes.Count == 0)
+            {
+                return;
+            }
+
+            unfollowed = [.. unfollowed.Union(await Follow([.. changes.Select(static it => it.Subject)]))];
+            seq = changes[^1].Seq;
         }
     }
 
@@ -162,16 +168,48 @@ public sealed class Billing(
             is { } before
         && before.Fen != fen;
 
+    /// <summary>Returns the members who could not be billed.</summary>
+    private async Task<string[]> BillEverybody(DateOnly from)
+    {
+        var unbilled = new List<string>();
+        for (
+            var last = "";
+            await database.Query<string>(
+                $"""
+                select id from member m where id > {last} and (relation = 'Registered' or exists (select 1
+                    from dues_account a where a.member = m.id)) order by id limit {Some}
+                """
+            )
+                is { Count: > 0 } members;
+            last = members[^1]
+        )
+        {
+            unbilled.AddRange(await BillMonth(members, from));
+        }
+
+        return [.. unbilled];
+    }
+
+    private Task<string[]> BillMonth(IReadOnlyList<string> members, DateOnly from) => _bad.Run(members, async some =>
+        {
+            await UseCredits(some);
+            await Bill(some, from);
+        });
+
+    private Task<string[]> Follow(string[] members) => _bad.Run(members, some => Bill(some, default));
+
     /// <summary>
     /// Pays the months that an overpayment covers in full, so that nobody falls into arrears over a bill of 0.00.
     /// </summary>
-    private async Task UseCredits()
+    private async Task UseCredits(string[] among)
     {
-        foreach (
-            var members in (
-                await database.Query<string>($"select distinct member from dues_month where paid > fen")
-            ).Chunk(Some)
-        )
+        string[] members =
+        [
+            .. await database.Query<string>(
+                $"select distinct member from dues_month where member in {among} and paid > fen"
+            ),
+        ];
+        if (members.Length > 0)
         {
             await Parallel.ForEachAsync(
                 await accounts.Load(members, clock.Now(), default),
@@ -309,4 +347,10 @@ public sealed class Billing(
 
     [method: ExplicitConstructor]
     private sealed record Progress(long Settings, DateOnly? Billed, long Seq);
+
+    /// <summary>
+    /// The stored progress never passes a member who could not be billed. This remembers who they are, so that only a restart
+    /// goes through the others again.
+    /// </summary>
+    private sealed record Backlog(Progress Stored, DateOnly Month, string[] Unbilled, long Seq, string[] Unfollowed);
 }

@@ -6,7 +6,12 @@ namespace Grains.Dues;
 [PartOf(OptionalPart.Dues)]
 public sealed class DuesClock(HubDatabase database, Billing billing, BranchMoves moves) : IFeature, IDueSource
 {
-    public Job Job { get; } = new("dues-billing", "生成党费账单", "Bill dues") { Patience = Job.Lengthy };
+    public Job Job { get; } =
+        new("dues-billing", "生成党费账单", "Bill dues")
+        {
+            Patience = Job.Lengthy,
+            RetriesWithin = BadItems.RetriedWithin,
+        };
 
     public async ValueTask<bool> IsEnabled() =>
         await database.First<string>($"select node from books limit 1") is not null;

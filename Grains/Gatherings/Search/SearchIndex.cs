@@ -47,6 +47,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
     private static readonly ConditionalWeakTable<HubDatabase, ConcurrentDictionary<string, bool>> Committed = [];
 
     private readonly Queue<string> _behind = new();
+    private readonly BadItems _bad = new(time);
     private long? _compared;
     private (long At, TimeSpan Processor) _last;
 
@@ -78,7 +79,9 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
         var more = true;
         while (more && time.GetElapsedTime(started) < (isBusy ? Shortest : Longest))
         {
-            more = await FollowItems(cancellation) | await FollowRooms(cancellation);
+            more = false;
+            await _bad.Try(Items, async () => more = await FollowItems(cancellation));
+            more |= await FollowRooms(cancellation);
         }
 
         return more || _compared is null;
@@ -130,7 +133,8 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
                     select id, head, alive_at as at from gathering union all select id, head, alive_at from chat
                         union all select id, head, at from study_thread) r
                 left join search_place p on p.id = r.id
-                where r.head > coalesce(p.seq, 0) order by r.at desc, r.id limit {BehindMost}
+                where r.head > coalesce(p.seq, 0) and not (r.id in {_bad.Aside()})
+                order by r.at desc, r.id limit {BehindMost}
                 """,
                 cancellation
             )
@@ -175,7 +179,8 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
         Array.ForEach(rooms, room => heard.TryRemove(room, out _));
         try
         {
-            Back(rooms.Length == 0 ? [] : await Read(rooms, isNew ? NewRoomsTogether : 1, cancellation));
+            // A room that is set aside comes back with the next comparison of heads.
+            await _bad.Run(rooms, async some => Back(await Read(some, isNew ? NewRoomsTogether : 1, cancellation)));
         }
         catch
         {

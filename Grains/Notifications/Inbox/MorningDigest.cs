@@ -20,10 +20,16 @@ public sealed class MorningDigest(
     internal static readonly TimeOnly Begins = new(7, 30);
     private static readonly TimeOnly Ends = new(8, 30);
     private const int Some = 100;
+    private readonly BadItems _bad = new(clock);
+    private string[] _left = [];
     private (DateOnly Day, string Member) _last;
     private DateOnly _skipped;
 
-    public Job Job { get; } = new("morning-digest", "生成早间待办摘要", "Prepare the morning digest");
+    public Job Job { get; } =
+        new("morning-digest", "生成早间待办摘要", "Prepare the morning digest")
+        {
+            RetriesWithin = BadItems.RetriedWithin,
+        };
 
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Next();
 
@@ -70,14 +76,18 @@ public sealed class MorningDigest(
             order by o.member limit {Some}
             """
         );
-        foreach (var member in await reasons.WithWork(officers))
+        var retried = _last.Day == day ? _left : [];
+        _left = await _bad.Run([.. retried, .. officers], async some =>
         {
-            // One moment for all: what reads alike is handed over together.
-            await database.Execute(InboxLines.AddFor(member, line, Urgency.Digest, Place, begins));
-        }
+            foreach (var member in await reasons.WithWork(some))
+            {
+                // One moment for all: what reads alike is handed over together.
+                await database.Execute(InboxLines.AddFor(member, line, Urgency.Digest, Place, begins));
+            }
+        });
 
         _last = (day, officers.Count > 0 ? officers[^1] : after);
-        _skipped = officers.Count == 0 && now >= calendar.At(day, Ends) ? day : _skipped;
+        _skipped = officers.Count + _left.Length == 0 && now >= calendar.At(day, Ends) ? day : _skipped;
         return officers.Count > 0;
     }
 }

@@ -13,13 +13,17 @@ public sealed class BestLessons(
     LessonQueries lessons,
     LessonService service,
     Shelves shelves,
-    HubCalendar calendar
+    HubCalendar calendar,
+    TimeProvider clock
 ) : IFeature, IDueSource
 {
+    private readonly BadItems _bad = new(clock);
+
     public Job Job { get; } =
         new("best-lessons", "评选每月精品党课", "Choose the best lessons of the month")
         {
             Patience = TimeSpan.FromHours(1),
+            RetriesWithin = BadItems.RetriedWithin,
         };
 
     /// <summary>
@@ -33,13 +37,20 @@ public sealed class BestLessons(
             .Parse(await database.First<string>($"select max(month) from lesson_month", cancellation))
             ?.Add(1)
             ?? running.Add(-1);
-        while (month.First < running.First && await Choose(month, now))
+        for (var isComplete = true; month.First < running.First; month = month.Add(1))
         {
-            month = month.Add(1);
+            // The stored month never passes one that is incomplete.
+            isComplete &= await _bad.Try(month.Text, () => Choose(month, now));
+            if (isComplete)
+            {
+                await commands.Run(
+                    new Changes().May($"insert into lesson_month (month) values ({month.Text}) on conflict do nothing")
+                );
+            }
         }
     }
 
-    private async Task<bool> Choose(Month month, DateTimeOffset now)
+    private async Task Choose(Month month, DateTimeOffset now)
     {
         var candidates = new List<(string Committee, LessonTally Tally)>();
         foreach (var tally in await Tallies(month))
@@ -59,22 +70,22 @@ public sealed class BestLessons(
             );
         }
 
-        foreach (var committee in candidates.GroupBy(static it => it.Committee, static it => it.Tally))
-        {
-            if (
-                LessonRules.Best(committee) is { } best
-                && await commands.Run(await Award(committee.Key, month, (await lessons.Get(best.Lesson))!, now))
-                    is not null
-            )
+        var isStored = true;
+        var isChosen = await JobTurn.Each(
+            candidates.GroupBy(static it => it.Committee, static it => it.Tally),
+            async committee =>
             {
-                return false;
+                if (LessonRules.Best(committee) is { } best)
+                {
+                    var award = await Award(committee.Key, month, (await lessons.Get(best.Lesson))!, now);
+                    isStored &= await commands.Run(award) is null;
+                }
             }
+        );
+        if (!isChosen || !isStored)
+        {
+            throw new InvalidOperationException("Some committees still lack their best lesson.");
         }
-
-        return await commands.Run(
-            new Changes().May($"insert into lesson_month (month) values ({month.Text}) on conflict do nothing")
-        )
-            is null;
     }
 
     private Task<IReadOnlyList<LessonTally>> Tallies(Month month) =>

@@ -37,8 +37,14 @@ public sealed class MonthClose(
         "month, member, about, since, until, node, centre, office, days, columns, items, reflections, articles, lessons, suggestions, spoke, expected, attended"
     );
 
+    private readonly BadItems _bad = new(clock);
+
     public Job Job { get; } =
-        new("month-close", "月度结算和报备", "Close and file the month") { Patience = Job.Lengthy };
+        new("month-close", "月度结算和报备", "Close and file the month")
+        {
+            Patience = Job.Lengthy,
+            RetriesWithin = BadItems.RetriedWithin,
+        };
 
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
         Turn(now, cancellation);
@@ -48,7 +54,7 @@ public sealed class MonthClose(
     /// </summary>
     internal async Task Turn(DateTimeOffset now, CancellationToken cancellation = default)
     {
-        await JobTurn.Try(async () =>
+        await _bad.Try(nameof(Close), async () =>
         {
             while (await Next(now) is var month && month.FreezesAt(calendar) <= now)
             {
@@ -69,6 +75,21 @@ public sealed class MonthClose(
             return;
         }
 
+        // Once a file has been hashed, the month's lines are final.
+        var filed = await database.Query<string>(
+            $"select addressee from month_file where month = {month.Text}",
+            cancellation
+        );
+        if (filed.Count == 0)
+        {
+            await Freeze(month, cancellation);
+        }
+
+        await File(month, filed, cancellation);
+    }
+
+    private async Task Freeze(Month month, CancellationToken cancellation)
+    {
         var nodes = (
             await database.Query<MonthNode>(
                 $"""
@@ -123,8 +144,6 @@ public sealed class MonthClose(
             // Rooms come first: the close leaves them at least half of the time.
             await Task.Delay(clock.GetElapsedTime(started), cancellation);
         }
-
-        await File(month, cancellation);
     }
 
     /// <summary>The lines of some members, and what is to be added to those that were filed before.</summary>
@@ -373,7 +392,7 @@ public sealed class MonthClose(
             f[9]
         );
 
-    private async Task File(Month month, CancellationToken cancellation)
+    private async Task File(Month month, IReadOnlyList<string> filed, CancellationToken cancellation)
     {
         var at = clock.Now();
         var addressees = await database.Query<Addressee>(
@@ -383,7 +402,7 @@ public sealed class MonthClose(
             """,
             cancellation
         );
-        foreach (var to in addressees)
+        var isComplete = await JobTurn.Each(addressees.ExceptBy(filed, static it => it.Id), async to =>
         {
             var previous = await database.First<string>(
                 $"select sha256 from month_file where addressee = {to.Id} and month < {month.Text} order by month desc limit 1",
@@ -410,6 +429,10 @@ public sealed class MonthClose(
                     )
                     .May(FilingPost.Queue(id, month.Text, head.To, to.Id, MonthFile.Notice(head, sha256), at))
             );
+        });
+        if (!isComplete)
+        {
+            throw new InvalidOperationException("The month stays open until every addressee has its file.");
         }
 
         await Must(
@@ -433,10 +456,13 @@ public sealed class MonthClose(
         var due = await database.Query<Filing>(
             $"""
             select id, sent_to as "to", addressee, body, next_at, attempts, receipt from filing
-            where next_at <= {now} and sent_to in ('Centre', 'County') order by next_at, id limit {SentAtOnce}
+            where next_at <= {now} and sent_to in ('Centre', 'County') and not (id in {_bad.Aside()})
+            order by next_at, id limit {SentAtOnce}
             """
         );
-        await JobTurn.Each(due, async filing =>
+        await JobTurn.Each(due, filing => _bad.Try(filing.Id, () => SendOne(filing)));
+
+        async Task SendOne(Filing filing)
         {
             var month = Month.Parse(filing.Id.Split('/')[0])!.Value;
             var file = (
@@ -456,7 +482,7 @@ public sealed class MonthClose(
                 now
             );
             await commands.Run(noted);
-        });
+        }
     }
 
     private async Task<MonthHead> Head(

@@ -22,14 +22,19 @@ public sealed class DutyBooks(
     private const int ChangesAtOnce = 2_000;
 
     private readonly SemaphoreSlim _one = new(1);
+    private readonly BadItems _bad = new(clock);
 
     public Job Job { get; } =
-        new("duties", "更新组织生活台账", "Work out the duties of branches") { Patience = Job.Lengthy };
+        new("duties", "更新组织生活台账", "Work out the duties of branches")
+        {
+            Patience = Job.Lengthy,
+            RetriesWithin = BadItems.RetriedWithin,
+        };
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         // Rooms come first: this leaves them at least half of the time.
-        for (var started = clock.GetTimestamp(); await Alone(Step); started = clock.GetTimestamp())
+        for (var started = clock.GetTimestamp(); await Alone(() => Step(_bad)); started = clock.GetTimestamp())
         {
             await Task.Delay(
                 TimeSpan.FromTicks(Math.Min(clock.GetElapsedTime(started).Ticks, TimeSpan.TicksPerSecond)),
@@ -39,11 +44,12 @@ public sealed class DutyBooks(
     }
 
     /// <summary>
-    /// Works until nothing is left. Where nothing has changed and no period has ended, it only looks.
+    /// Works until nothing is left. Where nothing has changed and no period has ended, it only looks. It sets nothing
+    /// aside, because the caller relies on complete figures.
     /// </summary>
     public async Task Settle()
     {
-        while (await Alone(Step)) { }
+        while (await Alone(() => Step(bad: null))) { }
     }
 
     /// <summary>
@@ -70,7 +76,11 @@ public sealed class DutyBooks(
             await Alone(async () =>
             {
                 await FollowTree();
-                await Judge(await database.Query<Touch>($"{gatherings} limit {Part}"));
+                if (!await JudgeFor(nodes, await database.Query<Touch>($"{gatherings} limit {Part}")))
+                {
+                    return false;
+                }
+
                 // A whole year may have been entered at once.
                 await Judge(
                     await database.Query<Touch>(
@@ -81,7 +91,7 @@ public sealed class DutyBooks(
                         """
                     )
                 );
-                return await Reckon(await database.Query<Touch>(touched), await database.Query<string>(due));
+                return await Reckon(await database.Query<Touch>(touched), await database.Query<string>(due)) is null;
             });
         }
     }
@@ -102,7 +112,7 @@ public sealed class DutyBooks(
     }
 
     /// <summary>False: there was nothing to do, or it cannot be stored now.</summary>
-    private async Task<bool> Step()
+    private async Task<bool> Step(BadItems? bad)
     {
         if (await FollowTree())
         {
@@ -110,19 +120,46 @@ public sealed class DutyBooks(
         }
 
         // Gatherings are judged before periods are closed, so a duty that was done is never reported as missed.
+        // For the same reason, a gathering that is set aside holds up the organisations that it concerns.
+        var aside = bad?.Aside() ?? [];
+        string[] held = [.. aside, .. await judge.Concerned([.. aside.Where(RoomId.IsMeeting)])];
         var touches = await database.Query<Touch>(
-            $"select id, subject, year from duty_touch order by turn limit {Part}"
+            $"select id, subject, year from duty_touch where not (subject in {held}) order by turn limit {Part}"
         );
-        return touches.Any(static it => it.IsGathering)
-            ? await Judge([.. touches.Where(static it => it.IsGathering)])
-            : await Reckon(
-                touches,
-                touches.Count > 0
-                    ? []
-                    : await database.Query<string>(
-                        $"select node from duty_book where due_at <= {clock.Now()} order by due_at limit {Part}"
-                    )
+        if (touches.Count == 0)
+        {
+            var due = await database.Query<string>(
+                $"select node from duty_book where due_at <= {clock.Now()} and not (node in {held}) order by due_at limit {Part}"
             );
+            return due.Count > 0 && await Store(bad, [.. due], some => Reckon([], some));
+        }
+
+        var bySubject = touches.ToLookup(static it => it.Subject);
+        string[] gatherings = [.. touches.Where(static it => it.IsGathering).Select(static it => it.Subject)];
+        return gatherings.Length > 0
+            ? await Store(bad, gatherings, some => Judge(TouchesOf(some)))
+            : await Store(bad, [.. bySubject.Select(static it => it.Key)], some => Reckon(TouchesOf(some), []));
+
+        Touch[] TouchesOf(string[] subjects) => [.. subjects.SelectMany(it => bySubject[it])];
+    }
+
+    /// <summary>True if each subject is now stored or set aside.</summary>
+    private static async Task<bool> Store(BadItems? bad, string[] subjects, Func<string[], Task<Refusal?>> commit)
+    {
+        var goesOn = true;
+        await (bad is null ? Commit(subjects) : bad.Run(subjects, Commit));
+        return goesOn;
+
+        async Task Commit(string[] some)
+        {
+            var refusal = await commit(some);
+            if (refusal?.FaultId is not null)
+            {
+                throw new InvalidOperationException($"Duties could not be stored: {refusal.Rule}");
+            }
+
+            goesOn &= refusal is null;
+        }
     }
 
     /// <summary>
@@ -165,11 +202,32 @@ public sealed class DutyBooks(
             is null;
     }
 
-    private async Task<bool> Judge(IReadOnlyList<Touch> touches)
+    /// <summary>Another organisation's bad gathering must not fail a reader. Its touch stays, so the job reports it.</summary>
+    /// <returns>False if a gathering that concerns these nodes could not be stored.</returns>
+    private async Task<bool> JudgeFor(string[] nodes, IReadOnlyList<Touch> touches)
+    {
+        var all = await Task.WhenAny(Judge(touches));
+        if (all.Exception is null && await all is not { FaultId: not null })
+        {
+            return true;
+        }
+
+        foreach (var touch in touches.DistinctBy(static it => it.Subject))
+        {
+            if ((await judge.Concerned([touch.Subject])).Intersect(nodes).Any() && await Judge([touch]) is not null)
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    private async Task<Refusal?> Judge(IReadOnlyList<Touch> touches)
     {
         if (touches.Count == 0)
         {
-            return false;
+            return null;
         }
 
         // Every touch of these gatherings is taken, so that of two processes only one writes, and from facts that are not older.
@@ -204,24 +262,24 @@ public sealed class DutyBooks(
                 )
             ).Select(static it => (it, (int?)null))
         );
-        return await commands.Run(changes.TouchDuties(nodes, awaited: true)) is null;
+        return await commands.Run(changes.TouchDuties(nodes, awaited: true));
     }
 
-    private async Task<bool> Reckon(IReadOnlyList<Touch> touches, IReadOnlyList<string> due) =>
-        touches.Count + due.Count > 0
-        && await commands.Run(
-            Take(touches)
-                .Then(
-                    await reckoner.Reckon(
-                        [
-                            .. touches.Select(static it => (it.Subject, it.Year)),
-                            .. due.Select(static it => (it, (int?)null)),
-                        ],
-                        clock.Now()
+    private async Task<Refusal?> Reckon(IReadOnlyList<Touch> touches, IReadOnlyList<string> due) =>
+        touches.Count + due.Count == 0
+            ? null
+            : await commands.Run(
+                Take(touches)
+                    .Then(
+                        await reckoner.Reckon(
+                            [
+                                .. touches.Select(static it => (it.Subject, it.Year)),
+                                .. due.Select(static it => (it, (int?)null)),
+                            ],
+                            clock.Now()
+                        )
                     )
-                )
-        )
-            is null;
+            );
 
     private static Changes Take(IEnumerable<Touch> touches) =>
         touches.Aggregate(new Changes(), static (changes, touch) => changes.Must(DutyTouch.Remove($"id = {touch.Id}")));

@@ -96,6 +96,27 @@ public sealed class GatheringJudge(
     internal Task<DutyGathering?> Find(string id) =>
         database.First<DutyGathering>($"{DutyGathering.Select} where g.id = {id}");
 
+    /// <summary>
+    /// The organisations whose duties these gatherings may do, without judging them: the hosts, those where a participant
+    /// belongs or holds a post, and their groups.
+    /// </summary>
+    internal async Task<IReadOnlyList<string>> Concerned(string[] ids) =>
+        ids.Length == 0
+            ? []
+            : await database.Query<string>(
+                $"""
+                with came as (select member from attendance_mark where gathering in {ids}),
+                owners as (
+                    select case when kind = 'Group' then parent else id end as id from node where id in (
+                        select node from gathering where id in {ids}
+                        union select node from held where gathering in {ids}
+                        union select node from member where id in (select member from came)
+                        union select node from office where member in (select member from came)))
+                select id from owners
+                union select id from node where kind = 'Group' and parent in (select id from owners)
+                """
+            );
+
     internal bool IsLongEnough(DutyGathering gathering, DutyVersions versions) =>
         gathering.EndsAt - gathering.OpensAt
         >= TimeSpan.FromMinutes(versions.ShortestMinutes(calendar.DateOf(gathering.OpensAt), gathering.Duties));

@@ -1,0 +1,69 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using Storage;
+
+namespace Grains.Core;
+
+/// <summary>
+/// Finds the items that make a batch fail, and sets them aside for a while so that the others get through. The job must
+/// keep them due in the database. Outside a turn the work is simply awaited, as with <see cref="JobTurn"/>.
+/// </summary>
+public sealed class BadItems(TimeProvider clock)
+{
+    /// <summary>For <see cref="Job.RetriesWithin"/>.</summary>
+    public static readonly TimeSpan RetriedWithin = TimeSpan.FromMinutes(2);
+    internal static readonly TimeSpan Pause = TimeSpan.FromSeconds(30);
+
+    /// <summary>When this many fail, the cause is not in the items.</summary>
+    private const int MaxAside = 1_000;
+
+    private readonly ConcurrentDictionary<string, DateTimeOffset> _failedAt = new(StringComparer.Ordinal);
+
+    /// <summary>The items that must not be tried yet.</summary>
+    public string[] Aside()
+    {
+        var now = clock.Now();
+        foreach (var over in _failedAt.Where(it => (now - it.Value).Duration() >= Pause))
+        {
+            _failedAt.TryRemove(over);
+        }
+
+        return JobTurn.IsActive ? [.. _failedAt.Keys] : [];
+    }
+
+    /// <summary>Returns false if the item failed or is set aside.</summary>
+    public async Task<bool> Try(string item, Func<Task> work) => (await Run([item], _ => work())).Length == 0;
+
+    /// <summary>Returns the items that are not done. A batch that throws is halved, so the work must be safe to repeat.</summary>
+    public async Task<string[]> Run(IReadOnlyCollection<string> items, Func<string[], Task> work)
+    {
+        var aside = Aside();
+        string[] ready = [.. items.Except(aside)];
+        var failed = ready.Length == 0 ? [] : await Halve(ready, work);
+        return [.. items.Intersect(aside), .. failed];
+    }
+
+    private static bool IsOutage(Exception fault) =>
+        fault is OperationCanceledException or DatabaseUnavailableException or DbException { IsTransient: true };
+
+    private async Task<string[]> Halve(string[] items, Func<string[], Task> work)
+    {
+        try
+        {
+            await work(items);
+            return [];
+        }
+        catch (Exception fault) when (JobTurn.IsActive && !IsOutage(fault) && _failedAt.Count < MaxAside)
+        {
+            if (items is [var item])
+            {
+                _failedAt[item] = clock.Now();
+                await JobTurn.Try(() => Task.FromException(fault));
+                return items;
+            }
+        }
+
+        var half = items.Length / 2;
+        return [.. await Halve(items[..half], work), .. await Halve(items[half..], work)];
+    }
+}
