@@ -62,6 +62,9 @@ public enum MediaPurpose
 
     /// <summary>A video or sound file that can be played on stage.</summary>
     Film,
+
+    /// <summary>An upload that is still to be converted: <see cref="UnfinishedWork"/>.</summary>
+    Input,
 }
 
 /// <summary>A picture to save; the caller has looked at its type and size in pixels.</summary>

@@ -57,6 +57,9 @@ public sealed class Films(HubDatabase database, TimeProvider clock) : IFeature, 
     public Task<Film?> Find(string gathering, string id) =>
         database.First<Film>($"{Select} where id = {id} and gathering = {gathering}");
 
+    public Task<Film?> Unfinished(string id) =>
+        database.First<Film>($"{Select} where id = {id} and media is null and fault is null");
+
     /// <summary>Begins a film without a file, in place of a failed try at it. A refusal if the id is taken or the gathering has too many.</summary>
     public async Task<Refusal?> Begin(string id, string gathering, string owner, string name)
     {
@@ -93,12 +96,13 @@ public sealed class Films(HubDatabase database, TimeProvider clock) : IFeature, 
         database.Execute(
             $"""
             update film set media = {media}, sound = {sound}, video = {played.IsVideo},
-                length = {(long)(played.Duration * 1000)}, progress = 100, at = {clock.Now()}
+                length = {(long)(played.Duration * 1000)}, progress = 100, fault = null, at = {clock.Now()}
             where id = {id}
             """
         );
 
-    public Task Fail(string id, Refusal why) => database.Execute($"update film set fault = {why.Rule} where id = {id}");
+    public Task Fail(string id, Refusal why) =>
+        database.Execute($"update film set fault = {why.Rule} where id = {id} and media is null and fault is null");
 
     public Task Remove(string id) =>
         database.WriteAsync(

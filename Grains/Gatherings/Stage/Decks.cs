@@ -59,6 +59,9 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
     public Task<Deck?> Find(string gathering, string id) =>
         database.First<Deck>($"{Select} where id = {id} and gathering = {gathering}");
 
+    public async Task<Deck?> Unfinished(string id) =>
+        await database.First<Deck>($"{Select} where id = {id}") is { IsReady: false, Fault: null } deck ? deck : null;
+
     public Task<Slide?> Page(string deck, int page) =>
         database.First<Slide>($"select page, text, small, large from slide where deck = {deck} and page = {page}");
 
@@ -109,6 +112,13 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
     {
         Sql noteFault = $"update deck set fault = {why.Rule}, drawn = 0 where id = {deck}";
         return Empty(deck, noteFault);
+    }
+
+    /// <summary>Drops the pages of a conversion that was interrupted.</summary>
+    public Task Reset(string deck)
+    {
+        Sql reset = $"update deck set pages = 0, drawn = 0, at = {clock.Now()} where id = {deck}";
+        return Empty(deck, reset);
     }
 
     public Task Remove(string deck)

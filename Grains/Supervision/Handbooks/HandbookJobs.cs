@@ -80,13 +80,10 @@ public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, H
 
     public Task<Refusal?> Cancel(Actor by, string node) => commands.Run(Drop(Own(by, node)), by.Member);
 
-    /// <summary>Those that began after <paramref name="startedAfter"/>, and whose process has fallen silent.</summary>
-    public Task<IReadOnlyList<(string Id, string Requester, string Node)>> Abandoned(
-        DateTimeOffset startedAfter,
-        DateTimeOffset silentSince
-    ) =>
-        database.Query<(string, string, string)>(
-            $"select id, requester, node from handbook_job where state = {HandbookJobState.Running} and started_at > {startedAfter} and alive_at < {silentSince}"
+    /// <summary>Who asked for the zip, and where. Nulls unless it is still to be made.</summary>
+    public Task<(string? Requester, string? Node)> Unfinished(string id) =>
+        database.First<(string?, string?)>(
+            $"select requester, node from handbook_job where id = {id} and state = {HandbookJobState.Running}"
         );
 
     /// <summary>False where the job has been cancelled or replaced.</summary>

@@ -142,6 +142,14 @@ public sealed partial class HandbookTests(HubServer hub) : IClassFixture<HubServ
             .Execute(
                 $"update handbook_job set state = 'Running', done = 0, media = null, alive_at = alive_at - 120000 where node = {committee}"
             );
+        await hub
+            .Services.GetRequiredService<Storage.HubDatabase>()
+            .Execute(
+                $"""
+                insert into unfinished_work (id, job, attempts, alive_at)
+                select id, {packer.Job.Id}, 1, alive_at from handbook_job where node = {committee}
+                """
+            );
         Assert.Equal("handbook.no-zip", (await hub.GetAsync(Above, $"{path}.zip")).Rule);
 
         await hub.Services.RunJobsAsync(packer);

@@ -1,9 +1,7 @@
-using System.Collections.Concurrent;
 using System.Globalization;
 using System.Security.Cryptography;
 using Grains.Gatherings;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Storage;
 using Web.Core;
 
@@ -24,15 +22,23 @@ public sealed class FilmMaker(
     Spool spool,
     IHostApplicationLifetime lifetime,
     TimeProvider clock,
-    ILogger<FilmMaker> log
-) : IFeature
+    UnfinishedWork work
+) : IFeature, IDueSource
 {
     private const string Prefix = "f-";
     private const int IdLength = 24;
     private const string Unnamed = "影音";
     private static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(1);
 
-    private readonly ConcurrentDictionary<string, Lazy<Task>> _running = new(StringComparer.Ordinal);
+    public Job Job { get; } =
+        new("films", "重新转换中断的影音", "Restart interrupted conversions of films")
+        {
+            Every = UnfinishedWork.Beat,
+            Patience = Job.Lengthy,
+        };
+
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
+        work.Resume(Job, Restart, GiveUp);
 
     public async Task<Refusal?> Ask(StageCaller caller, string? id) =>
         await stage.AskPresent(caller)
@@ -67,7 +73,7 @@ public sealed class FilmMaker(
     }
 
     /// <summary>Ends once this process has no more work on the film.</summary>
-    public Task Finished(string id) => _running.TryGetValue(id, out var run) ? run.Value : Task.CompletedTask;
+    public Task Finished(string id) => work.Finished(id);
 
     private async Task<Refusal?> Take(
         StageCaller caller,
@@ -91,12 +97,8 @@ public sealed class FilmMaker(
                 ?? await films.Begin(id, caller.Id, caller.Actor.Member, Shortened(name));
             if (refusal is null)
             {
-                var stored = new NewMedia(caller.Actor.Member, caller.Id, MediaPurpose.Film, null, "", 0, 0);
-                _ = (
-                    _running[id] = new Lazy<Task>(() =>
-                        Task.Run(() => Make(id, stored, folder), CancellationToken.None)
-                    )
-                ).Value;
+                await Record(id, folder);
+                work.Start(id, () => Make(id, folder));
                 isHandedOver = true;
             }
 
@@ -123,7 +125,52 @@ public sealed class FilmMaker(
         return copy.Length == 0 ? FilmRefusals.Empty : converter.Ask(copy);
     }
 
-    private async Task Make(string id, NewMedia stored, DirectoryInfo folder)
+    private async Task Record(string id, DirectoryInfo folder)
+    {
+        try
+        {
+            await using var input = File.Open(Path.Combine(folder.FullName, FilmConverter.Input), FileMode.Open);
+            await work.Record(Job, id, input);
+        }
+        catch
+        {
+            await GiveUp(id);
+            throw;
+        }
+    }
+
+    private Task Restart(string id, Stream? input) =>
+        input is null ? GiveUp(id) : Make(id, spool.CreateFolder(), input);
+
+    private Task GiveUp(string id) => films.Fail(id, FilmRefusals.Interrupted);
+
+    /// <param name="input">Null if the file is in the folder already.</param>
+    private async Task Make(string id, DirectoryInfo folder, Stream? input = null)
+    {
+        try
+        {
+            if (await films.Unfinished(id) is not { } film || !await films.Advance(id, 0))
+            {
+                return;
+            }
+
+            var stored = new NewMedia(film.Owner, film.Gathering, MediaPurpose.Film, null, "", 0, 0);
+            var refusal = (input is null ? null : await Spooled(input, folder, lifetime.ApplicationStopping))
+                ?? await ConvertWithProgress(id, stored, folder);
+            if (refusal is not null)
+            {
+                // A shutdown is no fault of the file.
+                lifetime.ApplicationStopping.ThrowIfCancellationRequested();
+                await films.Fail(id, refusal);
+            }
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    private async Task<Refusal?> ConvertWithProgress(string id, NewMedia stored, DirectoryInfo folder)
     {
         using var unwanted = CancellationTokenSource.CreateLinkedTokenSource(lifetime.ApplicationStopping);
         var conversion = converter.Begin(folder);
@@ -138,22 +185,12 @@ public sealed class FilmMaker(
                 }
             }
 
-            if (await making is { } refusal)
-            {
-                await films.Fail(id, refusal);
-            }
-        }
-        catch (Exception fault)
-        {
-            // Its row shows it as interrupted once nothing has been heard of it for a while.
-            log.Fault(fault, "Making a film", LogLevel.Warning);
-            await unwanted.CancelAsync();
-            await ((Task)making).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            return await making;
         }
         finally
         {
-            folder.Delete(recursive: true);
-            _running.TryRemove(id, out _);
+            await unwanted.CancelAsync();
+            await ((Task)making).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

@@ -17,8 +17,10 @@ public sealed class DeckMaker(
     IStudyMaterial study,
     Breakouts breakouts,
     UploadAllowance allowance,
-    Spool spool
-) : IFeature
+    Spool spool,
+    UnfinishedWork work,
+    TimeProvider clock
+) : IFeature, IDueSource
 {
     private const string Prefix = "k-";
     private const int IdLength = 24;
@@ -27,6 +29,16 @@ public sealed class DeckMaker(
         .UsePipeTables()
         .DisableHtml()
         .Build();
+
+    public Job Job { get; } =
+        new("decks", "重新转换中断的课件", "Restart interrupted conversions of slides")
+        {
+            Every = UnfinishedWork.Beat,
+            Patience = Job.Lengthy,
+        };
+
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
+        work.Resume(Job, Restart, GiveUp);
 
     public async Task<Refusal?> Ask(StageCaller caller, string? id) =>
         await door.AskPresent(caller)
@@ -39,8 +51,12 @@ public sealed class DeckMaker(
     public async Task<(Refusal?, DeckView?)> FromFile(StageCaller caller, string id, string? name, Stream file) =>
         SlideFormats.IsDisguised(file, name)
             ? (DisguisedFile.Refusing(StageRefusals.Format), null)
-            : await Make(caller, id, Path.GetFileNameWithoutExtension(PlainText.Clean(name).Replace('\\', '/')), deck =>
-                converter.FillAsync(deck, file)
+            : await Make(
+                caller,
+                id,
+                Path.GetFileNameWithoutExtension(PlainText.Clean(name).Replace('\\', '/')),
+                file,
+                deck => converter.FillAsync(deck, file)
             );
 
     public async Task<(Refusal?, DeckView?)> FromPaper(StageCaller caller, string id, string paper)
@@ -84,7 +100,7 @@ public sealed class DeckMaker(
             return (pages.Count == 0 ? StageRefusals.Empty : StageRefusals.TooManyPages, null);
         }
 
-        return await Make(caller, id, title, async deck =>
+        return await Make(caller, id, title, file: null, async deck =>
         {
             foreach (var (nth, page) in pages.Index())
             {
@@ -99,14 +115,20 @@ public sealed class DeckMaker(
         StageCaller caller,
         string id,
         string name,
+        Stream? file,
         Func<Deck, Task<Refusal?>> fill
     )
     {
         var known = await decks.Find(caller.Id, id);
-        if (known is not { Fault: null })
+        if (known is null || known.Failure(clock.Now()) is not null)
         {
+            if (known?.Owner == caller.Actor.Member)
+            {
+                await GiveUp(id);
+            }
+
             var refusal = await decks.Begin(id, caller.Id, caller.Actor.Member, Shortened(name))
-                ?? (await decks.Find(caller.Id, id) is { } begun ? await fill(begun) : Rulebook.NotFound);
+                ?? (await decks.Find(caller.Id, id) is { } begun ? await Fill(begun, file, fill) : Rulebook.NotFound);
             if (refusal is not null)
             {
                 return (refusal, null);
@@ -118,6 +140,45 @@ public sealed class DeckMaker(
         }
 
         return await door.Find(caller, id) is { } deck ? (null, door.ViewOf(caller, deck)) : (Rulebook.Conflict, null);
+    }
+
+    private async Task<Refusal?> Fill(Deck deck, Stream? file, Func<Deck, Task<Refusal?>> fill)
+    {
+        try
+        {
+            Refusal? refusal = null;
+            await work.Record(Job, deck.Id, file);
+            file?.Position = 0;
+            await work.Run(deck.Id, async () => refusal = await fill(deck));
+            return refusal;
+        }
+        catch
+        {
+            await GiveUp(deck.Id);
+            throw;
+        }
+    }
+
+    private async Task Restart(string id, Stream? input)
+    {
+        if (input is null)
+        {
+            await GiveUp(id);
+        }
+        else if (await decks.Unfinished(id) is { } deck)
+        {
+            await decks.Reset(id);
+            await using var file = await spool.FillAsync(input.CopyToAsync);
+            await converter.FillAsync(deck, file);
+        }
+    }
+
+    private async Task GiveUp(string id)
+    {
+        if (await decks.Unfinished(id) is not null)
+        {
+            await decks.Fail(id, StageRefusals.Interrupted);
+        }
     }
 
     private static string Shortened(string name) =>

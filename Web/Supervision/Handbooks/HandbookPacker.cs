@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.IO.Compression;
 using System.Text;
 using Grains.Organisation;
@@ -23,6 +22,7 @@ public sealed class HandbookPacker(
     Spool spool,
     UploadAllowance disk,
     Looks looks,
+    UnfinishedWork work,
     IHostApplicationLifetime lifetime,
     HubCalendar calendar,
     TimeProvider clock,
@@ -35,27 +35,17 @@ public sealed class HandbookPacker(
     private static readonly TimeSpan SilenceMost = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan Beat = TimeSpan.FromSeconds(30);
 
-    /// <summary>A zip that brings its process down must not do so all day.</summary>
-    private static readonly TimeSpan ResumedWithin = TimeSpan.FromHours(1);
-
     private readonly SemaphoreSlim _turn = new(1);
-    private readonly ConcurrentDictionary<string, Lazy<Task>> _running = new(StringComparer.Ordinal);
 
     public Job Job { get; } =
         new("handbook-zips", "重新打包中断的工作手册", "Restart interrupted zips of handbooks")
         {
-            Every = Beat,
+            Every = UnfinishedWork.Beat,
             Patience = Job.Lengthy,
         };
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
-    {
-        var abandoned = await jobs.Abandoned(now - ResumedWithin, now - (SilenceMost / 2));
-        foreach (var (id, requester, node) in abandoned.Where(it => !_running.ContainsKey(it.Id)))
-        {
-            await JobTurn.Beside(() => Resume(id, requester, node, cancellation), key: id);
-        }
-    }
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
+        work.Resume(Job, (id, _) => Restart(id, cancellation), id => jobs.Report(id, HandbookJobState.Failed, 0));
 
     public async Task<(Refusal? Refusal, HandbookJob? Job)> Start(
         Actor by,
@@ -71,11 +61,10 @@ public sealed class HandbookPacker(
             return (outcome.Refusal ?? Rulebook.NotFound, null);
         }
 
-        if (job is { State: HandbookJobState.Running, Done: 0 })
+        if (job is { State: HandbookJobState.Running, Done: 0 } && !work.IsRunningHere(job.Id))
         {
-            _ = _running
-                .GetOrAdd(job.Id, _ => new Lazy<Task>(() => Task.Run(() => Run(job, by.Member, node, branches))))
-                .Value;
+            await work.Record(Job, job.Id);
+            work.Start(job.Id, () => Run(job, by.Member, node, branches));
         }
 
         return (null, job);
@@ -84,7 +73,7 @@ public sealed class HandbookPacker(
     public async Task<HandbookJob?> Read(Actor by, string node) =>
         await jobs.Of(by, node) is var job
         && job is { State: HandbookJobState.Running }
-        && !_running.ContainsKey(job.Id)
+        && !work.IsRunningHere(job.Id)
         && job.AliveAt < clock.Now() - SilenceMost
             ? job with
             {
@@ -93,7 +82,7 @@ public sealed class HandbookPacker(
             : job;
 
     /// <summary>Ends once this process has no more work on the job.</summary>
-    public Task Finished(string job) => _running.TryGetValue(job, out var run) ? run.Value : Task.CompletedTask;
+    public Task Finished(string job) => work.Finished(job);
 
     public void Dispose() => _turn.Dispose();
 
@@ -108,10 +97,11 @@ public sealed class HandbookPacker(
             .First(taken.Add);
     }
 
-    private async Task Resume(string id, string requester, string node, CancellationToken cancellation)
+    private async Task Restart(string id, CancellationToken cancellation)
     {
         if (
-            await organisation.Actor(requester, cancellation) is { } by
+            await jobs.Unfinished(id) is ({ } requester, { } node)
+            && await organisation.Actor(requester, cancellation) is { } by
             && await reader.Open(by, node, cancellation) is { } place
             && await jobs.Of(by, node) is { } job
             && job.Id == id
@@ -150,10 +140,6 @@ public sealed class HandbookPacker(
         {
             log.Fault(fault, "Packing handbooks");
             await jobs.Report(job.Id, HandbookJobState.Failed, 0);
-        }
-        finally
-        {
-            _running.TryRemove(job.Id, out _);
         }
     }
 

@@ -1,0 +1,11 @@
+using Storage;
+
+namespace Grains.Core;
+
+/// <summary>The files from which <see cref="UnfinishedWork"/> starts again.</summary>
+public sealed class WorkUploads : IFeature, IUploadUse
+{
+    public IEnumerable<MediaPurpose> Purposes => [MediaPurpose.Input];
+
+    public IEnumerable<Sql> References => [$"unfinished_work e where e.media = m.id"];
+}
