@@ -163,6 +163,8 @@ public sealed class Summoning(
         ));
         var others = committee
             .Where(it => it.Member != by.Member)
+            .OrderBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal)
+            .ThenBy(static it => it.Member, StringComparer.Ordinal)
             .Select(it => new StandIn(it.Member, it.Name, Rights.Chairs(it, node.Path)));
         return new MeetingOffer(
             kinds,

@@ -216,7 +216,8 @@ public sealed class ImportUndo(
                 .Select(it => people[it])
                 .Where(it => RosterEntries.Keeps(by, it))
                 .Select(it => new ImportedPerson(it.Member, it.Person.Name, it.Path, Stays(it)))
-                .OrderBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal),
+                .OrderBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal)
+                .ThenBy(static it => it.Member, StringComparer.Ordinal),
         ];
         var preview = new ImportPreview(
             import,
