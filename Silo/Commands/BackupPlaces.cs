@@ -28,6 +28,8 @@ internal sealed class BackupPlaces(ServerSettings? server, string data, string? 
             : _options.Key() ?? (File.Exists(own) ? BackupKey.Read(own) : null);
     }
 
+    public BackupKeys KeysOf(HubDatabase database) => new(database, Options.Create(_options));
+
     /// <summary>Newest first.</summary>
     public List<string> DailyFiles() =>
         Directory.Exists(Folder)

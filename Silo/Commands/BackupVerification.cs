@@ -50,17 +50,9 @@ internal sealed class BackupVerification(BackupPlaces places, StorageOptions sto
         }
 
         var (offsite, place) = (places.OpenOffsite(), places.Offsite.Settings.Place);
-        try
+        foreach (var (name, _) in (await offsite.ListAsync(cancellation)).DistinctBy(static it => it.Hub))
         {
-            foreach (var (name, _) in (await offsite.ListAsync(cancellation)).DistinctBy(static it => it.Hub))
-            {
-                await ReadAsync(place, $"off-site {name}", () => offsite.OpenAsync(name, cancellation), cancellation);
-            }
-        }
-        catch (BackupException none) when (none.Fault == BackupFault.File)
-        {
-            _badPlaces.Add(place);
-            throw;
+            await ReadAsync(place, $"off-site {name}", () => offsite.OpenAsync(name, cancellation), cancellation);
         }
     }
 
@@ -94,7 +86,7 @@ internal sealed class BackupVerification(BackupPlaces places, StorageOptions sto
 
     private async Task TellHubAsync(CancellationToken cancellation)
     {
-        if (_badPlaces.Count == 0 || !HubDatabase.MayExist(storage))
+        if (!HubDatabase.MayExist(storage))
         {
             return;
         }
@@ -102,7 +94,22 @@ internal sealed class BackupVerification(BackupPlaces places, StorageOptions sto
         try
         {
             await using var database = await HubDatabase.OpenAsIsAsync(storage, cancellation);
-            foreach (var place in await database.HasTableAsync("backup_copy", cancellation) ? _badPlaces : [])
+            if (!await database.HasTableAsync("backup_copy", cancellation))
+            {
+                return;
+            }
+
+            // What was read may have been an older backup, or another hub's.
+            if (await new OffsiteWatch(database, places.Offsite, places.KeysOf(database)).IsGone(cancellation))
+            {
+                _isWhole = false;
+                _badPlaces.Add(places.Offsite.Settings.Place);
+                await output.WriteLineAsync(
+                    "FAIL  this hub's newest off-site backup is gone. Run hub daily-backup run"
+                );
+            }
+
+            foreach (var place in _badPlaces)
             {
                 await DailyBackups.Distrust(database, place, ProcessClock.Current.Now(), cancellation);
             }

@@ -100,7 +100,8 @@ public sealed class DisasterRecovery(HubDatabase database, IOptions<BackupOption
             );
         }
 
-        if (copies.Count > 0)
+        // After a failure, older off-site backups may still be good.
+        if (copies.Count > 0 && await DailyBackups.LastFailure(database, cancellation) is null)
         {
             return (
                 "全部数据都会丢失：每日备份也在这块磁盘上",
@@ -111,8 +112,8 @@ public sealed class DisasterRecovery(HubDatabase database, IOptions<BackupOption
         return await database.First<long>($"select count(*) from backup", cancellation) == 0
             ? ("全部数据都会丢失：还没有备份", "everything would be lost: there is no backup yet")
             : (
-                "全部数据都可能丢失：系统还没有核实过这块磁盘之外的备份",
-                "everything could be lost: the hub has not verified a backup off that disk"
+                "全部数据都可能丢失：这块磁盘之外，目前没有经过核实的备份",
+                "everything could be lost: no backup off that disk is known to be good"
             );
     }
 }

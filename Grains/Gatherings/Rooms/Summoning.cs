@@ -163,8 +163,6 @@ public sealed class Summoning(
         ));
         var others = committee
             .Where(it => it.Member != by.Member)
-            .OrderBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal)
-            .ThenBy(static it => it.Member, StringComparer.Ordinal)
             .Select(it => new StandIn(it.Member, it.Name, Rights.Chairs(it, node.Path)));
         return new MeetingOffer(
             kinds,
@@ -192,10 +190,9 @@ public sealed class Summoning(
         );
         return
         [
-            .. (await organisation.Actors(holders, default)).Values.OrderBy(
-                static it => it.Name,
-                StringComparer.Ordinal
-            ),
+            .. (await organisation.Actors(holders, default))
+                .Values.OrderBy(static it => it.Name, StringComparer.Ordinal)
+                .ThenBy(static it => it.Member, StringComparer.Ordinal),
         ];
     }
 

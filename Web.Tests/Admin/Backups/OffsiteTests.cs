@@ -233,17 +233,19 @@ public sealed class OffsiteTests : IDisposable
         }
     }
 
-    [Fact]
-    public async Task A_failed_verification_raises_the_alarm_and_the_next_turn_mends_the_backup()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_failed_verification_raises_the_alarm_and_the_next_turn_mends_the_backup(bool onlyOlderIsLeft)
     {
         await using var hub = await BackupScenes.OpenAsync();
         await hub.UploadAsync(100);
         hub.Offsite.Folder = Directory.CreateDirectory(hub.Folder["second"]).FullName;
-        await hub.NightsAsync();
-        Directory.Delete(
-            Directory.GetDirectories(hub.Offsite.Folder, "media-*", SearchOption.AllDirectories)[0],
-            recursive: true
-        );
+        await hub.NightsAsync(2);
+        var lost = onlyOlderIsLeft
+            ? $"{Path.GetFileName(hub.Zips()[^1])}.enc"
+            : BackupScenes.Key.Disguise(Path.GetFileName(hub.Pooled()[0]));
+        File.Delete(Assert.Single(Directory.GetFiles(hub.Offsite.Folder, lost, SearchOption.AllDirectories)));
         var settings = new ServerSettings
         {
             Given =
