@@ -1,5 +1,6 @@
 using System.Reflection;
 using Grains.Core;
+using Grains.Supervision;
 using Web.Core;
 
 namespace Web.Tests.Releases;
@@ -61,7 +62,8 @@ internal static class ExportWords
         && member.DeclaringType!.Name is not (nameof(Answers) or nameof(CellStyles) or nameof(WordStyles))
         && ((member as FieldInfo)?.FieldType ?? (member as MethodInfo)?.ReturnType) is var gives
         && gives != typeof(Refusal)
-        && gives != typeof(Task<Refusal>);
+        // The duties' books work out the figures in methods that return the outcome of their commit.
+        && (gives != typeof(Task<Refusal>) || member.DeclaringType == typeof(DutyBooks));
 
     private static IEnumerable<string> NamesOfValues(MethodInfo method) =>
         method is { IsStatic: true, ContainsGenericParameters: false }
