@@ -99,19 +99,25 @@ internal sealed class BackupVerification(BackupPlaces places, StorageOptions sto
                 return;
             }
 
+            // First, because the off-site place may be unreachable.
+            foreach (var place in _badPlaces)
+            {
+                await DailyBackups.Distrust(database, place, ProcessClock.Current.Now(), cancellation);
+            }
+
             // What was read may have been an older backup, or another hub's.
             if (await new OffsiteWatch(database, places.Offsite, places.KeysOf(database)).IsGone(cancellation))
             {
                 _isWhole = false;
-                _badPlaces.Add(places.Offsite.Settings.Place);
+                await DailyBackups.Distrust(
+                    database,
+                    places.Offsite.Settings.Place,
+                    ProcessClock.Current.Now(),
+                    cancellation
+                );
                 await output.WriteLineAsync(
                     "FAIL  this hub's newest off-site backup is gone. Run hub daily-backup run"
                 );
-            }
-
-            foreach (var place in _badPlaces)
-            {
-                await DailyBackups.Distrust(database, place, ProcessClock.Current.Now(), cancellation);
             }
         }
         catch (DatabaseUnavailableException fault)

@@ -270,6 +270,18 @@ public sealed class OffsiteTests : IDisposable
         Assert.Null((await hub.Get<DailyBackups>().Read()).OffsiteAt);
         Assert.True(await hub.Get<DailyBackups>().RunIfDue());
         await AllAreWholeAsync(hub);
+
+        // Local damage is recorded even while the off-site place is unreachable.
+        File.Delete(hub.Pooled()[0]);
+        Directory.Delete(hub.Offsite.Folder, recursive: true);
+        await Assert.ThrowsAsync<BackupRefusedException>(() =>
+            new BackupVerification(places, hub.Storage, hub.Said).RunAsync(default)
+        );
+        Assert.Contains(
+            $"{hub.Backups.Folder} is gone or damaged",
+            Assert.Single(await hub.TroublesAsync<DailyBackups>()).En,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
