@@ -20,7 +20,7 @@ public sealed class DueRoundsTests : IAsyncLifetime
     public async Task A_job_that_throws_or_hangs_delays_no_other_and_the_stop_cancels_it()
     {
         var throwing = new Source(Sample with { Id = "duties" }, Throw);
-        var hanging = new Source(Sample, static stopping => Task.Delay(Timeout.Infinite, stopping));
+        var hanging = new Source(Sample, static stopping => new TaskCompletionSource().Task.WaitAsync(stopping));
         var sound = new Source(Other);
         using var rounds = Rounds(throwing, hanging, sound);
         while (sound.Turns < 3 || throwing.Turns < 3 || hanging.Turns == 0)
