@@ -18,7 +18,7 @@ internal sealed class ServerProbe(NpgsqlConnectionStringBuilder server, bool ask
 {
     private const int PatienceSeconds = 2;
 
-    /// <summary>Then it connects anew: a session that began in a read-only database stays read-only.</summary>
+    /// <summary>Reconnect after this many, because a session opened on a read-only database stays read-only.</summary>
     private const int MaxRefusals = 10;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 

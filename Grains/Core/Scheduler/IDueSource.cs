@@ -1,8 +1,8 @@
 namespace Grains.Core;
 
 /// <summary>
-/// A background job. It finds what is due and awaits the work, item by item through <see cref="JobTurn"/>. It starts no
-/// task and swallows no exception: <see cref="JobRunner"/> has to see it fail.
+/// A background job. Process due items through <see cref="JobTurn"/>. Do not start untracked tasks or swallow
+/// exceptions, or <see cref="JobRunner"/> cannot report the failure.
 /// </summary>
 public interface IDueSource
 {
