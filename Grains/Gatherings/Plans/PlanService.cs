@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 /// <summary>Turns a planned meeting into a series. <paramref name="Times"/> includes the first meeting.</summary>
 /// <param name="On">For a monthly series. If absent, it keeps the day of the month.</param>
 /// <param name="WorkingDays">Moves meetings off holidays, within their month or by up to three days in a weekly series.</param>
-/// <param name="Topics">One for each later meeting. If absent, they take the first one's, with their own month for its month.</param>
+/// <param name="Topics">One for each later meeting. If absent, they take the first one's. Where that begins with its own month, each gets its own.</param>
 public sealed record RepeatMeeting(
     string? RequestId,
     [property: JsonRequired] Recurrence Every,

@@ -62,7 +62,9 @@ public sealed class SeriesDates(WorkingDays days, HubCalendar calendar) : IFeatu
         );
     }
 
-    /// <summary>1月主题党日 becomes 2月主题党日. A topic that doesn't name the first meeting's own month stays as it is.</summary>
+    /// <summary>
+    /// 1月主题党日 becomes 2月主题党日. A topic that doesn't begin with the first meeting's own month, such as 学习1月全会精神, stays.
+    /// </summary>
     internal static string TopicOn(DateOnly day, string topic, DateOnly first)
     {
         var renamed = NamedMonth.Replace(topic, named =>
@@ -100,9 +102,9 @@ public sealed class SeriesDates(WorkingDays days, HubCalendar calendar) : IFeatu
         );
     }
 
-    /// <summary>Not the month of a date such as 7月1日, nor that of 十月革命.</summary>
+    /// <summary>Not the month of a date such as 7月1日, of a range such as 1月至3月, or of 十月革命.</summary>
     private static Regex NamedMonth =>
         field ??= Regexes.Compile(
-            "((?<year>[0-9]{4}) ?年 ?)?(?<month>[0-9]+|[一二三四五六七八九十]+) ?月(?! ?[0-9一二三四五六七八九十]+ ?[日号]|革命|一)"
+            "^((?<year>[0-9]{4}) ?年 ?)?(?<month>[0-9]+|[一二三四五六七八九十]+) ?月(?! ?[0-9一二三四五六七八九十]+ ?[日号]|革命|一|份? ?[-—~～至到、和] ?[0-9一二三四五六七八九十]+ ?月)"
         );
 }
