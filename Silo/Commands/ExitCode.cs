@@ -54,6 +54,9 @@ internal static class ExitCode
 
     /// <summary>The S3 bucket cannot be reached, refuses, or may not be changed by this hub.</summary>
     public const int BucketAway = 16;
+
+    /// <summary>Doubtful lines of the roster were left out. The others were imported, unless it was a dry run.</summary>
+    public const int LinesHeldBack = 17;
 }
 
 /// <summary>Ends a command with one line on stderr and an exit code of <see cref="ExitCode"/>.</summary>

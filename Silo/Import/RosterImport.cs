@@ -80,7 +80,7 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         {
             output.WriteLine($"checked ({file.Form}), nothing changed: {Counts(plan, verdict)}");
             await InChargeWarning.ShowAsync(database, plan, error, request.Chinese);
-            return ExitCode.Done;
+            return Finish(verdict.Preview);
         }
         using var progress = ImportProgress.Start(error);
         using (
@@ -113,7 +113,26 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
             }
             await InChargeWarning.ShowAsync(database, plan, error, request.Chinese);
         }
-        return ExitCode.Done;
+        return Finish(verdict.Preview);
+    }
+
+    private int Finish(TablePreview preview)
+    {
+        var held = (preview.Doubts ?? [])
+            .Where(static it => it.Taken == false)
+            .DistinctBy(static it => (it.Sheet, it.Line))
+            .Count();
+        if (held == 0)
+        {
+            return ExitCode.Done;
+        }
+
+        error.WriteLine(
+            request.Chinese
+                ? $"hub: 有 {held} 行存疑，不予导入。确认无误的行，请用 --take 指定"
+                : $"hub: {held} doubtful line(s) left out; --take names those that are right"
+        );
+        return ExitCode.LinesHeldBack;
     }
 
     private RosterVerdict Check(TableFile file, RosterBook book)

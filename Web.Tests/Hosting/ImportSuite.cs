@@ -63,6 +63,20 @@ public abstract class ImportSuite : IAsyncLifetime, IDisposable
         Assert.Empty(await database.Query<string>($"select part from part_off"));
     }
 
+    [Theory]
+    [InlineData("门禁卡", false, 0, 2)]
+    [InlineData("是否有效", false, 17, 1)]
+    [InlineData("是否有效", true, 17, 0)]
+    public async Task The_exit_code_says_whether_a_line_was_held_back(string heading, bool dryRun, int exit, int stored)
+    {
+        var roster = $"组织路径,姓名,{heading}\n示例党委/第一党支部,王小明,\n示例党委/第一党支部,李小红,停用\n";
+
+        Assert.Equal(exit, await ImportAsync(Utf8(roster), dryRun));
+
+        Assert.Equal(stored, (await BookAsync()).Numbers.Count);
+        Assert.Equal(exit != 0, _error.ToString().Contains("1 doubtful line(s) left out", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task One_bad_line_changes_nothing()
     {

@@ -26,6 +26,33 @@ public sealed class TableDoubtTests
     }
 
     [Theory]
+    [InlineData("门禁卡", "停用", false)]
+    [InlineData("门禁卡状态", "已注销", false)]
+    [InlineData("门禁卡备注", "停用", false)]
+    [InlineData("党员门禁卡", "作废", false)]
+    [InlineData("饭卡是否有效", "否", false)]
+    [InlineData("体检", "未通过", false)]
+    [InlineData("是否缴纳党费", "否", false)]
+    [InlineData("工会职务", "委员", false)]
+    [InlineData("", "作废", true)]
+    [InlineData("备注", "停用", true)]
+    [InlineData("其他需要说明的情况", "已调离", true)]
+    [InlineData("组织关系转接情况", "已转走", true)]
+    [InlineData("截至12月状态（必填）", "停用", true)]
+    [InlineData("劳动合同状态", "离职", true)]
+    [InlineData("数据状态", "停用", true)]
+    [InlineData("是否作废", "是", true)]
+    [InlineData("是否离职", "是", true)]
+    [InlineData("审核结果", "不通过", true)]
+    [InlineData("人员变动（2026）", "已调离", true)]
+    public void Only_a_column_about_membership_holds_a_member_back(string heading, string cell, bool isHeld)
+    {
+        var verdict = Check($"姓名,{heading},性别\n林望舒,,女\n沈砚,{cell},男");
+
+        Assert.Equal(isHeld ? ["林望舒"] : ["林望舒", "沈砚"], verdict.People());
+    }
+
+    [Theory]
     [InlineData("合计,8000,", null)]
     [InlineData("合计,9000,", "total")]
     [InlineData("共2人,,", null)]

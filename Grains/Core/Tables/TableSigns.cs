@@ -23,6 +23,11 @@ public sealed class TableSigns(
     /// <summary>The field that takes a column of members' names, where no heading gives it away.</summary>
     public TableField? Person { get; init; }
 
+    /// <summary>Where set, a state counts only in a remark, or under a heading that this pattern finds.</summary>
+    public string? StatesUnder { get; init; }
+
+    internal Regex StateHeadings => field ??= Regexes.Compile(StatesUnder ?? "");
+
     internal Regex States =>
         field ??= Regexes.Compile(
             $"^([此本该][行条项题])?已?(作废|删除|无效|失效|取消|撤销|停用|废止|废弃|重复|误录|不导入|(审核)?[不未]通过|驳回)($|[,(。])|{states}"

@@ -11,7 +11,7 @@ internal sealed class UnreadCells
     private readonly TableSheet _sheet;
     private readonly TableSigns _signs;
     private readonly TableNames _people;
-    private readonly (int Column, string Heading)[] _columns;
+    private readonly (int Column, string Heading, bool MayHoldState)[] _columns;
     private readonly TableField[] _lacking;
     private readonly string? _caption;
 
@@ -23,7 +23,7 @@ internal sealed class UnreadCells
             .. from it in sheet.OtherColumns(Table.ColumnsMost)
             let read = sheet.FieldAt(it.Column)
             where read?.IsRemark ?? !signs.Harmless.IsMatch(it.Heading)
-            select it,
+            select (it.Column, it.Heading, read is not null || signs.StateHeadings.IsMatch(it.Heading)),
         ];
         _lacking = Array.FindAll(sheet.Shape!.Takes, it => it.Resembles is not null && !sheet.Has(it));
         _caption = sheet.IsAskedFor ? null : Array.Find([sheet.Name, sheet.Title], SpeaksAgainst);
@@ -40,7 +40,7 @@ internal sealed class UnreadCells
             );
         }
 
-        foreach (var (column, heading) in _columns.TakeWhile(it => it.Column < record.Row.Cells.Length))
+        foreach (var (column, heading, mayHoldState) in _columns.TakeWhile(it => it.Column < record.Row.Cells.Length))
         {
             var cell = TableText.Squeeze(TableText.Shorten(record.Plain(column), CellMost));
             if (cell.Length == 0 || (column == 0 && cell.Length < 4 && _sheet.IsNumbered(record.Row)))
@@ -48,7 +48,7 @@ internal sealed class UnreadCells
                 continue;
             }
 
-            if (IsState(heading, cell))
+            if (mayHoldState && IsState(heading, cell))
             {
                 var (name, word) = (NameOf(column), TableText.Shorten(cell, QuotedMost));
                 yield return new DoubtCause(

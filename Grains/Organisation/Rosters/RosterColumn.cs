@@ -332,7 +332,10 @@ public static class RosterColumn
         Samples = ["填写示例", "样表"],
         Signs = new(
             states: "^已?(离职|辞职|调离|调走|转走|离开|退出|注销|不在本支部)$",
-            harmless: $"^原|曾|转入|转出|来源|入党时|上级|账[号户]|{string.Join('|', SomebodyElse)}"
-        ),
+            harmless: $"^原|曾|转入|转出|来源|入党时|上级|账[号户]|工会|团[委内支]|共青团|妇联|{string.Join('|', SomebodyElse)}"
+        )
+        {
+            StatesUnder = MembershipHeadings.Pattern,
+        },
     };
 }
