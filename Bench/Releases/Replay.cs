@@ -40,6 +40,8 @@ internal sealed class Replay(Release release, Installation hub, List<Player> peo
 
         await ImportExportAsync(committee);
         await ImportNamesakeAsync(branch);
+        await ImportUnreadColumnAsync(branch);
+        await RepeatMeetingsAsync(branch);
         _outcomes.Note("hub audit verify", $"exit {await hub.RunAsync("audit", "verify")}");
         return _outcomes;
     }
@@ -108,6 +110,58 @@ internal sealed class Replay(Release release, Installation hub, List<Player> peo
         ]);
         var rows = (await ExportAsync(branch)).Select(static line => line.Split(','));
         NoteImport("of a namesake", exit, rows.Where(cells => cells[1] == name).Select(static cells => cells[4]));
+    }
+
+    private async Task ImportUnreadColumnAsync(string branch)
+    {
+        string[] names = ["林望舒", "沈砚"];
+        var (exit, _) = await hub.ImportAsync([
+            "组织路径,姓名,类别,入党日期,门禁卡",
+            $"远山党委/青禾党支部,{names[0]},正式党员,2020-07-01,正常",
+            $"远山党委/青禾党支部,{names[1]},正式党员,2020-07-01,停用",
+        ]);
+        var stored = (await ExportAsync(branch)).Select(static line => line.Split(',')[1]);
+        NoteImport("of a member whose 门禁卡 says 停用", exit, stored.Intersect(names));
+    }
+
+    /// <summary>Each series begins in the next January, and its second meeting tells its topic.</summary>
+    private async Task RepeatMeetingsAsync(string branch)
+    {
+        if (_contract["POST /api/gatherings/{}/series"] is null)
+        {
+            return;
+        }
+
+        var secretary = people[Story.Secretary];
+        var first = new DateTimeOffset(TestDate.Now.Year + 1, 1, 12, 14, 0, 0, TimeSpan.FromHours(8));
+        first = first.AddYears(-1) > TestDate.Now.AddDays(1) ? first.AddYears(-1) : first;
+        foreach (var (nth, topic) in ((string[])["学习1月全会精神", "1月主题党日"]).Index())
+        {
+            var id = Story.Id("g", $"series{nth}");
+            await secretary.PostAsync(
+                "/api/gatherings",
+                new
+                {
+                    id,
+                    node = branch,
+                    subtree = true,
+                    type = "branchMeeting",
+                    topic,
+                    opensAt = first.AddDays(nth).ToUnixTimeMilliseconds(),
+                }
+            );
+            await secretary.PostAsync(
+                $"/api/gatherings/{id}/series",
+                new
+                {
+                    requestId = Story.Id("r", $"series{nth}"),
+                    every = "monthly",
+                    times = 2,
+                }
+            );
+            var second = (await secretary.GetAsync($"/api/gatherings/{id}/plan"))["series"]!.AsArray()[^1]!["id"];
+            _outcomes.Note($"repeat {topic}", $"{(await secretary.GetAsync($"/api/gatherings/{second}"))["topic"]}");
+        }
     }
 
     private void NoteImport(string what, int exit, IEnumerable<string> stored) =>
