@@ -15,6 +15,7 @@ using Silo.Commands;
 using Silo.Settings;
 using Storage;
 using Web.Core;
+using Web.Hosting;
 using Web.Live;
 
 namespace Silo.Hosting;
@@ -114,6 +115,7 @@ internal static class HubHost
 
         // A signal may follow the ready line at once, and the stop is still to be orderly.
         await settings.Output.FlushAsync(CancellationToken.None);
+        WayIn.Compile(app.Services);
         await app.WaitForShutdownAsync(cancellation);
         return CodeOf(app.Services);
     }

@@ -40,7 +40,6 @@ public static class WebHosting
         services.TryAddSingleton(ProcessClock.Current);
         services.TryAddSingleton<HubCalendar>();
         services.AddRouting();
-        services.AddOpenApi(static options => ApiDocument.Describe(options));
         services.AddSingleton<ClientFiles>();
         services.AddSingleton<HubReadiness>();
         services.AddHubSignIn();
@@ -162,7 +161,7 @@ public static class WebHosting
         endpoints.MapHubLive();
         // The last resort, whatever else matches.
         endpoints
-            .Map("{**page}", static (HttpContext context, ClientFiles files) => files.Serve(context))
+            .Map("{**page}", static context => context.RequestServices.GetRequiredService<ClientFiles>().Serve(context))
             .WithOrder(int.MaxValue)
             .AllowAnonymous();
     }

@@ -3,15 +3,20 @@ using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.OpenApi;
+using Testing.OpenApi;
 using Web.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Core;
 
 /// <summary>The API's document, from which the client's types are made, and the page that shows it.</summary>
-[Collection(PagesServer.Name)]
-public sealed class ApiDocumentTests(HubServer hub)
+public sealed class ApiDocumentTests(ApiDocumentTests.DescribedHub hub) : IClassFixture<ApiDocumentTests.DescribedHub>
 {
+    public sealed class DescribedHub : HubServer
+    {
+        public DescribedHub() => Adjust = ApiDocument.AddApiDocument;
+    }
+
     /// <summary>HUB_WRITE_GOLDEN=1 rewrites the file. Read the diff before you commit it.</summary>
     [Fact]
     public async Task The_client_knows_the_API_as_it_is()

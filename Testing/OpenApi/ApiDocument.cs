@@ -7,17 +7,19 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.AspNetCore.StaticFiles;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.OpenApi;
 using Web.Core;
+using Web.Hosting;
 using Web.Organisation;
 
-namespace Web.Hosting;
+namespace Testing.OpenApi;
 
 /// <summary>
 /// Describes the HTTP API from its routes and records, for developers outside and for the client's types. What the framework
 /// cannot know is put right here: how <see cref="ApiJson"/> writes values, which fields may be left out, and how routes refuse.
 /// </summary>
-internal static partial class ApiDocument
+public static partial class ApiDocument
 {
     private const string Json = "application/json";
     private const string Token = "token";
@@ -34,7 +36,10 @@ internal static partial class ApiDocument
         ("503", "The hub cannot store now. Nothing was done; try again."),
     ];
 
-    public static void Describe(OpenApiOptions options)
+    public static void AddApiDocument(this IServiceCollection services) =>
+        services.AddOpenApi(static options => Describe(options));
+
+    private static void Describe(OpenApiOptions options)
     {
         options.ShouldInclude = static route => route.RelativePath!.StartsWith("api/", StringComparison.Ordinal);
         options.AddSchemaTransformer(Schema);

@@ -1,0 +1,36 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Web.Hosting;
+
+/// <summary>
+/// The routes between a tap on a summons and a seat. They are compiled after the start, so that no crowd waits for that.
+/// </summary>
+public static class WayIn
+{
+    internal static readonly string[] Routes =
+    [
+        "/api/me",
+        "/api/me/own",
+        "/api/now",
+        "/api/today",
+        "/api/today/cards",
+        "/api/gatherings/{id}",
+        "/api/gatherings/{id}/entrance",
+    ];
+
+    private const string SignIn = "/api/sign-in";
+
+    public static void Compile(IServiceProvider services)
+    {
+        foreach (var endpoint in services.GetRequiredService<EndpointDataSource>().Endpoints.Where(Contains))
+        {
+            endpoint.Metadata.GetMetadata<LazyHandler>()?.Compile();
+        }
+    }
+
+    private static bool Contains(Endpoint endpoint) =>
+        endpoint is RouteEndpoint { RoutePattern.RawText: { } path }
+        && (Routes.Contains(path) || path.StartsWith(SignIn, StringComparison.Ordinal));
+}
