@@ -67,6 +67,7 @@ const EVERYBODYS = ['early', 'common', 'room', 'call', 'SignIn', 'Points', 'Me']
 /** Terser finds another hundredth after Vite's minifier. It is slow, so it sees only what every member downloads. */
 const minifyAgain: Plugin = {
   name: 'minify-again',
+  apply: () => process.env.npm_lifecycle_event !== 'build:quick',
   generateBundle: {
     order: 'post',
     async handler({ format }, bundle) {

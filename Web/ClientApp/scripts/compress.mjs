@@ -4,13 +4,16 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { brotliCompressSync, gzipSync } from 'node:zlib'
+import { brotliCompressSync, constants, gzipSync } from 'node:zlib'
 import { namesBelow } from './files.mjs'
 
 /** This only catches accidents. What counts is the time that `./hub bench phone` measures. */
 const TODAY_KB = 110
 /** Smaller files do not gain. */
 const COMPRESS_FROM = 200
+/** The quick build compresses lightly, so its sizes say nothing. */
+const QUICK = process.env.npm_lifecycle_event === 'build:quick'
+const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: QUICK ? 4 : constants.BROTLI_MAX_QUALITY } }
 const ROOT = `${process.argv[2] ?? fileURLToPath(new URL('../../wwwroot', import.meta.url))}/`
 /** By source, or by the name of a group in `vite.config.ts`. Today is part of the start page. */
 const SCREENS = [
@@ -27,11 +30,12 @@ for (const name of namesBelow(ROOT)) {
     const bytes = readFileSync(ROOT + name)
     served[name] = bytes.length
     if (bytes.length < COMPRESS_FROM) continue
-    const brotli = brotliCompressSync(bytes)
+    const brotli = brotliCompressSync(bytes, BROTLI)
     served[name] = brotli.length
     writeFileSync(`${ROOT}${name}.br`, brotli)
     writeFileSync(`${ROOT}${name}.gz`, gzipSync(bytes, { level: 9 }))
 }
+if (QUICK) process.exit()
 
 const manifest = JSON.parse(readFileSync(`${ROOT}.vite/manifest.json`, 'utf8'))
 const files = new Set(['index.html', Object.keys(served).find((it) => it.startsWith('assets/gate-'))])
