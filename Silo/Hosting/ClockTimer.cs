@@ -21,6 +21,9 @@ internal sealed class ClockTimer(Func<Task> wake, TimeProvider time, ILogger<Clo
     /// <summary>The jobs that stop with this timer.</summary>
     public DueRounds? Rounds { get; init; }
 
+    /// <summary>While set, nothing is woken. Tests run the jobs themselves.</summary>
+    public bool IsHeld { get; set; }
+
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(Period, time);
@@ -32,7 +35,7 @@ internal sealed class ClockTimer(Func<Task> wake, TimeProvider time, ILogger<Clo
             {
                 try
                 {
-                    await wake().WaitAsync(stoppingToken);
+                    await (IsHeld ? Task.CompletedTask : wake()).WaitAsync(stoppingToken);
                     failing = false;
                 }
                 catch (Exception fault) when (!stoppingToken.IsCancellationRequested)

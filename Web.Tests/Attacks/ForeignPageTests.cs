@@ -5,8 +5,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Attacks;
 
 /// <summary>S6: a page of somebody else's in the browser of one who is signed in.</summary>
-[Collection(ScenesServer.Name)]
-public sealed class ForeignPageTests(HubServer hub)
+public sealed class ForeignPageTests(HubServer hub) : IClassFixture<HubServer>
 {
     public static TheoryData<string> Changing =>
         new(

@@ -40,6 +40,7 @@ public sealed class InjectionTests(HubServer hub) : IClassFixture<HubServer>
 
     /// <summary>Each route meets a third of the texts, and all texts meet routes of each kind.</summary>
     [Theory]
+    [Trait("Routes", "Each")]
     [InlineData(0)]
     [InlineData(1)]
     [InlineData(2)]
@@ -50,7 +51,7 @@ public sealed class InjectionTests(HubServer hub) : IClassFixture<HubServer>
         var before = await ShapeAsync();
         var rows = Table.Rows.Where(static row => row.Contains("/api/", StringComparison.Ordinal));
         using var callers = new Callers(hub);
-        foreach (var row in rows.Where((_, at) => at % 3 == third))
+        foreach (var row in rows.Where((it, at) => at % 3 == third && GatePlan.Current.Sweeps(GetType(), it)))
         {
             Scene? scene = null;
             foreach (var text in Injection.Corpus.Select(static it => (string)it[0]).Where((_, at) => at % 3 == third))

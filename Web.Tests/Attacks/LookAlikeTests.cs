@@ -8,8 +8,7 @@ namespace Web.Tests.Attacks;
 /// S10: what is not for you cannot be told from what is not there: status, body and headers are the same.
 /// </summary>
 [Trait("Category", "Slow")]
-[Collection(ScenesServer.Name)]
-public sealed class LookAlikeTests(HubServer hub)
+public sealed class LookAlikeTests(HubServer hub) : IClassFixture<HubServer>
 {
     private static readonly AuthorizationMatrix Table = AuthorizationMatrix.Load();
 

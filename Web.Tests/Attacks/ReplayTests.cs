@@ -8,8 +8,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Attacks;
 
 /// <summary>S5: idempotency keys sent again, in every way that a broken or hostile client may.</summary>
-[Collection(GatheringsServer.Name)]
-public sealed class ReplayTests(HubServer server)
+public sealed class ReplayTests(HubServer server) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task S5_another_body_under_the_same_id_changes_nothing()

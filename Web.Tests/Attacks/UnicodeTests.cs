@@ -6,8 +6,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Attacks;
 
 /// <summary>S13: what Unicode allows and eyes do not expect, through the socket into the log.</summary>
-[Collection(GatheringsServer.Name)]
-public sealed class UnicodeTests(HubServer hub)
+public sealed class UnicodeTests(HubServer hub) : IClassFixture<HubServer>
 {
     public static TheoryData<string, string> Tricks =>
         new()

@@ -3,8 +3,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Web.Tests.Browser;
 
 [Trait("Category", "Browser")]
-[Collection(RoomsHub.Name)]
-public sealed class ActivityStoryTests(DemoHub hub)
+public sealed class ActivityStoryTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task A_member_proposes_an_activity_a_branch_hosts_it_and_both_meet_in_its_gathering()

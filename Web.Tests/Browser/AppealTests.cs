@@ -3,8 +3,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Web.Tests.Browser;
 
 [Trait("Category", "Browser")]
-[Collection(MembersHub.Name)]
-public sealed class AppealTests(DemoHub hub)
+public sealed class AppealTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task A_member_appeals_on_a_phone_the_desk_answers_and_only_the_member_says_that_it_is_solved()

@@ -4,8 +4,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>The level above scores and confirms, and a secretary answers a finding and finds their file.</summary>
 [Trait("Category", "Browser")]
-[Collection(MembersHub.Name)]
-public sealed class AssessmentStoryTests(DemoHub hub)
+public sealed class AssessmentStoryTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task Rises_are_confirmed_in_one_step_and_a_finding_gets_its_plan()

@@ -112,7 +112,7 @@ public sealed class BackOnlineTests(SmallHub hub) : IClassFixture<SmallHub>, IAs
 
     private async Task GoOfflineAsync()
     {
-        await _phone.Context.SetOfflineAsync(true);
+        await _phone.GoOfflineAsync();
         await Expect(_phone.At("connection")).ToHaveAttributeAsync("data-state", "offline");
     }
 }

@@ -3,8 +3,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Web.Tests.Browser;
 
 [Trait("Category", "Browser")]
-[Collection(RoomsHub.Name)]
-public sealed class BookingStoryTests(DemoHub hub)
+public sealed class BookingStoryTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task One_tap_books_a_slot_and_the_nearest_venue_is_found_without_sending_a_position()

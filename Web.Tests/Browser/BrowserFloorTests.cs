@@ -7,8 +7,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>Old browsers get help, older ones a notice, and current ones neither.</summary>
 [Trait("Category", "Browser")]
-[Collection(RoomsHub.Name)]
-public sealed class BrowserFloorTests(DemoHub hub)
+public sealed class BrowserFloorTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Theory]
     [InlineData(OldBrowser.Chrome80)]

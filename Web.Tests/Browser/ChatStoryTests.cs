@@ -11,6 +11,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>The secretary and two members called 张伟 talk on their phones. One of them is on a second web node.</summary>
 [Trait("Category", "Browser")]
+[Trait("Tier", "gate")]
 public sealed class ChatStoryTests(SmallHub hub) : IClassFixture<SmallHub>
 {
     private BranchChat _chat = null!;
@@ -108,7 +109,7 @@ public sealed class ChatStoryTests(SmallHub hub) : IClassFixture<SmallHub>
         await secretary.TapAsync("action-reply");
         await secretary.SayAsync("记下了");
         await Expect(far.MessageWith("记下了")).ToContainTextAsync("周日");
-        await far.Context.SetOfflineAsync(true);
+        await far.GoOfflineAsync();
         way.ResetAll();
 
         await HoldAsync(near, "我周日可以");

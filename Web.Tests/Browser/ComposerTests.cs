@@ -5,8 +5,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>What people expect of a chat: input methods, pasting, dropping, files, @ and copying.</summary>
 [Trait("Category", "Browser")]
-[Collection(RoomsHub.Name)]
-public sealed class ComposerTests(DemoHub hub)
+public sealed class ComposerTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task The_Enter_of_an_input_method_neither_submits_nor_jumps_nor_sends()

@@ -4,6 +4,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>Posting rules, in a hub of their own: once published they hold for every later gathering.</summary>
 [Trait("Category", "Browser")]
+[Trait("Tier", "gate")]
 public sealed class ConductTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]

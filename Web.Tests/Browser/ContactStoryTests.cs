@@ -6,8 +6,7 @@ namespace Web.Tests.Browser;
 /// A secretary, an enterprise's contact, a bank and an applicant, of whom only the first has an account.
 /// </summary>
 [Trait("Category", "Browser")]
-[Collection(MembersHub.Name)]
-public sealed class ContactStoryTests(DemoHub hub)
+public sealed class ContactStoryTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task A_contact_files_and_gets_an_attestation_which_the_secretary_revokes()

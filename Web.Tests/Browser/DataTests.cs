@@ -9,8 +9,9 @@ namespace Web.Tests.Browser;
 /// Rolls in and out, the audit, my data and corrections: at a desk in Chinese, on a phone in English.
 /// </summary>
 [Trait("Category", "Browser")]
-[Collection(MembersHub.Name)]
-public sealed class DataTests(DemoHub hub, ImportingDemoHub own) : IClassFixture<ImportingDemoHub>
+public sealed class DataTests(DemoHub hub, ImportingDemoHub own)
+    : IClassFixture<DemoHub>,
+        IClassFixture<ImportingDemoHub>
 {
     [Fact]
     public async Task An_officer_imports_a_workbook_after_mending_what_the_check_found()

@@ -24,6 +24,9 @@ public class DemoHub : IAsyncLifetime
     /// <summary>The data folder, for commands that run beside the hub.</summary>
     internal string Data => _folder["data"];
 
+    /// <summary>Of a hub that runs in this process.</summary>
+    internal IServiceProvider Services => ((InProcessHub)_hub!).Services;
+
     /// <summary>Where everybody's phone is shown.</summary>
     internal string Phones { get; private set; } = "";
 
@@ -67,6 +70,8 @@ public class DemoHub : IAsyncLifetime
                 .Select(line => line.Split('\t'))
                 .Select(p => (p[1], p[2])),
         ];
+        // Jobs work out part of what the demo shows, such as duties and the search index.
+        await (_hub is InProcessHub ? Services.RunAllJobsAsync() : Task.CompletedTask);
     }
 
     public virtual async Task DisposeAsync()

@@ -9,8 +9,7 @@ namespace Web.Tests.Browser;
 /// Somebody reports on a phone, and an inspector answers one of the demo's reports, whose hour has passed.
 /// </summary>
 [Trait("Category", "Browser")]
-[Collection(MembersHub.Name)]
-public sealed class DisclosureStoryTests(DemoHub hub)
+public sealed class DisclosureStoryTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     private const string Labels = "h1,legend,.field > label,.field > span";
 

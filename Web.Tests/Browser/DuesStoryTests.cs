@@ -5,8 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Web.Tests.Browser;
 
 [Trait("Category", "Browser")]
-[Collection(MembersHub.Name)]
-public sealed class DuesStoryTests(DemoHub hub)
+public sealed class DuesStoryTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task Three_taps_pay_50_and_the_second_device_shows_it_also_with_callbacks_lost()

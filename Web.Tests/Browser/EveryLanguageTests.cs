@@ -9,8 +9,7 @@ namespace Web.Tests.Browser;
 /// asked, voted, flagged and answered on them. In English no heading or tab speaks Chinese.
 /// </summary>
 [Trait("Category", "Browser")]
-[Collection(ScreensHub.Name)]
-public sealed class EveryLanguageTests(DemoHub hub)
+public sealed class EveryLanguageTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Theory]
     [InlineData("zh", false)]

@@ -9,8 +9,7 @@ namespace Web.Tests.Browser;
 /// each screen once in a language and changes the window: stories look only at what comes up on the way.
 /// </summary>
 [Trait("Category", "Browser")]
-[Collection(ScreensHub.Name)]
-public sealed class EveryScreenTests(DemoHub hub)
+public sealed class EveryScreenTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     /// <summary>Headings and rows name units, and those have Chinese names.</summary>
     private const string Labels = "legend,[role=tab],thead th,.button,.field > label,.field > span";
@@ -383,7 +382,7 @@ public sealed class EveryScreenTests(DemoHub hub)
         await secretary.At("summon-topic").FillAsync("Roll call");
         await secretary.SummonAsync();
         await phone.At("summon-banner").WaitForAsync();
-        await phone.Context.SetOfflineAsync(true);
+        await phone.GoOfflineAsync();
         await Expect(phone.At("connection")).ToHaveAttributeAsync("data-state", "offline");
         var faults = await Look.EverywhereAsync(phone, "room, summoned and offline", fills: true);
         await phone.Context.SetOfflineAsync(false);
@@ -418,7 +417,7 @@ public sealed class EveryScreenTests(DemoHub hub)
         {
             await visitor.GoAsync(path);
             await Expect(visitor.Page.Locator("main h1").First, $"{path} has no heading").ToBeAttachedAsync();
-            await Expect(visitor.Page.Locator("[role=status] .lines")).ToHaveCountAsync(0);
+            await visitor.LoadedAsync();
             Assert.Equal(path, new Uri(visitor.Page.Url).AbsolutePath);
             faults.AddRange(await Look.EverywhereAsync(visitor, path, again: again));
             faults.AddRange((await Look.ReadAsync(visitor, Labels)).Select(fault => $"{path}: {fault}"));

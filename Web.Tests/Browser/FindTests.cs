@@ -8,8 +8,7 @@ namespace Web.Tests.Browser;
 /// Finding by topic and industry, and the clubs of a branch, at 360 px in English and at 1440 px in Chinese.
 /// </summary>
 [Trait("Category", "Browser")]
-[Collection(MembersHub.Name)]
-public sealed class FindTests(DemoHub hub)
+public sealed class FindTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task A_member_finds_by_topic_and_industry_and_sees_what_clubs_add_to_the_branch()

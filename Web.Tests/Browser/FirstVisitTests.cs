@@ -9,8 +9,7 @@ namespace Web.Tests.Browser;
 /// does not need them. The client's build limits the bytes, and <c>./hub bench phone</c> takes the times.
 /// </summary>
 [Trait("Category", "Browser")]
-[Collection(ScreensHub.Name)]
-public sealed class FirstVisitTests(DemoHub hub)
+public sealed class FirstVisitTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     /// <summary>The app, the script that runs ahead of it, the bundler's helper and the style sheet.</summary>
     private const int Files = 4;

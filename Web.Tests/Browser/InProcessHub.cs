@@ -1,6 +1,9 @@
 using System.IO.Pipelines;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Silo.Hosting;
+using Web.Tests.Support;
 
 namespace Web.Tests.Browser;
 
@@ -21,9 +24,27 @@ internal sealed class InProcessHub : IAsyncDisposable
         _running = Task.Run(async () =>
         {
             await using var output = new StreamWriter(pipe.Writer.AsStream());
-            await HubHost.RunAsync(settings with { Output = output, Log = LogLevel.Error }, _stop.Token);
+            await HubHost.RunAsync(
+                settings with
+                {
+                    Output = output,
+                    Log = LogLevel.Error,
+                    Adjust = Adjust,
+                },
+                _stop.Token
+            );
         });
+
+        void Adjust(IServiceCollection services)
+        {
+            services.HoldJobClock();
+            services.AddOptions<HostOptions>().Configure<IServiceProvider>((_, all) => Services = all);
+            settings.Adjust?.Invoke(services);
+        }
     }
+
+    /// <summary>There once the first line has been printed.</summary>
+    public IServiceProvider Services { get; private set; } = null!;
 
     public Task<string?> ReadLineAsync() => _printed.ReadLineAsync().WaitAsync(Timing.Hang);
 

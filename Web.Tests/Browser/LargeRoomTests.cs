@@ -23,6 +23,7 @@ public sealed class LargeRoomHub : DemoHub
 /// What a large room does not show live stands as a row that opens it, in both languages at both widths.
 /// </summary>
 [Trait("Category", "Browser")]
+[Trait("Tier", "gate")]
 public sealed class LargeRoomTests(LargeRoomHub hub) : IClassFixture<LargeRoomHub>
 {
     [Theory]

@@ -8,8 +8,7 @@ namespace Web.Tests.Browser;
 /// In the same collection as the other story that records, so that they take turns at the one test microphone.
 /// </summary>
 [Trait("Category", "Browser")]
-[Collection(RoomsHub.Name)]
-public sealed class LessonTests(DemoHub hub)
+public sealed class LessonTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task A_lesson_is_recorded_as_Opus_and_an_upload_survives_flight_mode_and_a_closed_page()

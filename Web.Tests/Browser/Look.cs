@@ -31,6 +31,7 @@ internal static partial class Look
     /// </param>
     public static async Task LookAsync(Visitor visitor, string screen, string labels = "h1,h2,h3,[role=tab],th,legend")
     {
+        await visitor.LoadedAsync();
         await visitor.ShootAsync(screen);
         await visitor.CheckAccessAsync(screen);
         var faults = await ReadAsync(visitor, labels);

@@ -6,8 +6,7 @@ namespace Web.Tests.Browser;
 /// S7: markup through every place where people write shows as text in a real browser, and runs nowhere.
 /// </summary>
 [Trait("Category", "Browser")]
-[Collection(ScreensHub.Name)]
-public sealed class MarkupTests(DemoHub hub)
+public sealed class MarkupTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     private const string Broken = "window.broken = 1";
 

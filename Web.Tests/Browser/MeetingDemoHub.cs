@@ -1,21 +1,15 @@
-using Microsoft.Extensions.DependencyInjection;
+using Web.Tests.Support;
 
 namespace Web.Tests.Browser;
 
-/// <summary>The demo as the README starts it, with its people meeting, on a clock that a test can move.</summary>
+/// <summary>The demo as the README starts it, with its people meeting and its jobs running, on a clock that a test can move.</summary>
 public sealed class MeetingDemoHub : DemoHub
 {
-    internal IServiceProvider Services { get; private set; } = null!;
-
     protected override bool IsQuiet => false;
 
-    protected override void Adjust(IServiceCollection services)
+    public override async Task InitializeAsync()
     {
-        base.Adjust(services);
-        services.AddSingleton<TimeProvider>(built =>
-        {
-            Services = built;
-            return Clock;
-        });
+        await base.InitializeAsync();
+        Services.StartJobClock();
     }
 }

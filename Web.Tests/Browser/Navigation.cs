@@ -26,7 +26,7 @@ internal static class Navigation
                 path
             );
             await visitor.Page.Locator("main h1").WaitForAsync();
-            await Assertions.Expect(visitor.Page.Locator("main [role=status] > .lines")).ToHaveCountAsync(0);
+            await visitor.LoadedAsync();
             texts[path] = await visitor.Page.Locator(".content").First.InnerTextAsync();
             foreach (
                 var link in await visitor

@@ -8,10 +8,10 @@ namespace Web.Tests.Browser;
 /// A phone that loses its network keeps what was typed and sends it once; English screens; the keyboard.
 /// </summary>
 [Trait("Category", "Browser")]
-[Collection(RoomsHub.Name)]
-public sealed class NetworkTests(DemoHub hub)
+public sealed class NetworkTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
+    [Trait("Tier", "gate")]
     public async Task What_is_typed_offline_is_sent_once_when_the_network_is_back()
     {
         await using var secretary = await hub.VisitAsync("desk-en", phone: false, "en-GB");
@@ -23,7 +23,7 @@ public sealed class NetworkTests(DemoHub hub)
         await phone.GoAsync(room);
         await phone.SayAsync("online 1");
 
-        await phone.Context.SetOfflineAsync(true);
+        await phone.GoOfflineAsync();
         await Expect(phone.At("connection")).ToHaveAttributeAsync("data-state", "offline");
         await phone.At("composer").FillAsync("typed offline");
         await phone.At("composer-send").ClickAsync();

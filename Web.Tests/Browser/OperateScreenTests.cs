@@ -14,6 +14,7 @@ public sealed class OperateScreenTests(DemoHub hub) : IClassFixture<DemoHub>
     [Fact]
     public async Task The_roots_secretary_sees_the_hub_at_work_and_a_member_does_not()
     {
+        hub.Services.StartJobClock();
         await using var desk = await hub.VisitAsync("operator", phone: false);
         await desk.SignInAsync(hub.SignIns[6]);
         await desk.OpenPlaceAsync("settings", "tab-operate");
@@ -87,6 +88,7 @@ public sealed class OperateScreenTests(DemoHub hub) : IClassFixture<DemoHub>
             {
                 await link.ClickAsync();
                 await Expect(visitor.Page.Locator("h1")).ToHaveTextAsync((await link.InnerTextAsync()).Trim());
+                await visitor.LoadedAsync();
                 await Expect(visitor.Page.Locator(".page > [role=status], .page [role=alert]")).ToHaveCountAsync(0);
                 var screen = (await link.GetAttributeAsync("data-testid"))!;
                 await visitor.ShootAsync(screen);

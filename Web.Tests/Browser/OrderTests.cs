@@ -5,8 +5,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>Order in a big room, in real browsers: polls, hands, questions, flags and appeals.</summary>
 [Trait("Category", "Browser")]
-[Collection(RoomsHub.Name)]
-public sealed class OrderTests(DemoHub hub)
+public sealed class OrderTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     /// <summary>
     /// A gathering with its secretary at the console and two members on phones, one of them reading English.

@@ -5,8 +5,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>The renovation permit: three bodies, one form.</summary>
 [Trait("Category", "Browser")]
-[Collection(MembersHub.Name)]
-public sealed class PermitStoryTests(DemoHub hub)
+public sealed class PermitStoryTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     private const string Condition = "喷淋头不得遮挡";
 

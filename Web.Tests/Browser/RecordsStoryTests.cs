@@ -5,8 +5,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>The records that fill themselves.</summary>
 [Trait("Category", "Browser")]
-[Collection(MembersHub.Name)]
-public sealed class RecordsStoryTests(DemoHub hub)
+public sealed class RecordsStoryTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task A_result_reaches_the_secretary_by_itself_and_then_the_ledger_and_a_bulletin_that_members_read()

@@ -5,8 +5,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>A developer reads the API on its page and tries it there, under the hub's own content policy.</summary>
 [Trait("Category", "Browser")]
-[Collection(MembersHub.Name)]
-public sealed class ReferenceTests(DemoHub hub)
+public sealed class ReferenceTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task A_developer_reads_the_API_and_changes_something_from_its_page()

@@ -5,8 +5,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>What is more than text: a recording from the phone, a changed message with its trace, a quote.</summary>
 [Trait("Category", "Browser")]
-[Collection(RoomsHub.Name)]
-public sealed class RichMessageTests(DemoHub hub)
+public sealed class RichMessageTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task A_voice_message_a_changed_one_and_a_quote()

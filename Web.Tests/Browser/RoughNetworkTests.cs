@@ -79,7 +79,7 @@ public sealed class RoughNetworkTests(SmallHub hub) : IClassFixture<SmallHub>, I
         await other.GoAsync(Room);
         await other.At("composer").WaitForAsync();
         await EnterAsync();
-        await _phone.Context.SetOfflineAsync(true);
+        await _phone.GoOfflineAsync();
         await Expect(other.At("connection")).ToContainTextAsync("没有网络");
         await SendAsync(other, "第一页");
         await Expect(_phone.At("outbox-row")).ToHaveCountAsync(1);

@@ -4,8 +4,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>A search on the phone, from the page on which people look for it to the very place, and back.</summary>
 [Trait("Category", "Browser")]
-[Collection(MembersHub.Name)]
-public sealed class SearchTests(DemoHub hub)
+public sealed class SearchTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task What_is_found_opens_where_it_was_said_and_the_way_back_leads_to_what_was_found()

@@ -8,6 +8,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>A seat belongs to the meeting, and its line leaves the screen to the page.</summary>
 [Trait("Category", "Browser")]
+[Trait("Tier", "gate")]
 public sealed class SeatTests(SmallHub hub) : IClassFixture<SmallHub>
 {
     [Fact]
@@ -35,10 +36,8 @@ public sealed class SeatTests(SmallHub hub) : IClassFixture<SmallHub>
         hub.Clock.Elapse(MinutesRoll.Grace + TimeSpan.FromMinutes(1));
         await stays.Page.GotoAsync("/points");
         await Expect(stays.At("call-says")).ToContainTextAsync("在座");
-        // The page's last parts have to arrive before its network goes.
         await stays.At("hours-total").WaitForAsync();
-        await stays.Page.WaitForLoadStateAsync(LoadState.NetworkIdle);
-        await stays.Context.SetOfflineAsync(true);
+        await stays.GoOfflineAsync();
         await Expect(stays.At("call-says")).ToContainTextAsync("重新连接");
         await stays.Context.SetOfflineAsync(false);
         await Expect(stays.At("call-says")).ToContainTextAsync("在座");

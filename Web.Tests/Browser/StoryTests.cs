@@ -10,6 +10,7 @@ namespace Web.Tests.Browser;
 /// summons to the signed minutes and the points.
 /// </summary>
 [Trait("Category", "Browser")]
+[Trait("Tier", "gate")]
 public sealed partial class StoryTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     private const string Markup = "<img src=x onerror=\"document.title='broken'\"><b>粗</b>";

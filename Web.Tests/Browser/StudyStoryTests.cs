@@ -6,8 +6,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>A Word file on its way from the content desk to a phone, and off it again.</summary>
 [Trait("Category", "Browser")]
-[Collection(MembersHub.Name)]
-public sealed class StudyStoryTests(DemoHub hub)
+public sealed class StudyStoryTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task A_Word_file_reads_the_same_at_375_px_and_leaves_an_offline_phone_when_it_reconnects()
@@ -65,7 +64,7 @@ public sealed class StudyStoryTests(DemoHub hub)
         await Expect(phone.Page.GetByAltText("站点合影")).ToHaveJSPropertyAsync("naturalWidth", 400);
         await phone.ShootAsync("imported");
 
-        await phone.Context.SetOfflineAsync(true);
+        await phone.GoOfflineAsync();
         await Expect(phone.At("connection")).ToHaveAttributeAsync("data-state", "offline");
         await desk.Page.ReloadAsync();
         await desk.At("work-withdraw").ClickAsync();

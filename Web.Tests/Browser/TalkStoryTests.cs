@@ -4,8 +4,8 @@ using static Microsoft.Playwright.Assertions;
 namespace Web.Tests.Browser;
 
 [Trait("Category", "Browser")]
-[Collection(MembersHub.Name)]
-public sealed class TalkStoryTests(DemoHub hub)
+[Trait("Tier", "gate")]
+public sealed class TalkStoryTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task A_worker_and_an_employer_without_an_account_agree_and_the_employer_never_reads_the_name()

@@ -1,4 +1,5 @@
 using Microsoft.Playwright;
+using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;
@@ -25,6 +26,7 @@ public sealed class TransferTests(DemoHub hub) : IClassFixture<DemoHub>
     [Trait("Database", "Both")]
     public async Task A_relation_moves_from_the_phone_to_both_receipts_while_three_people_watch()
     {
+        hub.Services.StartJobClock();
         await using var member = await hub.VisitAsync("transfer-member", phone: true);
         await using var source = await hub.VisitAsync("transfer-source", phone: false);
         await using var committee = await hub.VisitAsync("transfer-committee", phone: false);

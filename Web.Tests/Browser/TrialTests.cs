@@ -5,8 +5,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>A branch tries the hub out: the summons on an open 今天, who is reached, and the end.</summary>
 [Trait("Category", "Browser")]
-[Collection(RoomsHub.Name)]
-public sealed class TrialTests(DemoHub hub)
+public sealed class TrialTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task A_trial_is_plainly_one_and_its_card_is_the_same_as_after_a_reload_and_its_link_is_copied_on_plain_HTTP()
@@ -26,7 +25,7 @@ public sealed class TrialTests(DemoHub hub)
         await phone.ReturnAsync(hub.SignIns[1]);
         await phone.GoAsync("/");
         await phone.At("search-open").WaitForAsync();
-        await Expect(phone.Page.Locator("[role=status] .lines")).ToHaveCountAsync(0);
+        await phone.LoadedAsync();
 
         await chair.GoAsync("/summon?trial=1");
         await Expect(chair.At("summon-trial")).ToBeCheckedAsync();

@@ -14,10 +14,12 @@ internal sealed partial class Visitor : IAsyncDisposable
     private readonly List<string> _complaints = [];
     private readonly string _name;
     private readonly bool _english;
+    private readonly PendingReads _reads;
 
     private Visitor(string name, IBrowserContext context, IPage page, bool english)
     {
         (_name, Context, Page, _english) = (name, context, page, english);
+        _reads = new PendingReads(page);
         page.PageError += (_, error) => _complaints.Add(error);
         page.Console += (_, message) =>
         {
@@ -58,6 +60,30 @@ internal sealed partial class Visitor : IAsyncDisposable
     public string Says(string chinese, string english) => _english ? english : chinese;
 
     public ILocator At(string testId) => Page.GetByTestId(testId);
+
+    /// <summary>
+    /// Waits until the page shows no grey shapes, has got all that it asked for, and asks for nothing more. Use it before
+    /// measuring.
+    /// </summary>
+    public async Task LoadedAsync()
+    {
+        var shapes = Page.Locator("[role=status] > .lines");
+        Task arrived;
+        do
+        {
+            await (arrived = _reads.None).WaitAsync(TimeSpan.FromMilliseconds(Chromium.Patience));
+            await Assertions.Expect(shapes).ToHaveCountAsync(0);
+            // What has arrived is shown in the next frame, and may then ask for more.
+            await Page.EvaluateAsync("() => new Promise(shown => requestAnimationFrame(() => setTimeout(shown)))");
+        } while (_reads.None != arrived);
+    }
+
+    /// <summary>Cuts the network once the page has loaded: a part that was still on its way would never come.</summary>
+    public async Task GoOfflineAsync()
+    {
+        await LoadedAsync();
+        await Context.SetOfflineAsync(true);
+    }
 
     public async Task SignInAsync((string Number, string Password) person)
     {

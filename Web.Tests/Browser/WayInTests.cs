@@ -140,6 +140,7 @@ public sealed class WayInTests(CrowdedHub hub) : IClassFixture<CrowdedHub>, IAsy
     }
 
     [Fact]
+    [Trait("Tier", "gate")]
     public async Task A_first_sign_in_from_a_link_ends_in_its_room()
     {
         await _phone.Context.ClearCookiesAsync();

@@ -3,8 +3,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Web.Tests.Browser;
 
 [Trait("Category", "Browser")]
-[Collection(MembersHub.Name)]
-public sealed class YearStoryTests(DemoHub hub)
+public sealed class YearStoryTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Fact]
     public async Task A_signature_turns_the_duty_green_on_the_open_page_and_a_member_who_was_not_seen_asks_to_be_contacted()

@@ -29,8 +29,7 @@ public sealed class ProvinceTests
     }
 }
 
-[Collection(ScenesServer.Name)]
-public sealed class ProvinceScriptTests(HubServer hub)
+public sealed class ProvinceScriptTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task No_officer_is_picked_to_visit_the_virtual_branch_because_its_founder_would_close_it_by_leaving()

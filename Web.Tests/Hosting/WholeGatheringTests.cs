@@ -7,6 +7,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Hosting;
 
 /// <summary>One gathering from the summons to its record, against the built program and over real sockets.</summary>
+[Trait("Tier", "gate")]
 public sealed class WholeGatheringTests : IDisposable
 {
     private const string Said = "第二条今晚就加上。";

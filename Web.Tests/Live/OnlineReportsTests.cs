@@ -6,8 +6,7 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Live;
 
-[Collection(PagesServer.Name)]
-public sealed class OnlineReportsTests(HubServer hub)
+public sealed class OnlineReportsTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task A_node_reports_only_who_came_and_went_and_everybody_again_once_the_grain_has_lost_count()

@@ -7,8 +7,7 @@ namespace Web.Tests.Live;
 /// <summary>
 /// S1, S2, S12: what a hostile peer may send down the socket. Its own connection closes; nobody else notices.
 /// </summary>
-[Collection(GatheringsServer.Name)]
-public sealed class RawSocketTests(HubServer server)
+public sealed class RawSocketTests(HubServer server) : IClassFixture<HubServer>
 {
     private const char End = '\u001e';
     private static readonly TimeSpan Patience = Timing.Hang;

@@ -10,8 +10,7 @@ namespace Web.Tests.Live;
 /// <summary>
 /// The live socket as RFC 6455 wants it: what breaks the protocol, frames that come together, pings, and the close.
 /// </summary>
-[Collection(GatheringsServer.Name)]
-public sealed class WebSocketTests(HubServer server)
+public sealed class WebSocketTests(HubServer server) : IClassFixture<HubServer>
 {
     private const int Frame = 0x80 | Opcode.Text;
     private const string Hello = "{\"protocol\":\"json\",\"version\":1}\u001e";

@@ -12,6 +12,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Matrix;
 
 /// <summary>Every route and every hub method has a row, and every cell holds (S4).</summary>
+[Trait("Tier", "gate")]
 public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubServer>
 {
     private static readonly AuthorizationMatrix Table = AuthorizationMatrix.Load();

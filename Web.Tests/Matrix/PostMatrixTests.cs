@@ -9,6 +9,7 @@ namespace Web.Tests.Matrix;
 /// The columns of the 财务官, 运营官 and 宣传官. They have their own hub, because the posts and the open books would change the
 /// other columns.
 /// </summary>
+[Trait("Tier", "gate")]
 public sealed class PostMatrixTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Theory]

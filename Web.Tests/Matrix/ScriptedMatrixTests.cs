@@ -4,6 +4,7 @@ using static Web.Tests.Matrix.AuthorizationMatrix;
 namespace Web.Tests.Matrix;
 
 /// <summary>The rows that have a <see cref="Script"/>, in all their columns (S4).</summary>
+[Trait("Tier", "gate")]
 public sealed class ScriptedMatrixTests(ScriptedHubs hubs) : IClassFixture<ScriptedHubs>
 {
     private const string TurnedAway = "turned away";

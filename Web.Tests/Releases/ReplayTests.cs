@@ -5,6 +5,7 @@ namespace Web.Tests.Releases;
 
 /// <summary>A call that kept its shape also keeps its meaning: what comes of it, and who can see that.</summary>
 [Trait("Database", "Both"), Trait("Category", "Slow")]
+[Trait("Tier", "gate")]
 public sealed class ReplayTests
 {
     [Theory]

@@ -7,6 +7,7 @@ namespace Web.Tests.Releases;
 
 /// <summary>What users stored with a release opens whole.</summary>
 [Trait("Database", "Both"), Trait("Category", "Slow")]
+[Trait("Tier", "gate")]
 public sealed partial class StoredDataTests
 {
     private static readonly TimeSpan OverAYear = TimeSpan.FromDays(400);

@@ -6,6 +6,7 @@ namespace Web.Tests.Releases;
 
 /// <summary>The way from the first release to today's program.</summary>
 [Trait("Database", "Both"), Trait("Category", "Slow")]
+[Trait("Tier", "gate")]
 public sealed class UpgradeTests : IAsyncLifetime
 {
     private static readonly string Flash = Story.MeetingOf("flash");

@@ -86,6 +86,7 @@ internal sealed class StartedHub : IAsyncDisposable
 
     private void Adjust(IServiceCollection services)
     {
+        services.HoldJobClock();
         services.Configure<PasswordHasherOptions>(QuickHash.Use);
         services
             .AddOptions<Microsoft.Extensions.Hosting.HostOptions>()

@@ -8,6 +8,7 @@ public sealed class SqliteFaultReportTests(SqliteFixture fixture)
     : FaultReportSuite(fixture, "SqliteException (SQLite 1)"),
         IClassFixture<SqliteFixture>;
 
+[Trait("Tier", "gate")]
 public sealed class PostgresFaultReportTests(PostgresFixture fixture)
     : FaultReportSuite(fixture, "PostgresException (SQLSTATE 42703)"),
         IClassFixture<PostgresFixture>;

@@ -8,6 +8,7 @@ public sealed class SqliteJournalFaultTests(SqliteFixture fixture)
     : JournalFaultSuite(fixture),
         IClassFixture<SqliteFixture>;
 
+[Trait("Tier", "gate")]
 public sealed class PostgresJournalFaultTests(PostgresFixture fixture)
     : JournalFaultSuite(fixture),
         IClassFixture<PostgresFixture>;

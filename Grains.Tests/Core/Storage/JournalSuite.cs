@@ -9,6 +9,7 @@ namespace Grains.Tests.Core;
 
 public sealed class SqliteJournalTests(SqliteFixture fixture) : JournalSuite(fixture), IClassFixture<SqliteFixture>;
 
+[Trait("Tier", "gate")]
 public sealed class PostgresJournalTests(PostgresFixture fixture)
     : JournalSuite(fixture),
         IClassFixture<PostgresFixture>;

@@ -8,6 +8,7 @@ namespace Grains.Tests.Core;
 
 public sealed class SqliteMigrationTests(SqliteFixture fixture) : MigrationSuite(fixture), IClassFixture<SqliteFixture>;
 
+[Trait("Tier", "gate")]
 public sealed class PostgresMigrationTests(PostgresFixture fixture)
     : MigrationSuite(fixture),
         IClassFixture<PostgresFixture>;

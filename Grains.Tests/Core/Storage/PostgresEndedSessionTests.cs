@@ -4,6 +4,7 @@ using Grains.Tests.Support;
 
 namespace Grains.Tests.Core;
 
+[Trait("Tier", "gate")]
 public sealed class PostgresEndedSessionTests(PostgresFixture fixture) : IClassFixture<PostgresFixture>
 {
     [Theory]

@@ -3,6 +3,7 @@ using Storage;
 
 namespace Grains.Tests.Core;
 
+[Trait("Tier", "gate")]
 public sealed class PostgresOrderTests(PostgresFixture fixture) : IClassFixture<PostgresFixture>
 {
     [Fact]

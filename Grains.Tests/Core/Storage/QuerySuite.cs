@@ -10,6 +10,7 @@ namespace Grains.Tests.Core;
 
 public sealed class SqliteQueryTests(SqliteFixture fixture) : QuerySuite(fixture), IClassFixture<SqliteFixture>;
 
+[Trait("Tier", "gate")]
 public sealed class PostgresQueryTests(PostgresFixture fixture) : QuerySuite(fixture), IClassFixture<PostgresFixture>;
 
 /// <summary>

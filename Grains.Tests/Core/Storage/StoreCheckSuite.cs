@@ -10,6 +10,7 @@ public sealed class SqliteStoreCheckTests(SqliteFixture fixture)
     : StoreCheckSuite(fixture, "pragma query_only = on", "pragma query_only = off"),
         IClassFixture<SqliteFixture>;
 
+[Trait("Tier", "gate")]
 public sealed class PostgresStoreCheckTests(PostgresFixture fixture)
     : StoreCheckSuite(
         fixture,

@@ -9,6 +9,7 @@ namespace Grains.Tests.Core;
 
 public sealed class SqliteTogetherTests(SqliteFixture fixture) : TogetherSuite(fixture), IClassFixture<SqliteFixture>;
 
+[Trait("Tier", "gate")]
 public sealed class PostgresTogetherTests(PostgresFixture fixture)
     : TogetherSuite(fixture),
         IClassFixture<PostgresFixture>

@@ -28,8 +28,10 @@ public sealed class UnfinishedWork(
 
     public bool IsRunningHere(string id) => _running.ContainsKey(id);
 
-    /// <summary>Ends once this process has stopped working on it.</summary>
-    public Task Finished(string id) =>
+    /// <summary>Ends once this process has stopped working on everything that it has begun.</summary>
+    internal Task Idle() => Task.WhenAll(_running.Keys.Select(Finished));
+
+    private Task Finished(string id) =>
         _running.TryGetValue(id, out var run) ? Task.WhenAny(run.Value) : Task.CompletedTask;
 
     /// <summary>Comes before the work is run or acknowledged.</summary>

@@ -16,9 +16,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Admin;
 
 /// <summary>IT gets the whole chain, without names and without what is confidential.</summary>
-[Collection(AccountsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class AuditExportTests(HubServer hub) : IDisposable
+public sealed class AuditExportTests(HubServer hub) : IClassFixture<HubServer>, IDisposable
 {
     private readonly TemporaryFolder _folder = new();
 

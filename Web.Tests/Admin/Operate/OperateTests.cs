@@ -7,8 +7,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Admin;
 
 /// <summary>What operators and collectors see of a node.</summary>
-[Collection(PagesServer.Name)]
-public sealed class OperateTests(HubServer server)
+public sealed class OperateTests(HubServer server) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task The_figures_tell_what_happened_to_a_post()

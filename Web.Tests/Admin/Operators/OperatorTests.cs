@@ -13,9 +13,8 @@ namespace Web.Tests.Admin;
 /// Operators have accounts of their own, with two factors, and can shut a member's account without learning whose it
 /// is.
 /// </summary>
-[Collection(AccountsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class OperatorTests(HubServer hub) : IDisposable
+public sealed class OperatorTests(HubServer hub) : IClassFixture<HubServer>, IDisposable
 {
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(30);
 

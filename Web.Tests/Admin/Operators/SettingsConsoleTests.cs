@@ -19,9 +19,8 @@ namespace Web.Tests.Admin;
 /// Operators set in the console what the server leaves open. Each test changes settings that no other test of this hub
 /// reads.
 /// </summary>
-[Collection(AccountsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class SettingsConsoleTests(HubServer hub)
+public sealed class SettingsConsoleTests(HubServer hub) : IClassFixture<HubServer>
 {
     private const string Route = "/api/admin/settings";
 

@@ -9,8 +9,7 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Admin;
 
-[Collection(BranchesServer.Name)]
-public sealed class PausedOfficerTests(HubServer hub)
+public sealed class PausedOfficerTests(HubServer hub) : IClassFixture<HubServer>
 {
     private HubDatabase Database => hub.Services.GetRequiredService<HubDatabase>();
 

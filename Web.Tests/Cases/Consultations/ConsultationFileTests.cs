@@ -9,9 +9,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Cases;
 
 /// <summary>Files that the two sides of a consultation send each other.</summary>
-[Collection(LogsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class ConsultationFileTests(TalkativeHub hub)
+public sealed class ConsultationFileTests(TalkativeHub hub) : IClassFixture<TalkativeHub>
 {
     private static readonly byte[] Paper = "在职证明"u8.ToArray();
 

@@ -6,9 +6,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Cases;
 
 /// <summary>Asking one's branch over HTTP, with the devices of both sides live.</summary>
-[Collection(LogsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class ConsultationTests(TalkativeHub hub)
+public sealed class ConsultationTests(TalkativeHub hub) : IClassFixture<TalkativeHub>
 {
     [Fact]
     public async Task A_question_reaches_every_device_of_the_desk_and_the_answer_every_device_of_the_member()

@@ -3,9 +3,8 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Core;
 
-[Collection(PagesServer.Name)]
 [Trait("Database", "Both")]
-public sealed class ChoiceTests(HubServer hub)
+public sealed class ChoiceTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Theory]
     [InlineData("/api/activities", """{"plan":{"kind":"visit,aid"}}""", "kind")]

@@ -6,9 +6,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Core;
 
 /// <summary>How the API's answers go over the wire: short, and of no use to who looks on.</summary>
-[Collection(PagesServer.Name)]
 [Trait("Database", "Both")]
-public sealed class CompressionTests(HubServer server)
+public sealed class CompressionTests(HubServer server) : IClassFixture<HubServer>
 {
     [Theory]
     [InlineData("br")]

@@ -8,9 +8,8 @@ namespace Web.Tests.Core;
 /// A text that is too long is refused by the rule of its field, which says how long it may be: never cut, never stored
 /// as nothing.
 /// </summary>
-[Collection(GatheringsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class LongTextTests(HubServer hub)
+public sealed class LongTextTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Theory]
     [InlineData(3_000)]

@@ -6,9 +6,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Core;
 
 /// <summary>Origin, headers, silence about what is not one's business.</summary>
-[Collection(LogsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class SecurityTests(TalkativeHub hub)
+public sealed class SecurityTests(TalkativeHub hub) : IClassFixture<TalkativeHub>
 {
     [Theory]
     [InlineData(null, "own")]

@@ -4,8 +4,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Core;
 
 /// <summary>企业微信 and 微信 believe that a domain is the company's once they find their file at its root.</summary>
-[Collection(PagesServer.Name)]
-public sealed class VerificationFileTests(HubServer hub)
+public sealed class VerificationFileTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Theory]
     [InlineData("WW_verify_a1B2c3D4e5F6g7H8.txt")]

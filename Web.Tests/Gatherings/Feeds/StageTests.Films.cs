@@ -71,7 +71,7 @@ public sealed partial class StageTests
 
         var other = ShowScene.NewFilmId();
         await Send(Chair, HttpMethod.Post, $"{id}/films?film={other}&name=另一个.mp4", new StringContent("也不是"));
-        await hub.Services.GetRequiredService<FilmMaker>().Finished(other);
+        await hub.Services.SettleAsync();
 
         Assert.Equivalent(
             new[] { again.GetProperty("id").GetString(), other },
@@ -187,7 +187,7 @@ public sealed partial class StageTests
     {
         var film = ShowScene.NewFilmId();
         (await UploadFilm(id, film, file)).Expect(HttpStatusCode.OK);
-        await hub.Services.GetRequiredService<FilmMaker>().Finished(film);
+        await hub.Services.SettleAsync();
         return (await Read(Chair, $"{id}/films", "films"))
             .EnumerateArray()
             .Single(it => it.GetProperty("id").GetString() == film);

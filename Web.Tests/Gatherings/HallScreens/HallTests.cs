@@ -6,9 +6,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Gatherings;
 
 /// <summary>What the screen in the hall is told, and what it never is.</summary>
-[Collection(GatheringsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class HallTests(HubServer hub)
+public sealed class HallTests(HubServer hub) : IClassFixture<HubServer>
 {
     private const string Said = "只对在座的人说";
 

@@ -3,8 +3,7 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;
 
-[Collection(GatheringsServer.Name)]
-public sealed class CalendarFileTests(HubServer hub)
+public sealed class CalendarFileTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task An_independent_library_reads_the_meeting_with_its_alarm_and_the_calendars_name()

@@ -6,8 +6,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Gatherings;
 
 /// <summary>Things happen between the tap on a gathering and its answer: it closes, or the member goes back.</summary>
-[Collection(GatheringsServer.Name)]
-public sealed class ClosedTests(HubServer hub)
+public sealed class ClosedTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task Who_comes_to_a_gathering_that_has_just_closed_is_told_so_and_not_that_the_hub_is_busy()

@@ -9,8 +9,7 @@ namespace Web.Tests.Gatherings;
 /// <summary>
 /// Changed and quoted messages as clients meet them: live, in a snapshot, on a page and after a return.
 /// </summary>
-[Collection(GatheringsServer.Name)]
-public sealed class EditTests(HubServer server)
+public sealed class EditTests(HubServer server) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task What_was_written_over_is_told_to_nobody_anew_but_the_author_and_the_officers()

@@ -6,9 +6,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Gatherings;
 
 /// <summary>Summoning, looking, logging, excusing.</summary>
-[Collection(GatheringsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class GatheringTests(HubServer hub)
+public sealed class GatheringTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task A_summons_opens_the_gathering_once_however_often_it_is_sent()

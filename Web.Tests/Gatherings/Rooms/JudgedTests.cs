@@ -10,9 +10,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Gatherings;
 
 /// <summary>What was said and is judged: who learns of it, while the room is open and after.</summary>
-[Collection(GatheringsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class JudgedTests(HubServer hub)
+public sealed class JudgedTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task No_answer_of_the_audit_names_who_flagged()

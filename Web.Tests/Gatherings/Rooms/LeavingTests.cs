@@ -7,9 +7,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Gatherings;
 
 /// <summary>Leaving on purpose counts at once, also without the connection that took the seat.</summary>
-[Collection(GatheringsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class LeavingTests(HubServer hub)
+public sealed class LeavingTests(HubServer hub) : IClassFixture<HubServer>
 {
     private static readonly Person Member = Tenant.Member;
 

@@ -7,9 +7,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Gatherings;
 
 /// <summary>Roster, timeline, exports, minutes: what officers see and sign.</summary>
-[Collection(PagesServer.Name)]
 [Trait("Database", "Both")]
-public sealed class OfficerPagesTests(HubServer hub)
+public sealed class OfficerPagesTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task The_roster_reads_the_same_live_and_closed()

@@ -7,8 +7,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Gatherings;
 
 /// <summary>Polls as clients meet them, from the form to the exported result.</summary>
-[Collection(GatheringsServer.Name)]
-public sealed partial class PollTests(HubServer server)
+public sealed partial class PollTests(HubServer server) : IClassFixture<HubServer>
 {
     private static object Form(bool anonymous, string electorate = "everyone") =>
         new

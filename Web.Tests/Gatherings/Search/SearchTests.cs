@@ -8,9 +8,8 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;
 
-[Collection(PagesServer.Name)]
 [Trait("Database", "Both")]
-public sealed class SearchTests(HubServer hub)
+public sealed class SearchTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task A_word_of_two_characters_is_found_with_where_it_was_said_and_one_of_a_single_character_is_refused()

@@ -26,7 +26,7 @@ public sealed partial class StageTests
         await using (await UnwritableRows.InAsync(database, "media", "purpose", "Film"))
         {
             (await UploadFilm(id, film, SampleRecordings.Mp3(seconds: 5))).Expect(HttpStatusCode.OK);
-            await maker.Finished(film);
+            await hub.Services.SettleAsync();
             for (var attempt = 1; attempt < failures; attempt++)
             {
                 await ResumeAfterSilence(maker, film);

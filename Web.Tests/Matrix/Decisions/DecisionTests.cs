@@ -24,9 +24,9 @@ public sealed class DecisionTests(ScriptedHubs hubs) : IClassFixture<ScriptedHub
         "publicist",
     ];
 
-    public static TheoryData<string> Names() => new(Scenes.Keys);
+    public static IEnumerable<object[]> Names() => RowsAndNames(Scenes);
 
-    public static TheoryData<string> ApprovalNames() => new(Approvals.Keys);
+    public static IEnumerable<object[]> ApprovalNames() => RowsAndNames(Approvals);
 
     [Fact]
     public void Every_kind_has_a_scene()
@@ -43,9 +43,9 @@ public sealed class DecisionTests(ScriptedHubs hubs) : IClassFixture<ScriptedHub
     [Theory]
     [Trait("Category", "Slow")]
     [MemberData(nameof(Names))]
-    public async Task A_decision_is_recorded_once_refuses_its_author_and_restores_the_figures(string name)
+    public async Task A_decision_is_recorded_once_refuses_its_author_and_restores_the_figures(string row, string name)
     {
-        var (operation, lines) = (Operation.Of(Scenes[name][0]), Scenes[name][1..]);
+        var (operation, lines) = (Operation.Of(row), Scenes[name][1..]);
         var scene = await (await hubs.ForAsync(operation)).SetAsync(operation, lines.Contains("script") ? [] : null);
         var figures = await PlayAsync(scene, lines.SkipLast(1));
         var words = name.Split(' ', ',');
@@ -87,9 +87,9 @@ public sealed class DecisionTests(ScriptedHubs hubs) : IClassFixture<ScriptedHub
     [Theory]
     [Trait("Category", "Slow")]
     [MemberData(nameof(ApprovalNames))]
-    public async Task A_request_is_shown_to_those_who_may_confirm_it_until_one_does(string name)
+    public async Task A_request_is_shown_to_those_who_may_confirm_it_until_one_does(string row, string name)
     {
-        var (operation, kind) = (Operation.Of(Approvals[name][0]), name.Split(' ', ',')[1]);
+        var (operation, kind) = (Operation.Of(row), name.Split(' ', ',')[1]);
         var waits = Approvals[name][^1]["waits for ".Length..].Split(", or without a line ");
         var (shown, confirmers) = (waits[0].Split(' '), string.Join(' ', waits).Split(' '));
         foreach (var confirmer in confirmers)
@@ -123,6 +123,9 @@ public sealed class DecisionTests(ScriptedHubs hubs) : IClassFixture<ScriptedHub
 
         return shown;
     }
+
+    private static IEnumerable<object[]> RowsAndNames(Dictionary<string, string[]> scenes) =>
+        scenes.Select(static it => new object[] { it.Value[0], it.Key });
 
     private static Dictionary<string, string[]> ReadScenes(string file) =>
         File.ReadAllText(Path.Combine(Repository.Root(), "Web.Tests/Matrix/Decisions", file))

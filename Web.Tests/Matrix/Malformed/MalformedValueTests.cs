@@ -17,7 +17,7 @@ public sealed class MalformedValueTests(ITestOutputHelper output)
     private static readonly int Others = Extent.Of(int.MaxValue, inEveryRun: 2);
 
     [Fact]
-    [Trait("Category", "Slow")]
+    [Trait("Category", "Slow"), Trait("Routes", "Each")]
     public async Task No_random_malformed_value_from_an_allowed_caller_makes_an_operation_fail()
     {
         await using var stage = new Stage();
@@ -25,6 +25,7 @@ public sealed class MalformedValueTests(ITestOutputHelper output)
         // A noun is read after it was written, so that what was wrongly stored shows too.
         var operations = Operation
             .All()
+            .Where(it => GatePlan.Current.Sweeps(GetType(), it.Row))
             .OrderBy(static it => it.NeedsEmptyHub)
             .ThenBy(static it => it.Noun, StringComparer.Ordinal)
             .ThenBy(static it => it.Reads);

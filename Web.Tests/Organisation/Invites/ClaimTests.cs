@@ -9,8 +9,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Organisation;
 
 /// <summary>The code for the group chat, and the claims that are made with it.</summary>
-[Collection(AccountsServer.Name)]
-public sealed class ClaimTests(HubServer hub) : IAsyncLifetime
+public sealed class ClaimTests(HubServer hub) : IClassFixture<HubServer>, IAsyncLifetime
 {
     private readonly HubCaller _phone = hub.Anonymous();
     private NewBranch _branch = null!;

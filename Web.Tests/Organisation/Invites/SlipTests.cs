@@ -8,8 +8,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Organisation;
 
 /// <summary>Personal slips, and who counts as having joined.</summary>
-[Collection(AccountsServer.Name)]
-public sealed class SlipTests(HubServer hub) : IAsyncLifetime
+public sealed class SlipTests(HubServer hub) : IClassFixture<HubServer>, IAsyncLifetime
 {
     private NewBranch _branch = null!;
 

@@ -8,9 +8,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Organisation;
 
 /// <summary>Party birthdays: the day on which a member joined, for those who keep the files.</summary>
-[Collection(PagesServer.Name)]
 [Trait("Database", "Both")]
-public sealed class BirthdayTests(HubServer hub)
+public sealed class BirthdayTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task Members_are_listed_by_the_day_they_joined_in_an_earlier_year_and_the_look_is_on_record()

@@ -14,9 +14,8 @@ namespace Web.Tests.Organisation;
 /// New sign-in codes for forgotten passwords, from an officer and from the operator. Each test has a member of its own,
 /// because sessions end.
 /// </summary>
-[Collection(AccountsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class CodeTests(HubServer hub) : IAsyncLifetime
+public sealed class CodeTests(HubServer hub) : IClassFixture<HubServer>, IAsyncLifetime
 {
     private Person _member = null!;
 

@@ -8,8 +8,7 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;
 
-[Collection(BranchesServer.Name)]
-public sealed class HomeBranchTests(HubServer hub)
+public sealed class HomeBranchTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task A_member_of_a_group_has_the_branch_on_every_own_page()

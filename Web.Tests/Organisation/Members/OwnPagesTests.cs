@@ -7,9 +7,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Organisation;
 
 /// <summary>The first page, nodes, points, own attendance, rules, health.</summary>
-[Collection(PagesServer.Name)]
 [Trait("Database", "Both")]
-public sealed class OwnPagesTests(HubServer hub)
+public sealed class OwnPagesTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task Now_shows_what_runs_comes_and_was_with_the_own_branch()

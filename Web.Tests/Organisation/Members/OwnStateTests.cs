@@ -9,9 +9,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Organisation;
 
 /// <summary>What a member's own devices share, and nobody else sees.</summary>
-[Collection(LogsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class OwnStateTests(TalkativeHub hub)
+public sealed class OwnStateTests(TalkativeHub hub) : IClassFixture<TalkativeHub>
 {
     private const string Begun = "这句话还没有写完";
 

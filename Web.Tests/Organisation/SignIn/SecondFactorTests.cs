@@ -10,9 +10,8 @@ namespace Web.Tests.Organisation;
 /// <summary>
 /// The second step with an authenticator app and with recovery codes. Passkeys need a browser, and are tried there.
 /// </summary>
-[Collection(AccountsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class SecondFactorTests(HubServer hub) : IAsyncLifetime
+public sealed class SecondFactorTests(HubServer hub) : IClassFixture<HubServer>, IAsyncLifetime
 {
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(30);
     private Person _member = null!;

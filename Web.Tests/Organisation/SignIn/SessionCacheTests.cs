@@ -8,8 +8,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Organisation;
 
 /// <summary>The cache of a second node, which hears of no change and whose clock stands still.</summary>
-[Collection(AccountsServer.Name)]
-public sealed class SessionCacheTests(HubServer hub)
+public sealed class SessionCacheTests(HubServer hub) : IClassFixture<HubServer>
 {
     private readonly SessionCache _other = new(
         hub.Services.GetRequiredService<AccountService>(),

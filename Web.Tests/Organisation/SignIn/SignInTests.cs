@@ -9,9 +9,8 @@ namespace Web.Tests.Organisation;
 /// <summary>
 /// Signing in, out, and changing the password. Each test has a member of its own, because locks and sessions linger.
 /// </summary>
-[Collection(AccountsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class SignInTests(HubServer hub) : IAsyncLifetime
+public sealed class SignInTests(HubServer hub) : IClassFixture<HubServer>, IAsyncLifetime
 {
     private Person _member = null!;
 

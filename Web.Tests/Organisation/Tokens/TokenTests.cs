@@ -11,9 +11,8 @@ namespace Web.Tests.Organisation;
 /// Tokens act for their owner and no further, bots post into one chat, and a calendar address shows its owner's
 /// meetings.
 /// </summary>
-[Collection(AccountsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class TokenTests(HubServer hub)
+public sealed class TokenTests(HubServer hub) : IClassFixture<HubServer>
 {
     private static readonly string BranchChat = RoomId.OfChat(Tenant.Branch);
 

@@ -5,9 +5,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Organisation;
 
 /// <summary>Virtual branches over HTTP: who sees what, and what the public register tells.</summary>
-[Collection(ScenesServer.Name)]
 [Trait("Database", "Both")]
-public sealed class VirtualBranchTests(HubServer hub)
+public sealed class VirtualBranchTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task The_register_tells_a_stranger_name_topic_county_and_band_and_no_member()

@@ -6,9 +6,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Organisation;
 
 /// <summary>Changes reach people who neither made them nor watch the branch's page.</summary>
-[Collection(ScenesServer.Name)]
 [Trait("Database", "Both")]
-public sealed class VirtualNewsTests(HubServer hub)
+public sealed class VirtualNewsTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Theory]
     [InlineData(false, "settings")]

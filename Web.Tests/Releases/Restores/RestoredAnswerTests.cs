@@ -41,7 +41,7 @@ public sealed partial class RestoredAnswerTests(ITestOutputHelper output) : IAsy
         var (source, numbers) = await OpenAsync(dataSet, folder["data"]);
         var database = source.Services.GetRequiredService<HubDatabase>();
         var branch = await EnterPastMeetingsAsync(source, numbers[0], numbers[1]);
-        await SettleAsync(source);
+        await FixAnswersAsync(source);
         var questions = await StoredQuestions.OfAsync(source, branch);
 
         var order = new BackupOrder(folder["hub.zip"], BackupKey.New());
@@ -177,7 +177,7 @@ public sealed partial class RestoredAnswerTests(ITestOutputHelper output) : IAsy
         return branch;
     }
 
-    private static async Task SettleAsync(HubServer hub)
+    private static async Task FixAnswersAsync(HubServer hub)
     {
         await hub.Services.GetRequiredService<DutyBooks>().Settle();
 

@@ -7,8 +7,7 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Services;
 
-[Collection(ScenesServer.Name)]
-public sealed class ActivityTests(HubServer hub)
+public sealed class ActivityTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task Whoever_has_the_page_open_hears_of_a_place_that_is_taken_and_the_look_at_the_roster_is_on_record()

@@ -9,8 +9,7 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Services;
 
-[Collection(ScenesServer.Name)]
-public sealed class BookingTests(HubServer hub)
+public sealed class BookingTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task An_open_page_hears_of_a_slot_that_is_taken_and_the_person_of_a_day_that_the_agency_cancels_by_its_link()

@@ -4,9 +4,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Services;
 
 /// <summary>办事 over HTTP, for those who have no account: the visitor with a code, and the agency with a link.</summary>
-[Collection(PagesServer.Name)]
 [Trait("Database", "Both")]
-public sealed class ServiceDeskTests(HubServer hub)
+public sealed class ServiceDeskTests(HubServer hub) : IClassFixture<HubServer>
 {
     private const string Code = "9KQ2M-0TX9Z-DA4RV-C0DE1";
     private const string Link = "9KQ2M-0TX9Z-DA4RV-11NK1";

@@ -5,9 +5,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Study;
 
 /// <summary>A dispute about a figure, from the member's tap to the officer's answer.</summary>
-[Collection(PagesServer.Name)]
 [Trait("Database", "Both")]
-public sealed class MonthTests(HubServer hub)
+public sealed class MonthTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task Who_decides_a_dispute_sees_the_line_and_the_member_sees_who_looked()

@@ -7,8 +7,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Study;
 
 /// <summary>What is written below a study item, over two web nodes.</summary>
-[Collection(GatheringsServer.Name)]
-public sealed class ReflectionTests(HubServer hub)
+public sealed class ReflectionTests(HubServer hub) : IClassFixture<HubServer>
 {
     private const string Text =
         "我们站点九个人三名党员,主题党日总排不开班。上个月改成交接班前二十分钟,一人讲一条,反而都来了。";

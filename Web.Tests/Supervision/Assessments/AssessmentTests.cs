@@ -12,9 +12,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Supervision;
 
 /// <summary>The files that go in and out: a task book as a workbook, and a debrief as a document.</summary>
-[Collection(ScenesServer.Name)]
 [Trait("Database", "Both")]
-public sealed class AssessmentTests(HubServer hub)
+public sealed class AssessmentTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task A_task_book_is_imported_from_a_workbook()

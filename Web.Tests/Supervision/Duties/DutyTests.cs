@@ -8,9 +8,8 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Supervision;
 
-[Collection(AccountsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class DutyTests(HubServer hub)
+public sealed class DutyTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task A_signature_does_the_duty_everywhere_and_an_amended_kind_moves_it()

@@ -6,9 +6,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Supervision;
 
 /// <summary>Links of contacts, applicants and banks, over HTTP.</summary>
-[Collection(LogsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class EnterpriseContactTests(TalkativeHub hub)
+public sealed class EnterpriseContactTests(TalkativeHub hub) : IClassFixture<TalkativeHub>
 {
     [Fact]
     public async Task Links_reach_no_log_and_no_audit_and_revoked_ones_answer_like_unknown_ones()

@@ -196,10 +196,8 @@ public sealed partial class HandbookTests
     private async Task<WordFile> OnlyBookBelow(string committee)
     {
         var path = $"/api/nodes/{committee}/handbooks";
-        var job = (
-            await hub.DoAsync(Above, path, new { requestId = Moves.Request(), from = $"{LastYear}-01-01" })
-        ).Json;
-        await hub.Services.GetRequiredService<HandbookPacker>().Finished($"{job.GetProperty("id")}");
+        await hub.DoAsync(Above, path, new { requestId = Moves.Request(), from = $"{LastYear}-01-01" });
+        await hub.Services.SettleAsync();
         await using var zip = new ZipArchive(new MemoryStream((await hub.GetAsync(Above, $"{path}.zip")).Bytes));
         await using var entry = await Assert.Single(zip.Entries).OpenAsync();
         using var bytes = new MemoryStream();

@@ -131,9 +131,8 @@ public sealed partial class HandbookTests
         await Found("branch", committee, "二矿党支部");
         var (path, packer) = ($"/api/nodes/{committee}/handbooks", hub.Services.GetRequiredService<HandbookPacker>());
         (var usual, packer.PartBytes) = (packer.PartBytes, 1);
-        await packer.Finished(
-            $"{(await hub.DoAsync(Above, path, new { requestId = Moves.Request() })).Json.GetProperty("id")}"
-        );
+        await hub.DoAsync(Above, path, new { requestId = Moves.Request() });
+        await hub.Services.SettleAsync();
         packer.PartBytes = usual;
 
         Assert.Equal(["1", "1"], (await hub.ReadAsync(Above, path)).GetProperty("job").Each("parts", "books"));

@@ -136,9 +136,8 @@ public sealed partial class HandbookTests(HubServer hub) : IClassFixture<HubServ
         var committee = await Found("generalBranch", Tenant.Root, "港务党总支");
         await Found("branch", committee, "码头党支部");
         var (path, packer) = ($"/api/nodes/{committee}/handbooks", hub.Services.GetRequiredService<HandbookPacker>());
-        await packer.Finished(
-            $"{(await hub.DoAsync(Above, path, new { requestId = Moves.Request() })).Json.GetProperty("id")}"
-        );
+        await hub.DoAsync(Above, path, new { requestId = Moves.Request() });
+        await hub.Services.SettleAsync();
         await hub
             .Services.GetRequiredService<Storage.HubDatabase>()
             .Execute(
@@ -174,8 +173,8 @@ public sealed partial class HandbookTests(HubServer hub) : IClassFixture<HubServ
         var path = $"/api/nodes/{committee}/handbooks";
         Assert.Equal("handbook.no-zip", (await hub.GetAsync(Above, $"{path}.zip")).Rule);
 
-        var started = (await hub.DoAsync(Above, path, new { requestId = Moves.Request() })).Json;
-        await hub.Services.GetRequiredService<HandbookPacker>().Finished($"{started.GetProperty("id")}");
+        await hub.DoAsync(Above, path, new { requestId = Moves.Request() });
+        await hub.Services.SettleAsync();
 
         var job = (await hub.ReadAsync(Above, path)).GetProperty("job");
         Assert.Equal("done 3 3", $"{job.GetProperty("state")} {job.GetProperty("done")} {job.GetProperty("total")}");

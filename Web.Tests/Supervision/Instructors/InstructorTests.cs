@@ -4,9 +4,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Supervision;
 
 /// <summary>Coverage over HTTP: what instructors see, and that looks are on record.</summary>
-[Collection(AccountsServer.Name)]
 [Trait("Database", "Both")]
-public sealed class InstructorTests(HubServer hub)
+public sealed class InstructorTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task An_instructor_sees_figures_and_their_enterprises_but_no_members_and_looks_at_gap_lists_are_on_record()

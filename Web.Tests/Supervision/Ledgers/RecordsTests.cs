@@ -7,9 +7,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Supervision;
 
 /// <summary>The ledger's workbook and its record of looks, and that nothing is ranked.</summary>
-[Collection(PagesServer.Name)]
 [Trait("Database", "Both")]
-public sealed partial class RecordsTests(HubServer hub)
+public sealed partial class RecordsTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task The_ledger_is_exported_without_formulas_and_its_people_can_see_who_looked()

@@ -72,9 +72,6 @@ public sealed class FilmMaker(
         return await door.Find(caller, id) is { } film ? (null, door.ViewOf(caller, film)) : (Rulebook.Conflict, null);
     }
 
-    /// <summary>Ends once this process has no more work on the film.</summary>
-    public Task Finished(string id) => work.Finished(id);
-
     private async Task<Refusal?> Take(
         StageCaller caller,
         string id,

@@ -85,9 +85,6 @@ public sealed class HandbookPacker(
             }
             : job;
 
-    /// <summary>Ends once this process has no more work on the job.</summary>
-    public Task Finished(string job) => work.Finished(job);
-
     public void Dispose() => _turn.Dispose();
 
     /// <summary>A path that Windows takes, and that no earlier entry has, whatever its case.</summary>
