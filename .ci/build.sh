@@ -18,9 +18,10 @@ newer() {
 }
 
 # What a project is built from.
-parts() {
+parts_of() {
   case $1 in
-    Hub.sln) echo Grains Storage Web Demo Silo Testing Bench samples Grains.Tests Web.Tests ;;
+    Grains.Tests) echo Grains Storage Testing Grains.Tests ;;
+    Web.Tests) echo Grains Storage Web Demo Silo Testing Bench samples Web.Tests ;;
     Bench) echo Grains Storage Web Demo Silo Testing Bench ;;
     *) echo Grains Storage Web Demo "$1" ;;
   esac
@@ -29,7 +30,7 @@ parts() {
 stale() { # project, stamp, folders?
   local part
   [[ -f $2 ]] || return 0
-  for part in $(parts "$1"); do
+  for part in $(parts_of "$1"); do
     newer "$root/$part" "$2" "${3:-}" && return 0
   done
   for part in Directory.Build.{props,targets} Directory.Packages.props global.json .editorconfig docs/protocol.md docs/{member,secretary,lecture}{,.zh-CN}.md; do
@@ -67,16 +68,17 @@ compile() { # project or solution, options of MSBuild…
   say "the build took $((SECONDS - from)) s"
 }
 
-# Builds a project or the solution where sources changed since its last build, and sets dll to what it made last.
-build() { # project or solution, precompiled?
-  local last=${1/Hub.sln/Web.Tests} stamp=$artifacts/$1.${2:-built} begun=$artifacts/$1.begun precompile=false
-  [[ -z ${2:-} ]] || precompile=true
-  dll=$root/$last/bin/Release/net10.0/$last.dll
+# Builds a project where sources changed since its last build, and sets dll to it. Only a precompiled build, which is for a real
+# hub, has machine code and the smallest client.
+build() { # project, precompiled?
+  local stamp=$artifacts/$1.${2:-built} begun=$artifacts/$1.begun options=(-p:Precompile=false -p:QuickClient=true)
+  [[ -z ${2:-} ]] || options=(-p:Precompile=true)
+  dll=$root/$1/bin/Release/net10.0/$1.dll
   [[ -f $dll ]] && ! stale "$1" "$stamp" folders && command -v dotnet >/dev/null && return
   has_toolchain || return
   mkdir -p "$artifacts"
   touch "$begun"
-  compile "$1" "-p:Precompile=$precompile" || return
+  compile "$1" "${options[@]}" || return
   # A file changed during the build is not in it: then the next start builds again.
   if stale "$1" "$begun"; then rm -f "$stamp"; else touch "$stamp" "$artifacts/$1.built"; fi
   rm -f "$begun"

@@ -3,7 +3,11 @@
 : "${root:?}" "${work:?}" "${results:?}"
 
 # Suites run beside each other, so each adds a line of its own to what is summed at the end.
-tally() { printf '%d %d %d\n' "$1" "$2" "${3:-0}" >>"$work/tally"; } # passed, failed, skipped
+tally() { printf '%d %d %d %s\n' "$1" "$2" "${3:-0}" "${tier:-}" >>"$work/tally"; } # passed, failed, skipped
+
+has_passed() { awk -v tier="$1" '$4 == tier { right += $1; other += $2 + $3 } END { exit !(right && !other) }' "$work/tally"; }
+
+processor_time() { awk -v tier="$1" '$2 == tier { sum += $1 } END { print sum + 0, "s of processor time" }' "$work/times"; }
 
 # Runs a program with its output in $work/NAME.log, and sets took.
 logged() { # name, command…
@@ -11,13 +15,16 @@ logged() { # name, command…
   shift
   say "running $name"
   if [[ $OSTYPE == linux* ]] && python3 -c 'import ctypes, os; os.waitstatus_to_exitcode' 2>/dev/null; then
-    set -- python3 "$root/.ci/timed.py" "$work/$name.time" "$@"
+    set -- python3 "$root/.ci/timed.py" "$results/$name.time" "$@"
   fi
   touch "$work/$name.running"
   "$@" >"$work/$name.log" 2>&1 || status=$?
   rm "$work/$name.running"
   took="$((SECONDS - from)) s"
-  [[ ! -s $work/$name.time ]] || took+=", $(<"$work/$name.time") s of processor time"
+  if [[ -s $results/$name.time ]]; then
+    took+=", $(<"$results/$name.time") s of processor time"
+    echo "$(<"$results/$name.time") ${tier:-}" >>"$work/times"
+  fi
   return "$status"
 }
 
@@ -47,7 +54,10 @@ dotnet_suite() { # project, filter, what is told beside its name, settings…
     xUnit.DiagnosticMessages=true xUnit.LongRunningTestSeconds=180 "${@:4}" || status=$?
   text=$(grep -as '<Counters ' "$trx")
   local counters='total="([0-9]+)" executed="([0-9]+)" passed="([0-9]+)"'
-  if [[ ! $text =~ $counters || ${BASH_REMATCH[1]} == 0 ]]; then
+  if [[ -n ${may_be_empty:-} && $status == 0 ]] && grep -aq '^No test matches the given testcase filter' "$log"; then
+    say "$name: nothing to run"
+    return
+  elif [[ ! $text =~ $counters || ${BASH_REMATCH[1]} == 0 ]]; then
     say "$name did not run"
     tail -n 30 "$log" >&2
     tally 0 1
@@ -62,6 +72,9 @@ dotnet_suite() { # project, filter, what is told beside its name, settings…
   tally "$right" "$wrong" "$left"
   say "$name: $right passed, $wrong failed, $left skipped, $took"
 }
+
+# Runs a suite whose filter may rightly find no test.
+if_any() { may_be_empty=yes "$@"; }
 
 client_tests() {
   local name='client tests' report=$work/vitest.json status=0 right wrong

@@ -24,6 +24,7 @@ missing_packages() {
   type -P kill >/dev/null || missing+=(procps)
   command -v shellcheck >/dev/null || missing+=(shellcheck)
   command -v flake8 >/dev/null || missing+=(flake8)
+  command -v mypy >/dev/null || missing+=(mypy)
   command -v pgbouncer /usr/sbin/pgbouncer >/dev/null || missing+=(pgbouncer)
   command -v slapd /usr/sbin/slapd >/dev/null || missing+=(slapd)
   command -v ffmpeg >/dev/null || missing+=(ffmpeg)
@@ -32,8 +33,8 @@ missing_packages() {
   command -v exiftool >/dev/null || missing+=(libimage-exiftool-perl)
   command -v soffice >/dev/null || missing+=(libreoffice-impress-nogui libreoffice-writer-nogui)
   if [[ -z $fast ]]; then
-    # The same engine without windows takes a fifth less time; where only the other is there, that one will do.
-    command -v chromium-headless-shell chromium >/dev/null || missing+=(chromium-headless-shell)
+    # Even where Chromium is there: the same engine without windows takes a fifth less time.
+    command -v chromium-headless-shell >/dev/null || missing+=(chromium-headless-shell)
     has_fonts || missing+=(fonts-noto-cjk fonts-noto-color-emoji)
     command -v nginx /usr/sbin/nginx >/dev/null || missing+=(nginx-light)
     command -v WebKitWebDriver >/dev/null || missing+=(webkit2gtk-driver)

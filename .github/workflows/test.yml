@@ -4,12 +4,15 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    # At 02:17 in China.
+    - cron: "17 18 * * *"
 
 permissions:
   contents: read
 
 concurrency:
-  group: test-${{ github.ref }}
+  group: test-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 defaults:
@@ -42,7 +45,7 @@ jobs:
           curl --fail --retry 60 --retry-delay 3 --retry-all-errors http://127.0.0.1:5080/health/ready
           curl --fail --insecure https://127.0.0.1:5080/health/ready
       - name: Test
-        # Under CI=true it would be the whole gate, which needs Debian's packages.
+        # Under CI=true it would be the gate, which needs Debian's packages.
         run: CI=false ./hub test
 
   gate:
@@ -50,12 +53,18 @@ jobs:
     container:
       image: node:22-bookworm
       options: --init
-    timeout-minutes: 100
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The gate compares with the commits in .ci/passed.txt.
+          fetch-depth: 0
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
       - uses: mamba-org/setup-micromamba@v2
       - run: git config --global --add safe.directory "$PWD"
-      - run: .ci/run
+      - if: github.event_name != 'schedule'
+        run: .ci/run
+      - if: github.event_name == 'schedule'
+        run: ./hub test --all
