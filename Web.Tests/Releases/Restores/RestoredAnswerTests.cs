@@ -187,7 +187,12 @@ public sealed partial class RestoredAnswerTests(ITestOutputHelper output) : IAsy
         (await admin.GetAsync("/api/admin/partners")).Expect(HttpStatusCode.OK);
 
         // A restore signs everybody out.
-        await hub.Services.GetRequiredService<HubDatabase>().Execute($"delete from session");
+        var database = hub.Services.GetRequiredService<HubDatabase>();
+        await database.Execute($"delete from session");
+
+        // No backup holds the key of the backups, or how the jobs were doing on the machine that it came from.
+        File.Delete(hub.Services.GetRequiredService<BackupKeys>().Path);
+        await database.Execute($"delete from job_state");
     }
 
     private async Task<HubServer> RestoreAsync(BackupOrder order, string? postgres)
