@@ -112,8 +112,8 @@ class Plan:
     def _describe(self, part: Part) -> list[str]:
         if part.commit is None:
             return [
-                f"{part.name}: nothing is added, because this checkout has no"
-                " git history back to a commit on which it passed."
+                f"{part.name}: nothing is added. It has no recorded commit, or"
+                " this checkout has no git history back to it."
             ]
         said: list[str] = []
         for folder, touched in sorted(part.by_folder.items()):
