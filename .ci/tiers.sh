@@ -30,13 +30,21 @@ run_gate() { # the plan's file?
   if grep -qs '^sound.*\.Browser\.' "${1:-}"; then in_two_lanes 'gate if_any sound_of InGate=yes'; fi
 }
 
-run_parts() { # parts…
-  local suite suites=()
+# The other parts are recorded before the sound begins, so that an interruption does not lose them.
+run_parts() { # the clean commit at the start, parts…
+  local suite part suites=() together=()
   for suite in 'browser stories_of' 'postgres second_run_of' 'sweeps web_of' 'postgres grains_of' 'sweeps grains_of' 'postgres web_of'; do
-    if [[ " $* " == *" ${suite% *} "* ]]; then suites+=("$suite Tier=${suite% *}"); fi
+    if [[ " ${*:2} " == *" ${suite% *} "* ]]; then suites+=("$suite Tier=${suite% *}"); fi
   done
-  [[ ${#suites[@]} == 0 ]] || in_two_lanes "${suites[@]}"
-  if [[ " $* " == *' sound '* ]]; then in_two_lanes 'sound sound_of Tier=sound'; fi
+  for part in "${@:2}"; do [[ $part == sound ]] || together+=("$part"); done
+  if [[ ${#together[@]} != 0 ]]; then
+    in_two_lanes "${suites[@]}"
+    record_parts "$1" "${together[@]}"
+  fi
+  if [[ " ${*:2} " == *' sound '* ]]; then
+    in_two_lanes 'sound sound_of Tier=sound'
+    record_parts "$1" sound
+  fi
 }
 
 # The commit that is checked out, if nothing differs from it but the record itself.
