@@ -186,7 +186,7 @@ public sealed partial class CaseFile
         }
 
         var officer = Officers.First(it => it.Member == By.Actor!.Member);
-        _answers.Add(
+        Record(
             new CaseAnswer(
                 Id,
                 _answers.Count + 1,
@@ -199,8 +199,30 @@ public sealed partial class CaseFile
                 officer.Member,
                 officer.Name,
                 NameOf(officer.Node)
-            )
+            ),
+            written.Day
         );
+        return null;
+    }
+
+    /// <summary>An answer that was given outside the case, by somebody who need not be at its desk. The kind has checked it.</summary>
+    /// <param name="day">For the outcome that promises something. It opens a closed case again.</param>
+    public void AnswerFor(string member, string name, string outcome, string decision, DateOnly? day)
+    {
+        if (outcome == Terms.Promise)
+        {
+            Reopen();
+        }
+
+        Record(
+            new CaseAnswer(Id, _answers.Count + 1, Now, outcome, "", decision, "", "", member, name, NameOf(Row.Node)),
+            day
+        );
+    }
+
+    private void Record(CaseAnswer answer, DateOnly? day)
+    {
+        _answers.Add(answer);
         Resume();
         Row =
             Row.State == CaseState.Closed
@@ -215,13 +237,11 @@ public sealed partial class CaseFile
                     ClosesAt = _days.EndOf(Now, SilentDays),
                 };
         Add(CaseStep.Answer, word: $"{_answers.Count}");
-        if (outcome == Terms.Promise)
+        if (answer.Outcome == Terms.Promise)
         {
-            RunUntil(_days.Calendar.At(written.Day!.Value.AddDays(1), TimeOnly.MinValue));
-            Note(Promised, Readers.All, written.Day.Value.Text());
+            RunUntil(_days.Calendar.At(day!.Value.AddDays(1), TimeOnly.MinValue));
+            Note(Promised, Readers.All, day.Value.Text());
         }
-
-        return null;
     }
 
     /// <summary>

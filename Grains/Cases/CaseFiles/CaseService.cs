@@ -25,6 +25,9 @@ public sealed record NewCase(
 
     /// <summary>Who is to have it from the start, if they are at its desk.</summary>
     public string? Officer { get; init; }
+
+    /// <summary>Its desk took it on in public, so an officer whom the text names may still handle it.</summary>
+    public bool BarsNobody { get; init; }
 }
 
 /// <summary>Who would read a case, for the filer to see before sending.</summary>

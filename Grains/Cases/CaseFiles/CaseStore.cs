@@ -131,7 +131,7 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
             filing.Kind,
             filing.Subject,
             filer,
-            naming,
+            filing.BarsNobody ? "" : naming,
             filing.Node,
             Above: null,
             Officer: null,

@@ -1,3 +1,5 @@
+using Grains.Gatherings;
+
 namespace Grains.Cases;
 
 /// <summary>A suggestion that is typed in, or made from one of the caller's chat messages.</summary>
@@ -39,7 +41,12 @@ public sealed record SuggestionView(string Text, string? MergedInto, SimilarSugg
 {
     /// <summary>It was merged, and the reader is of its desk.</summary>
     public bool MayUnmerge { get; init; }
+
+    /// <summary>It was promised in a round of 大家说, and that reply still holds.</summary>
+    public SuggestedInRound? Promise { get; init; }
 }
+
+public sealed record SuggestedInRound(string Gathering, string Opinion, OpinionReply Reply);
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
 public static class SuggestionActions

@@ -1,7 +1,10 @@
+using System.Globalization;
+using Grains.Gatherings;
+
 namespace Grains.Cases;
 
 /// <summary>建议 as a kind of case: it is done, promised by a date, or declined with a reason.</summary>
-public sealed class SuggestionKind(ChatSources sources) : IFeature, ICaseKind
+public sealed class SuggestionKind(ChatSources sources, OpinionReplies replies) : IFeature, ICaseKind
 {
     internal static readonly Limit Within = Limit.WorkingDays(15);
 
@@ -17,4 +20,25 @@ public sealed class SuggestionKind(ChatSources sources) : IFeature, ICaseKind
 
     public async Task<bool> Hides(CaseFile file) =>
         file.Me!.Role == PartyRole.Follower && await sources.IsGone(file.Me.Member!, file.Id);
+
+    /// <summary>An answer to what was promised in a round is the outcome that its room is told.</summary>
+    public async Task<Changes> After(CaseStep taken, CaseFile file)
+    {
+        if (taken != CaseStep.Answer || await replies.OfCase(file.Id) is not { } promise)
+        {
+            return new Changes();
+        }
+
+        var answer = file.Answers[^1];
+        var outcome = Enum.Parse<PromiseOutcome>(answer.Outcome, ignoreCase: true);
+        DateOnly? due =
+            outcome == PromiseOutcome.Planned
+                ? DateOnly.Parse(file.Noted(CaseFile.Promised)[^1].Text, CultureInfo.InvariantCulture)
+                : null;
+        var result = new PromiseResult(outcome, answer.Decision, file.Now, due);
+        PromiseService.Follow(file, result);
+        return await replies.Settle(promise, result);
+    }
+
+    internal static string WordOf(PromiseOutcome outcome) => outcome.ToString().ToLowerInvariant();
 }

@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Gatherings;
 using Grains.Organisation;
 using Storage;
 
@@ -21,7 +22,12 @@ internal sealed record SuggestionRow(
 }
 
 /// <summary>Who could own a suggestion, and which others are like it.</summary>
-public sealed class SuggestionQueries(HubDatabase database, CaseService cases, ChatSources sources) : IFeature
+public sealed class SuggestionQueries(
+    HubDatabase database,
+    CaseService cases,
+    ChatSources sources,
+    OpinionReplies replies
+) : IFeature
 {
     private const int SubjectMost = 40;
     private const int SimilarMost = 3;
@@ -72,12 +78,24 @@ public sealed class SuggestionQueries(HubDatabase database, CaseService cases, C
             return null;
         }
 
+        // A promise of a round is merged with nothing, because its room waits for this case's own outcome.
+        if (file.Row.Filer.Length == 0)
+        {
+            var promise = await replies.OfCase(id);
+            return new SuggestionView(own.Text, null, [])
+            {
+                Promise = promise is null
+                    ? null
+                    : new SuggestedInRound(promise.Gathering, promise.Opinion, promise.Reply),
+            };
+        }
+
         var pairs = PairSet.Of(own.Text);
         var earlier =
             !file.Row.IsRunning || file.AskHandle() is not null
                 ? []
                 : await Read(
-                    $"c.node = {file.Row.Node} and c.deadline is not null and c.filed_at <= {file.Row.FiledAt} and c.id <> {id} and not {CaseDesk.Involves(by)}",
+                    $"c.node = {file.Row.Node} and c.filer <> '' and c.deadline is not null and c.filed_at <= {file.Row.FiledAt} and c.id <> {id} and not {CaseDesk.Involves(by)}",
                     cancellation
                 );
         return new SuggestionView(
@@ -95,18 +113,16 @@ public sealed class SuggestionQueries(HubDatabase database, CaseService cases, C
         };
     }
 
-    internal static NewCase Filing(Actor by, string text, string owner, string node)
-    {
-        var line = PlainText.Clean(text);
-        var subject =
-            PlainText.CodePoints(line) > SubjectMost
-                ? $"{string.Concat(line.EnumerateRunes().Take(SubjectMost))}…"
-                : line;
-        return new NewCase(CaseKind.Suggestion, node, SuggestionKind.Within, subject, text, CaseParty.Of(by))
+    internal static NewCase Filing(Actor by, string text, string owner, string node) =>
+        new(CaseKind.Suggestion, node, SuggestionKind.Within, SubjectOf(text), text, CaseParty.Of(by))
         {
             Officer = owner,
         };
-    }
+
+    internal static string SubjectOf(string text) =>
+        PlainText.Clean(text) is var line && PlainText.CodePoints(line) > SubjectMost
+            ? $"{string.Concat(line.EnumerateRunes().Take(SubjectMost))}…"
+            : line;
 
     internal async Task<string?> TextOf(Actor by, MakeSuggestion asked) =>
         asked.Chat is null ? PlainText.Clean(asked.Text, lines: true)

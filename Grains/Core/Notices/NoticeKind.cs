@@ -130,4 +130,10 @@ public enum NoticeKind
 
     /// <summary>An open line of a 整改清单 of which the member is in charge. <c>OpensAt</c> is its last day.</summary>
     Rectification,
+
+    /// <summary>
+    /// An opinion of a round that the member attended has a reply or an outcome. The title is the opinion, and the variant is
+    /// the reply's kind, or <c>outcome</c> and the outcome.
+    /// </summary>
+    Promise,
 }

@@ -128,6 +128,9 @@ public enum MatterKind
 
     /// <summary>An open line of a 整改清单.</summary>
     Rectification,
+
+    /// <summary>The author of a hidden opinion disputes the hiding.</summary>
+    Opinion,
 }
 
 /// <summary>A matter that waits for an officer.</summary>

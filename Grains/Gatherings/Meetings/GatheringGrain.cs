@@ -388,6 +388,7 @@ internal sealed class GatheringGrain(
         if (journal.IsUp)
         {
             await Reader.FollowVoters(open);
+            await Reader.FollowRounds(open);
         }
 
         await Recorder.Beat(open, Now);

@@ -74,6 +74,7 @@ internal sealed class Lifecycle(Room room)
 
         room.Conversation.TellReactions(draft);
         room.Polling.TellPolls(draft);
+        room.Rounds.Beat(draft);
         room.Splitting.EndGroupsInTime(draft);
         new Voting(room, draft).Beat(room.Overtime.OvertimeBegins);
         var ended = room.Outage.TakeEndInOutage();
@@ -81,7 +82,12 @@ internal sealed class Lifecycle(Room room)
         {
             room.Planning.EndAsNotHeld(draft);
         }
-        else if (draft.At >= room.EndsAt && room.Votes.Open is null && !room.Overtime.AwaitsNextVote(draft.At))
+        else if (
+            draft.At >= room.EndsAt
+            && room.Votes.Open is null
+            && room.Rounds.Running is null
+            && !room.Overtime.AwaitsNextVote(draft.At)
+        )
         {
             CloseRoom(draft, by: null, ended);
         }
@@ -172,6 +178,7 @@ internal sealed class Lifecycle(Room room)
         room.Feeds.EndAll(draft);
         room.FilmShow.End(draft);
         room.Conference.ForgetConference(draft);
+        room.Rounds.EndAll(draft);
         room.Conversation.TellReactions(draft);
         foreach (var poll in room.Polling.Polls.Running.ToList())
         {

@@ -35,6 +35,7 @@ internal sealed class Room : IConversationHost
         Floor = new Floor(this);
         Questions = new QuestionTime(this);
         Polling = new Polling(this);
+        Rounds = new OpinionRounds(this);
         VoteAccess = new VoteAccess(this);
         Overtime = new Overtime(this);
         Splitting = new Splitting(this);
@@ -70,6 +71,7 @@ internal sealed class Room : IConversationHost
     public Floor Floor { get; }
     public QuestionTime Questions { get; }
     public Polling Polling { get; }
+    public OpinionRounds Rounds { get; }
     public VoteAccess VoteAccess { get; }
     public Overtime Overtime { get; }
     public Splitting Splitting { get; }
@@ -215,6 +217,7 @@ internal sealed class Room : IConversationHost
         Leading.Apply(entry);
         Floor.Apply(entry);
         Polling.Polls.Apply(entry);
+        Rounds.Apply(entry);
         Overtime.Apply(entry);
         Earnings.Apply(entry);
     }

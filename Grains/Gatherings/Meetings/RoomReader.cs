@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
+using Storage;
 
 namespace Grains.Gatherings;
 
@@ -12,6 +13,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     // Resolved on use: most gatherings neither vote nor split.
     private IVoteStore VoteStore => services.GetRequiredService<IVoteStore>();
     private Breakouts Breakouts => services.GetRequiredService<Breakouts>();
+    private RoundStore Rounds => new(services.GetRequiredService<HubDatabase>());
 
     public async Task<Room> Load(GatheringRow row, RoomOptions options, CancellationToken cancellation)
     {
@@ -27,6 +29,11 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         {
             room.Votes.Load(await VoteStore.Load(room.Id), polls);
             await ReadVoters(room);
+        }
+
+        if (room.Rounds.HasAny)
+        {
+            room.Rounds.Load(await Rounds.Load(room.Id, cancellation));
         }
 
         await LoadGroups(room);
@@ -102,6 +109,22 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         catch (DbException)
         {
             // The next beat tries again, and no vote opens without a fresh reading.
+        }
+    }
+
+    /// <summary>Notices what officers have hidden, merged or replied outside the room.</summary>
+    public async Task FollowRounds(Room room)
+    {
+        try
+        {
+            if (room.Rounds.HasAny && await Rounds.Changes(room.Id, room.Rounds.Revision) is { } changes)
+            {
+                room.Rounds.Follow(changes);
+            }
+        }
+        catch (DbException)
+        {
+            // The next beat tries again.
         }
     }
 

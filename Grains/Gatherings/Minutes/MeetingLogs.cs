@@ -126,7 +126,13 @@ public sealed class MeetingLogs(
             .May(MediaStore.Remove($"gathering = {id}"))
             .May($"delete from catch_up_opened where gathering = {id}");
 
-        foreach (var statement in Decks.Erase(id).Append(Films.Erase(id)).Concat(Breakouts.Erase(id)))
+        foreach (
+            var statement in Decks
+                .Erase(id)
+                .Append(Films.Erase(id))
+                .Concat(Breakouts.Erase(id))
+                .Concat(OpinionRows.Erase(id))
+        )
         {
             changes.May(statement);
         }

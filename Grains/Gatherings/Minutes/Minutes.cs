@@ -101,6 +101,9 @@ public sealed record MinutesRecord(
     /// <summary>True where its counts come from a 台账 that does not name everybody.</summary>
     [Id(6)]
     public bool? CountsOnly { get; init; }
+
+    [Id(7)]
+    public Discussion? Discussion { get; init; }
 }
 
 /// <summary>A message that the signer picked.</summary>

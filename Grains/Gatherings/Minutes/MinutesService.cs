@@ -36,6 +36,7 @@ public sealed class MinutesService(
     RecordQueries records,
     RecordMarks marks,
     LogQueries log,
+    Discussions discussions,
     VoteQueries votes,
     IMeetingDuties proofs,
     Amendments amendments,
@@ -113,6 +114,7 @@ public sealed class MinutesService(
         var record = await Current(meeting) with
         {
             Quotes = quotes,
+            Discussion = await discussions.Of(meeting.Charter, isOfficer: true, latest.Body.Record?.Discussion),
             Served = served,
             Fields = Array.FindAll(working.Wording, static it => it.Key != RecordKeys.Remarks),
         };

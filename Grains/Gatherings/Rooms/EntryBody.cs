@@ -95,6 +95,9 @@ internal sealed partial class StoredJson : JsonSerializerContext
                     new JsonStringEnumConverter<SplitBy>(JsonNamingPolicy.CamelCase),
                     new JsonStringEnumConverter<RecordingState>(JsonNamingPolicy.CamelCase),
                     new JsonStringEnumConverter<FilmQuality>(JsonNamingPolicy.CamelCase),
+                    new JsonStringEnumConverter<RoundStage>(JsonNamingPolicy.CamelCase),
+                    new JsonStringEnumConverter<ReplyKind>(),
+                    new JsonStringEnumConverter<PromiseOutcome>(),
                 },
             }
         );

@@ -69,6 +69,10 @@ public sealed record Proceedings(
     [Id(16)]
     public bool? Cameras { get; init; }
 
+    /// <summary>The latest round of 大家说.</summary>
+    [Id(21)]
+    public RoundNotice? Round { get; init; }
+
     public bool IsAtItemAboutPerson() => Agenda.ElementAtOrDefault(Current - 1)?.AboutPerson == true;
 
     /// <summary>A mode as <see cref="Voice"/> holds it.</summary>
@@ -82,7 +86,7 @@ public sealed record Proceedings(
         this
             is { Agenda: [], Chair: null, Recorder: null, Observers: [], Voice: null, Lecturer: null, HadGroups: null }
                 and { Stage: null, ConferenceAt: null, Split: null, Group: null, Recording: null }
-                and { Screen: null, Film: null, Cameras: null }
+                and { Screen: null, Film: null, Cameras: null, Round: null }
             ? null
             : JsonSerializer.Serialize(this, StoredJson.Compact.Proceedings);
 }

@@ -48,6 +48,10 @@ public sealed record RoomAnswer(
     [Id(7)]
     public Repeat? Repeat { get; init; }
 
+    /// <summary>For a <see cref="RoundMove"/>.</summary>
+    [Id(8)]
+    public RoundHand? Hand { get; init; }
+
     /// <summary>For an HTTP route, whose answer is then marked as any other repeat.</summary>
     public RoomAnswer Noted()
     {

@@ -51,6 +51,7 @@ public static class Trials
             PlanFact.May($"delete from guest_link where gathering = {id}"),
             PlanFact.May($"delete from hall where gathering = {id}"),
             .. Decks.Erase(id).Append(Films.Erase(id)).Concat(Breakouts.Erase(id)).Select(PlanFact.May),
+            .. OpinionRows.Forget(id).Select(PlanFact.May),
             PlanFact.May($"delete from breakout where gathering = {id}"),
             PlanFact.May(InboxLines.Remove($"place = {id}")),
         ];

@@ -94,6 +94,9 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
     /// <summary>It is sealed as it stands at the end of the turn, once for all its ballots.</summary>
     public void Set(SecretTally tally) => _counts[tally.Poll] = tally.Seal;
 
+    /// <inheritdoc cref="Set(SecretTally)"/>
+    public void Set(string seal, Func<int[]> state) => _counts[seal] = () => new BallotCount(seal, state());
+
     /// <summary>Destroys the seal, and with it the list of who voted.</summary>
     public void End(SecretTally tally)
     {

@@ -54,6 +54,9 @@ public sealed class ExportRoutes : IRoutes
     }
 }
 
+/// <summary>As the only cell of a row, it begins another sheet of a workbook.</summary>
+internal sealed record NextSheet(string Name);
+
 /// <summary>Checks who exports, puts it on record, and writes the file line by line.</summary>
 public sealed class GatheringExports(
     Looks looks,
@@ -159,7 +162,14 @@ public sealed class GatheringExports(
         using var book = new WorkbookWriter(stream, sheet);
         await foreach (var row in rows.WithCancellation(cancellation))
         {
-            book.Row(row);
+            if (row is [NextSheet next])
+            {
+                book.Sheet(next.Name);
+            }
+            else
+            {
+                book.Row(row);
+            }
         }
     }
 }

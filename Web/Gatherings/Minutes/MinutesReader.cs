@@ -83,6 +83,9 @@ public sealed record MinutesView(
 
     /// <summary>What it said. Only for a version that is not the newest.</summary>
     public MinutesContent? Content { get; init; }
+
+    /// <summary>The rounds of 大家说 and the questions, with their replies as they stood at the signature.</summary>
+    public Discussion? Discussion { get; init; }
 }
 
 /// <summary>The beginning of a message. Its weight is the number of its reactions and replies.</summary>
@@ -116,6 +119,7 @@ public sealed class MinutesReader(
     IAttendanceDisputes disputes,
     NotJoinedQueries notJoined,
     MinutesTalk talks,
+    Discussions discussions,
     Amendments amendments,
     Breakouts breakouts,
     RecordQueries records,
@@ -205,6 +209,9 @@ public sealed class MinutesReader(
         {
             EarlierWording = record.SaysNotActivated == true ? null : true,
             CountsOnly = record.CountsOnly,
+            Discussion = version.SignedBy is null
+                ? await discussions.Of(charter, isOfficer: true, signed: null)
+                : await discussions.StillShown(entrance.Id, record.Discussion),
             ForYear = (
                 version.SignedBy is null ? charter : charter with { ForYear = record.Served?.ForYear }
             ).EarlierYear(),

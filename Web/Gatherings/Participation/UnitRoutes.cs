@@ -51,7 +51,7 @@ public sealed class UnitRoutes : IRoutes
     }
 
     /// <summary>Where members of a virtual branch are registered is not for its leader to know.</summary>
-    private static Refusal? Ask(Entrance? entrance) =>
+    internal static Refusal? Ask(Entrance? entrance) =>
         entrance is not { Gathering.Charter: var charter } || OutsideTree.IsOutside(charter.NodePath)
             ? Rulebook.NotFound
             : RosterScope.AskRoster(charter, entrance.Actor);

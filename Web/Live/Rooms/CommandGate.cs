@@ -35,10 +35,15 @@ public sealed class CommandGate(
 
     private static readonly TimeSpan[] Attempts = [AttemptMost, RetryMost, RetryMost, AttemptMost];
 
+    /// <summary>A gate that rests takes this part of the room's time at most, until the rest is as long as it may be.</summary>
+    private const double BusyShare = 0.1;
+
     private readonly Lock _gate = new();
     private Queue<Waiter> _waiting = new();
     private bool _running;
     private Action? _answered;
+
+    private TimeSpan MaxRest { get; init; }
 
     public bool IsIdle
     {
@@ -50,6 +55,9 @@ public sealed class CommandGate(
             }
         }
     }
+
+    /// <summary>A second gate to the room for costly batches. It rests between them, so that messages don't wait behind them.</summary>
+    public CommandGate Beside(TimeSpan maxRest) => new(gathering, node, submit, logger) { MaxRest = maxRest };
 
     public Task<RoomAnswer> Submit(RoomCommand command)
     {
@@ -94,12 +102,19 @@ public sealed class CommandGate(
         await Task.Yield();
         while (Next() is { } batch)
         {
+            var started = Stopwatch.GetTimestamp();
             var answers = await Send(batch);
             // A thread takes up first what it queued last, so this comes after the answers.
             Interlocked.Exchange(ref _answered, null)?.Invoke();
             for (var i = 0; i < batch.Length; i++)
             {
                 batch[i].SetResult(i < answers.Length ? answers[i] : new RoomAnswer(Rulebook.Busy));
+            }
+
+            if (MaxRest > TimeSpan.Zero)
+            {
+                var rest = Stopwatch.GetElapsedTime(started) / BusyShare;
+                await Task.Delay(rest < MaxRest ? rest : MaxRest, TimeProvider.System);
             }
         }
 

@@ -22,6 +22,9 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     public const long RenewLeastMilliseconds = 500;
     public const int PageEntries = 300;
 
+    /// <summary>Each batch of a round seals its whole state anew.</summary>
+    private static readonly TimeSpan RoundRest = TimeSpan.FromMilliseconds(100);
+
     private readonly string _gathering;
     private readonly RelayServices _services;
     private readonly CommandGate _gate;
@@ -43,6 +46,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         Room = new RelayRoom(gathering, services.Time, new DisplayCap(services.Options));
         Fan = new RelayFan(gathering, Room, services.Time, services.Meter, services.Pace);
         Review = new SeatReview(this, gate, services.Grains);
+        RoundGate = gate.Beside(RoundRest);
         _listener = services.Grains.Observe<IRelayObserver>(this);
         _timer = services.Time.CreateTimer(
             static relay => ((GatheringRelay)relay!).Wake(),
@@ -55,6 +59,9 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     public RelayRoom Room { get; }
     public RelayFan Fan { get; }
     public SeatReview Review { get; }
+
+    /// <summary>For what people do in a round of 大家说.</summary>
+    public CommandGate RoundGate { get; }
 
     /// <summary>Since when nobody sits here, in monotonic milliseconds.</summary>
     public long EmptySince { get; private set; }

@@ -1,0 +1,239 @@
+using Grains.Gatherings;
+using Storage;
+
+namespace Grains.Cases;
+
+/// <summary>A reply to an opinion of a round. It replaces the one before.</summary>
+/// <param name="Text">Up to 500 characters. Only 研究后答复 and a withdrawal need none.</param>
+/// <param name="Owner">Needed for 采纳. For 研究后答复 it is the caller if absent.</param>
+/// <param name="Due">Needed for both of these: from today to a year ahead.</param>
+public sealed record ReplyToOpinion(
+    string? RequestId,
+    ReplyKind? Kind,
+    [Optional] string? Text,
+    [Optional] string? Owner,
+    [Optional] DateOnly? Due
+);
+
+/// <param name="Text">Up to 500 characters. Everybody who was in the room reads it.</param>
+/// <param name="Due">Needed where it is promised anew.</param>
+public sealed record SettlePromise(string? RequestId, PromiseOutcome? Outcome, string? Text, [Optional] DateOnly? Due);
+
+/// <summary>Replies to the opinions of a round. What is promised becomes a suggestion without an author.</summary>
+public sealed class PromiseService(
+    CommandRunner commands,
+    HubDatabase database,
+    CaseService cases,
+    OpinionService opinions,
+    OpinionReplies replies,
+    GatheringQueries gatherings,
+    HubCalendar calendar
+) : IFeature
+{
+    private const string OwnerSide = "owner";
+
+    /// <summary>The caller is an officer of the meeting.</summary>
+    public Task<Refusal?> Reply(Actor by, GatheringSummary meeting, string id, ReplyToOpinion request) =>
+        opinions.Change(by, meeting.Charter.Id, id, request.RequestId, "reply", async (sheet, opinion, now) =>
+        {
+            var earlier = sheet.ReplyTo(id);
+            var reply = await ReplyOf(by, meeting.Charter, request, earlier, now);
+            if ((OpinionService.CheckStands(sheet, id) ?? Check(request, reply, earlier, now)) is { } refusal)
+            {
+                return refusal;
+            }
+
+            var (charter, isOver) = (meeting.Charter, meeting.Terms.State != GatheringState.Open);
+            var changes = earlier?.Case is { } replaced ? await End(replaced, now) : new Changes();
+            // Nothing outlasts a trial, and what members founded has no desk that a late case could go up from.
+            if (!reply.IsPromise || charter.Trial || OutsideTree.IsOutside(charter.NodePath))
+            {
+                return changes.Then(OpinionReplies.Add(charter.Id, id, reply, isOver));
+            }
+
+            var filing = new NewCase(
+                CaseKind.Suggestion,
+                charter.Node,
+                SuggestionKind.Within,
+                SuggestionQueries.SubjectOf(opinion.Text),
+                opinion.Text
+            )
+            {
+                Officer = reply.Owner!.Member,
+                BarsNobody = true,
+            };
+            return changes.Then(
+                await cases.File(CaseCaller.Hub, filing, now, file =>
+                    Promise(file, charter, opinion.Text, reply)
+                        .Then(OpinionReplies.Add(charter.Id, id, reply with { Case = file.Id }, isOver))
+                )
+            );
+        });
+
+    /// <summary>By the promise's owner, who need not have been in the room, or by an officer of the meeting.</summary>
+    public Task<Refusal?> Settle(Actor by, string gathering, string id, SettlePromise request) =>
+        commands.Run(by.Member, request.RequestId, $"settle {gathering} {id}", async now =>
+        {
+            if (
+                await replies.Of(gathering, id) is not { } promise
+                || await gatherings.One(gathering) is not { Charter: var charter }
+                || (promise.Owner != by.Member && !RosterScope.IsOfficer(charter, by))
+            )
+            {
+                return Rulebook.NotFound;
+            }
+
+            var text = PlainText.Clean(request.Text, lines: true);
+            if (CheckSettling(promise.Reply, request, text, now) is { } refusal)
+            {
+                return refusal;
+            }
+
+            var due = request.Outcome == PromiseOutcome.Planned ? request.Due : null;
+            var result = new PromiseResult(request.Outcome!.Value, text, now, due);
+            var changes = (await replies.Settle(promise, result)).Audit(RoundActions.Finish, gathering, id);
+            return promise.File is null ? changes : await cases.Change(CaseCaller.Hub, promise.File, now, file =>
+                {
+                    file.AnswerFor(by.Member, by.Name, SuggestionKind.WordOf(result.Outcome), text, due);
+                    Follow(file, result);
+                    return Task.FromResult(changes);
+                });
+        });
+
+    /// <summary>Nobody is there to say whether it is solved, so the outcome ends the case. A new day moves the owner's part too.</summary>
+    internal static void Follow(CaseFile file, PromiseResult result)
+    {
+        var isPlanned = result.Outcome == PromiseOutcome.Planned;
+        if (file.Party(OwnerSide) is { } owner)
+        {
+            file.Join(owner with { DueAt = file.Row.DueAt, SettledAt = isPlanned ? null : file.Now });
+        }
+
+        if (!isPlanned && file.Row.State != CaseState.Closed)
+        {
+            file.Close(CaseEnding.Ended);
+        }
+    }
+
+    /// <summary>An owner who does not sit at the desk gets a part in the case.</summary>
+    private static Changes Promise(CaseFile file, GatheringCharter charter, string text, OpinionReply reply)
+    {
+        var owner = reply.Owner!;
+        file.AnswerFor(
+            reply.By.Member,
+            reply.By.Name,
+            SuggestionKind.WordOf(PromiseOutcome.Planned),
+            reply.Text,
+            reply.Due
+        );
+        var changes = new Changes().Must(
+            // With a gathering for its node, it is never offered as similar to people who were not in the room.
+            $"""
+            insert into case_suggestion (file, member, at, text, node)
+            values ({file.Id}, '', {file.Now}, {text}, {charter.Id})
+            """
+        );
+        if (file.Handler?.Member != owner.Member)
+        {
+            file.Join(
+                new CaseParty(OwnerSide, PartyRole.Party, owner.Name) { Member = owner.Member, DueAt = file.Row.DueAt }
+            );
+        }
+        else if (owner.Member != reply.By.Member)
+        {
+            changes.May(Word.Reply(owner.Member, file.Id, file.Now));
+        }
+
+        return changes;
+    }
+
+    private Task<Changes> End(string id, DateTimeOffset now) => cases.Change(CaseCaller.Hub, id, now, static file =>
+        {
+            if (file.Row.State != CaseState.Closed)
+            {
+                file.Close(CaseEnding.Withdrawn);
+            }
+
+            return Task.FromResult(new Changes());
+        });
+
+    private async Task<OpinionReply> ReplyOf(
+        Actor by,
+        GatheringCharter charter,
+        ReplyToOpinion request,
+        OpinionReply? earlier,
+        DateTimeOffset now
+    )
+    {
+        var reply = new OpinionReply(
+            (earlier?.Version ?? 0) + 1,
+            request.Kind ?? ReplyKind.Withdrawn,
+            PlainText.Clean(request.Text, lines: true),
+            NamedPerson.Of(by),
+            now,
+            Owner: null,
+            Due: null,
+            Case: null,
+            Result: null
+        );
+        var owner = request.Owner ?? (reply.Kind == ReplyKind.Later ? by.Member : "");
+        return reply.IsPromise ? reply with { Owner = await Owner(by, charter, owner), Due = request.Due } : reply;
+    }
+
+    private async Task<NamedPerson?> Owner(Actor by, GatheringCharter charter, string member) =>
+        await database.First<string>(
+            $"""
+            select m.name from member m where m.id = {member} and (m.id = {by.Member}
+                or exists (select 1 from roster_line r where r.gathering = {charter.Id} and r.member = m.id)
+                or exists (select 1 from office o where o.node = {charter.Node} and o.member = m.id
+                    and o.ended_at is null))
+            """
+        )
+            is { } name
+            ? new NamedPerson(member, name)
+            : null;
+
+    private Refusal? Check(ReplyToOpinion request, OpinionReply reply, OpinionReply? earlier, DateTimeOffset now)
+    {
+        if (request.Kind is null || (reply.Kind == ReplyKind.Withdrawn && earlier is null))
+        {
+            return Rulebook.Invalid;
+        }
+
+        var needsText = reply.Kind is ReplyKind.Adopted or ReplyKind.Declined;
+        if (PlainText.CodePoints(reply.Text) > RoundLimits.MaxReplyLength || (needsText && reply.Text.Length == 0))
+        {
+            return RoundRefusals.ReplyText;
+        }
+
+        if (reply.IsPromise && reply.Owner is null)
+        {
+            return RoundRefusals.Owner;
+        }
+
+        return reply.IsPromise ? CheckDue(reply.Due, now) : null;
+    }
+
+    private Refusal? CheckSettling(OpinionReply promise, SettlePromise request, string text, DateTimeOffset now)
+    {
+        if (request.Outcome is null)
+        {
+            return Rulebook.Invalid;
+        }
+
+        if (!promise.IsPromise)
+        {
+            return RoundRefusals.NoPromise;
+        }
+
+        if (PlainText.CodePoints(text) is 0 or > RoundLimits.MaxReplyLength)
+        {
+            return RoundRefusals.ReplyText;
+        }
+
+        return request.Outcome == PromiseOutcome.Planned ? CheckDue(request.Due, now) : null;
+    }
+
+    private Refusal? CheckDue(DateOnly? due, DateTimeOffset now) =>
+        calendar.DateOf(now) is var today && due >= today && due <= today.AddYears(1) ? null : RoundRefusals.Due;
+}

@@ -1,0 +1,40 @@
+using Dapper;
+using Grains.Organisation;
+using Storage;
+using Storage.Queries;
+
+namespace Grains.Gatherings;
+
+/// <summary>A disputed hiding waits for the gathering's other officers and for the level above.</summary>
+public sealed class DisputedOpinions(HubDatabase database) : IFeature, IDesk
+{
+    public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    {
+        var gatherings = await database.Query<Row>(
+            $"""
+            select g.id, g.type, g.topic, g.node_path as path, g.summoner, min(o.disputed_on) as since
+            from opinion o join gathering g on g.id = o.gathering
+            where o.dispute is not null and o.upheld_why is null and o.hidden_by <> {officer.Member}
+                and g.node in ({DeskScope.Near(DeskScope.NodesOf(officer, Rights.AskOfficer))})
+            group by g.id, g.type, g.topic, g.node_path, g.summoner order by since, g.id limit {Paging.Most}
+            """,
+            cancellation
+        );
+        return gatherings
+            .Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer))
+            .Select(static it => new Matter(MatterKind.Opinion, it.Id, it.Topic, it.Since, Due: null)
+            {
+                To = PromiseNotices.PathOf(it.Id),
+            });
+    }
+
+    [method: ExplicitConstructor]
+    private sealed record Row(
+        string Id,
+        GatheringType Type,
+        string Topic,
+        string Path,
+        string Summoner,
+        DateTimeOffset Since
+    );
+}

@@ -1,0 +1,142 @@
+using Dapper;
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>An opinion with a promise, and what has become of it.</summary>
+public sealed record Promise(string Opinion, string Text, OpinionReply Reply);
+
+/// <summary>
+/// Stores replies and the outcomes of promises, and tells the room. Cases decides them, because a promise becomes a suggestion.
+/// </summary>
+public sealed class OpinionReplies(HubDatabase database) : IFeature
+{
+    public async Task<Promise[]> Promises(string gathering, bool isOfficer)
+    {
+        var replies = await Latest(gathering);
+        var opinions = await database.Query<(string Id, string Text)>(
+            $"""
+            select o.id, o.text from opinion o
+            left join opinion_round r on r.gathering = o.gathering and r.number = o.round
+            where o.gathering = {gathering} and o.id in {replies.Keys.ToArray()}
+                and ({isOfficer} = 1 or coalesce(r.stage, {RoundStage.Published}) = {RoundStage.Published})
+            """
+        );
+        return
+        [
+            .. opinions
+                .Select(it => new Promise(it.Id, it.Text, replies[it.Id]))
+                .Where(static it => it.Reply.IsPromise)
+                .OrderBy(static it => it.Reply.Due)
+                .ThenBy(static it => it.Reply.At),
+        ];
+    }
+
+    /// <summary>The reply that holds, by opinion.</summary>
+    internal async Task<Dictionary<string, OpinionReply>> Latest(string gathering) =>
+        (await Read($"r.gathering = {gathering}")).ToDictionary(static it => it.Opinion, static it => it.Reply);
+
+    /// <summary>The reply whose promise this suggestion is, unless a newer one has replaced it.</summary>
+    internal async Task<ReplyRow?> OfCase(string file) => (await Read($"r.file = {file}")).SingleOrDefault();
+
+    internal async Task<ReplyRow?> Of(string gathering, string opinion) =>
+        (await Read($"r.gathering = {gathering} and r.opinion = {opinion}")).SingleOrDefault();
+
+    /// <param name="isOver">The meeting has ended, so its people no longer see the reply arrive.</param>
+    internal static Changes Add(string gathering, string opinion, OpinionReply reply, bool isOver)
+    {
+        var changes = new Changes()
+            .Must(
+                $"""
+                insert into opinion_reply (gathering, opinion, version, kind, text, replied_by, at, owner, due, file)
+                values ({gathering}, {opinion}, {reply.Version}, {reply.Kind}, {reply.Text}, {reply.By.Member},
+                    {reply.At}, {reply.Owner?.Member}, {reply.Due}, {reply.Case})
+                on conflict do nothing
+                """
+            )
+            .Audit(RoundActions.Reply, gathering, $"{opinion} {reply.Kind}");
+        return isOver
+            ? changes.May(PromiseNotices.Add(gathering, opinion, $"{reply.Version}", reply.At, rings: false))
+            : changes;
+    }
+
+    /// <summary>A correction of the wording tells nobody again.</summary>
+    internal async Task<Changes> Settle(ReplyRow promise, PromiseResult result)
+    {
+        var (gathering, opinion) = (promise.Gathering, promise.Opinion);
+        var attended = await database.Query<string>(PromiseNotices.Attended(gathering));
+        var notice = new Notice(NoticeKinds.Answered, gathering);
+        return new Changes()
+            .Must(
+                $"""
+                update opinion_reply set outcome = {result.Outcome}, outcome_text = {result.Text},
+                    outcome_at = {result.At}, outcome_due = {result.Due}
+                where gathering = {gathering} and opinion = {opinion} and version = {promise.Version}
+                    and version = (select max(version) from opinion_reply
+                        where gathering = {gathering} and opinion = {opinion})
+                """
+            )
+            .May(
+                $"""
+                update opinion_round set version = version + 1 where gathering = {gathering}
+                    and number = (select round from opinion where gathering = {gathering} and id = {opinion})
+                """
+            )
+            .May(
+                PromiseNotices.Add(
+                    gathering,
+                    opinion,
+                    $"{promise.Version}.{result.Outcome}{result.Due?.DayNumber}",
+                    result.At,
+                    rings: true
+                )
+            )
+            .TellEach([.. attended.Select(member => new MemberNotice(member, notice))]);
+    }
+
+    private Task<IReadOnlyList<ReplyRow>> Read(Sql which) =>
+        database.Query<ReplyRow>(
+            $"""
+            select r.gathering, r.opinion, r.version, r.kind, r.text, r.replied_by, b.name as replied_by_name, r.at,
+                r.owner, w.name as owner_name, r.due, r.file, r.outcome, r.outcome_text, r.outcome_at, r.outcome_due
+            from opinion_reply r left join member b on b.id = r.replied_by left join member w on w.id = r.owner
+            where {which} and r.version = (select max(l.version) from opinion_reply l
+                where l.gathering = r.gathering and l.opinion = r.opinion)
+            """
+        );
+}
+
+[method: ExplicitConstructor]
+internal sealed record ReplyRow(
+    string Gathering,
+    string Opinion,
+    int Version,
+    ReplyKind Kind,
+    string Text,
+    string RepliedBy,
+    string? RepliedByName,
+    DateTimeOffset At,
+    string? Owner,
+    string? OwnerName,
+    DateOnly? Due,
+    string? File,
+    PromiseOutcome? Outcome,
+    string? OutcomeText,
+    DateTimeOffset? OutcomeAt,
+    DateOnly? OutcomeDue
+)
+{
+    public OpinionReply Reply =>
+        new(
+            Version,
+            Kind,
+            Text,
+            new NamedPerson(RepliedBy, RepliedByName ?? ""),
+            At,
+            Owner is null ? null : new NamedPerson(Owner, OwnerName ?? ""),
+            Due,
+            File,
+            Outcome is { } outcome ? new PromiseResult(outcome, OutcomeText!, OutcomeAt!.Value, OutcomeDue) : null
+        );
+}

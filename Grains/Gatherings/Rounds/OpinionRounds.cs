@@ -1,0 +1,306 @@
+using Grains.Organisation;
+using static Grains.Gatherings.RoomAnswers;
+
+namespace Grains.Gatherings;
+
+/// <summary>大家说 as a part of a meeting: it opens, times and closes rounds, and lets in who may take part.</summary>
+internal sealed class OpinionRounds(Room room)
+{
+    /// <summary>In a smaller room everybody can judge nearly everything, so no judgments need to be saved.</summary>
+    private const int LargeRoom = 50;
+
+    private readonly List<RoundRow> _rounds = [];
+    private RoundPlay? _play;
+    private string[] _unanswered = [];
+
+    /// <summary>The log tells of a round, so there are rows to read.</summary>
+    public bool HasAny { get; private set; }
+    public long Revision { get; private set; }
+    public RoundRow? Running => _rounds is [.., { IsRunning: true } last] ? last : null;
+
+    public void Apply(Entry entry)
+    {
+        if (entry.Proceedings?.Round is { } round)
+        {
+            (HasAny, Revision) = (true, round.Revision);
+        }
+    }
+
+    public void Load(StoredRounds stored)
+    {
+        _rounds.AddRange(stored.Rounds);
+        _unanswered = stored.Unanswered;
+        _play = stored.Box is null ? null : new RoundPlay(room.Id, Running!.Number, stored.Box, Random.Shared);
+    }
+
+    public void Follow(RoundChanges changes)
+    {
+        Revision = changes.Revision;
+        foreach (var card in _play?.Box.Cards ?? [])
+        {
+            card.IsHidden = changes.Hidden.Contains(card.Id);
+        }
+    }
+
+    public RoomAnswer Open(OpenRound open, Draft draft)
+    {
+        var question = PlainText.Clean(open.Question);
+        if (_rounds.Find(it => it.Request == open.ClientId && it.AskedBy == open.By.Member) is { } known)
+        {
+            var repeat = known.Question == question ? Repeat.Same : Repeat.Changed;
+            return Done with { Seq = known.Seq, At = draft.At, Repeat = repeat };
+        }
+
+        if ((room.Chairing.AskChair(open.By) ?? CheckOpening(open, question)) is { } refusal)
+        {
+            return Refuse(refusal);
+        }
+
+        PublishAll(draft);
+        var length = TimeSpan.FromMinutes(open.Minutes);
+        var round = new RoundRow(
+            _rounds.Count + 1,
+            open.ClientId,
+            draft.NextSeq,
+            question,
+            open.By.Member,
+            draft.At,
+            draft.At + (length * RoundLimits.WritingShare),
+            draft.At + length,
+            RoundStage.Writing,
+            People: null,
+            Version: 0
+        );
+        _rounds.Add(round);
+        draft.Add(round);
+        _play = new RoundPlay(room.Id, round.Number, new RoundBox(), Random.Shared);
+        _play.Seal(draft);
+        return Ordered(open, RoundActions.Open, draft) with { Seq = round.Seq };
+    }
+
+    public RoomAnswer Extend(ExtendRound extend, Draft draft)
+    {
+        if (room.Chairing.AskChair(extend.By) is { } refusal)
+        {
+            return Refuse(refusal);
+        }
+
+        if (Running is not { } round || round.Number != extend.Round)
+        {
+            return Refuse(RoundRefusals.Over);
+        }
+
+        if (extend.Minutes is < 1 or > RoundLimits.MaxMinutes)
+        {
+            return Refuse(RoundRefusals.Minutes);
+        }
+
+        var more = round.OpenedAt.AddMinutes(extend.Minutes) - round.EndsAt;
+        if (more <= TimeSpan.Zero)
+        {
+            return Done with { At = draft.At };
+        }
+
+        var writingEndsAt = round.Stage == RoundStage.Writing ? round.WritingEndsAt + more : round.WritingEndsAt;
+        Put(draft, round with { WritingEndsAt = writingEndsAt, EndsAt = round.EndsAt + more });
+        return Ordered(extend, RoundActions.Time, draft);
+    }
+
+    public RoomAnswer Advance(AdvanceRound advance, Draft draft)
+    {
+        if (room.Chairing.AskChair(advance.By) is { } refusal)
+        {
+            return Refuse(refusal);
+        }
+
+        if (_rounds.Find(it => it.Number == advance.Round) is not { } round)
+        {
+            return Refuse(Rulebook.NotFound);
+        }
+
+        if (round.Stage >= advance.To)
+        {
+            return Done with { At = draft.At };
+        }
+
+        switch (advance.To)
+        {
+            case RoundStage.Judging:
+                EndWriting(draft, round);
+                return Ordered(advance, RoundActions.Time, draft);
+            case RoundStage.Closed:
+                Close(draft, round);
+                return Ordered(advance, RoundActions.Close, draft);
+            case RoundStage.Published when !round.IsRunning:
+                PublishAll(draft);
+                return Ordered(advance, RoundActions.Publish, draft);
+            default:
+                return Refuse(advance.To == RoundStage.Published ? RoundRefusals.Running : Rulebook.Invalid);
+        }
+    }
+
+    public RoomAnswer Move(RoundMove move, Draft draft)
+    {
+        var member = move.By.Member;
+        if (room.Attendance.Find(member) is not { Inside: true } who)
+        {
+            return Refuse(room.Knows(move.By) ? GatheringRefusals.NotInside : Rulebook.NotFound);
+        }
+
+        if (Running is not { } round || round.Number != move.Round || _play is null)
+        {
+            return Refuse(RoundRefusals.Over);
+        }
+
+        if (!MayTakePart(who) && !(move is LookAtRound && room.IsOfficer(move.By)))
+        {
+            return Refuse(RoundRefusals.NotOnRoster);
+        }
+
+        DropUnanswered(draft);
+        _play.IsWriting = round.Stage == RoundStage.Writing;
+        _play.SavesJudgments = room.Attendance.MembersInside > LargeRoom;
+        var cannotWrite =
+            room.Log.Fold.IsMuted(member) ? PostRefusals.Muted
+            : !room.Conversation.Rules.HasAccepted(member) ? PostRefusals.Rules
+            : null;
+        return _play.Decide(move, draft, cannotWrite);
+    }
+
+    /// <summary>What time brings. A round whose seal was lost ends, so that it can be held again.</summary>
+    public void Beat(Draft draft)
+    {
+        DropUnanswered(draft);
+        if (Running is { } round && (_play is null || draft.At >= round.EndsAt))
+        {
+            Close(draft, round);
+        }
+        else if (Running is { Stage: RoundStage.Writing } writing && draft.At >= writing.WritingEndsAt)
+        {
+            EndWriting(draft, writing);
+        }
+
+        Tell(draft);
+    }
+
+    /// <summary>With the meeting's end, everybody gets every result.</summary>
+    public void EndAll(Draft draft)
+    {
+        if (Running is { } round)
+        {
+            Close(draft, round);
+        }
+
+        PublishAll(draft);
+        Tell(draft);
+    }
+
+    private static bool MayTakePart(Attendee who) => who.Line is not null && !Guests.IsGuest(who.Member);
+
+    private Refusal? CheckOpening(OpenRound open, string question) =>
+        !RequestId.IsValid(open.ClientId) ? PostRefusals.ClientId
+        : room.Charter.Type.IsLife() ? RoundRefusals.Private
+        : PlainText.CodePoints(question) is 0 or > RoundLimits.MaxQuestionLength ? RoundRefusals.Question
+        : open.Minutes is < 1 or > RoundLimits.MaxMinutes ? RoundRefusals.Minutes
+        : Running is not null ? RoundRefusals.Running
+        : _rounds.Count >= RoundLimits.MaxRounds ? RoundRefusals.TooMany
+        : null;
+
+    private void DropUnanswered(Draft draft)
+    {
+        Array.ForEach(_unanswered, id => draft.Add(new OpinionRows(room.Id, _rounds.Count).Delete(id)));
+        _unanswered = [];
+    }
+
+    private void EndWriting(Draft draft, RoundRow round)
+    {
+        _play?.Release(draft, atLeast: 1);
+        Put(draft, round with { Stage = RoundStage.Judging, WritingEndsAt = draft.At });
+    }
+
+    private void Close(Draft draft, RoundRow round)
+    {
+        DropUnanswered(draft);
+        var rows = new OpinionRows(room.Id, round.Number);
+        if (_play is not null)
+        {
+            foreach (var counts in rows.Counts(_play.Box))
+            {
+                draft.Add(counts);
+            }
+
+            Reward(draft, round, _play.Box);
+        }
+
+        draft.Add(rows.ReleaseAll());
+        draft.Set(new BallotCount(rows.SealName, Counts: null));
+        var stage = _play?.Opinions == 0 ? RoundStage.Empty : RoundStage.Closed;
+        Put(draft, round with { Stage = stage, EndsAt = draft.At, People = _play?.Box.People });
+        _play = null;
+    }
+
+    /// <summary>
+    /// The ledger says who earned the point. Where that would tell how they judged or what they wrote, everybody earns it who
+    /// could have taken part, as in an anonymous poll.
+    /// </summary>
+    private void Reward(Draft draft, RoundRow round, RoundBox box)
+    {
+        if (!room.Charter.Type.EarnsPoints() || box.People == 0)
+        {
+            return;
+        }
+
+        var wouldTell =
+            box.People < RoundLimits.Crowd
+            || box.Cards.Any(it => Math.Max(it.Agreed, it.Judged - it.Agreed) >= box.People - 1);
+        foreach (var who in room.Attendance.People.Where(who => who.Earns && who.Member != round.AskedBy))
+        {
+            var couldTakePart = MayTakePart(who) && (who.Inside || who.LastSeen >= round.OpenedAt);
+            if ((wouldTell && couldTakePart) || box.PlayerOf(who.Member) is { TookPart: true })
+            {
+                draft.Add(new Award(who.Member, PointRules.Poll, room.Earnings.SourceOf(round.Seq), draft.At));
+            }
+        }
+    }
+
+    private void PublishAll(Draft draft)
+    {
+        foreach (var round in _rounds.FindAll(static it => it.Stage == RoundStage.Closed))
+        {
+            Put(draft, round with { Stage = RoundStage.Published });
+        }
+    }
+
+    private void Put(Draft draft, RoundRow round) => draft.Add(_rounds[round.Number - 1] = round);
+
+    private RoomAnswer Ordered(RoomCommand order, string action, Draft draft)
+    {
+        Tell(draft);
+        draft.Audit(order.By.Member, action, room.Id, $"{_rounds.Count}");
+        return Done with { At = draft.At };
+    }
+
+    private void Tell(Draft draft)
+    {
+        if (_rounds is not [.., var last])
+        {
+            return;
+        }
+
+        var notice = new RoundNotice(
+            last.Number,
+            last.Question,
+            last.Stage,
+            OnTheWall(last.OpenedAt),
+            OnTheWall(last.WritingEndsAt),
+            OnTheWall(last.EndsAt),
+            Revision
+        );
+        if (notice != room.Proceedings.Round)
+        {
+            room.Proceed(draft, room.Proceedings with { Round = notice });
+        }
+
+        long OnTheWall(DateTimeOffset time) => (time + room.Terms.ClockSet).ToUnixTimeMilliseconds();
+    }
+}

@@ -1,0 +1,203 @@
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <param name="Opinions">Those that are to be merged into it, up to 200. Each must stand behind it.</param>
+public sealed record MergeOpinions(string? RequestId, string[]? Opinions);
+
+public sealed record PickOpinion(string? RequestId, bool On);
+
+/// <param name="Reason">Up to 200 characters. Everybody in the room can read it.</param>
+public sealed record RuleOnOpinion(string? RequestId, string? Reason);
+
+public sealed record UndoOnOpinion(string? RequestId);
+
+/// <param name="Key">The one under which the device gave the opinion.</param>
+/// <param name="Text">Up to 500 characters.</param>
+public sealed record DisputeHiding(string? Opinion, string? Key, string? Text);
+
+/// <summary>What officers do with opinions, outside the room's turns. The caller has checked that they are the gathering's officers.</summary>
+public sealed class OpinionService(
+    CommandRunner commands,
+    RoundResults results,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
+{
+    private const int MaxMergedAtOnce = 200;
+
+    /// <summary>Only ahead, so that merging cannot take a leading opinion out of the record.</summary>
+    public Task<Refusal?> Merge(Actor by, string gathering, string into, MergeOpinions request) =>
+        Change(by, gathering, into, request.RequestId, "merge", (sheet, _) =>
+        {
+            if (request.Opinions is not { Length: > 0 and <= MaxMergedAtOnce } ids || ids.Contains(null))
+            {
+                return Rulebook.Invalid;
+            }
+
+            if (CheckMerge(sheet, into, ids) is { } refusal)
+            {
+                return refusal;
+            }
+
+            return new Changes()
+                .Must($"update opinion set merged_into = {into} where gathering = {gathering} and id in {ids}")
+                .Audit(RoundActions.Merge, gathering, $"{into} {ids.Length}");
+        });
+
+    public Task<Refusal?> Unmerge(Actor by, string gathering, string id, UndoOnOpinion request) =>
+        Change(by, gathering, id, request.RequestId, "unmerge", (_, _) =>
+            Set(gathering, id, RoundActions.Unmerge, $"merged_into = null")
+        );
+
+    public Task<Refusal?> Pick(Actor by, string gathering, string id, PickOpinion request) =>
+        Change(by, gathering, id, request.RequestId, "pick", (sheet, _) =>
+            CheckStands(sheet, id) ?? Set(gathering, id, RoundActions.Pick, $"picked = {request.On}")
+        );
+
+    public Task<Refusal?> Hide(Actor by, string gathering, string id, RuleOnOpinion request) =>
+        Change(by, gathering, id, request.RequestId, "hide", (sheet, opinion) =>
+        {
+            if (ReasonOf(request) is not { } why)
+            {
+                return RoundRefusals.Reason;
+            }
+
+            if (opinion.IsHidden || sheet.HasReply(id))
+            {
+                return opinion.IsHidden ? RoundRefusals.Gone : RoundRefusals.Replied;
+            }
+
+            // What was merged into it stands by itself again.
+            return Set(
+                    gathering,
+                    id,
+                    RoundActions.Hide,
+                    $"hidden_by = {by.Member}, hidden_why = {why}, merged_into = null"
+                )
+                .May($"update opinion set merged_into = null where gathering = {gathering} and merged_into = {id}");
+        });
+
+    public Task<Refusal?> Restore(Actor by, string gathering, string id, UndoOnOpinion request) =>
+        Change(by, gathering, id, request.RequestId, "restore", (_, _) =>
+            Set(
+                gathering,
+                id,
+                RoundActions.Restore,
+                $"hidden_by = null, hidden_why = null, dispute = null, disputed_on = null, upheld_why = null"
+            )
+        );
+
+    public Task<Refusal?> Uphold(Actor by, string gathering, string id, RuleOnOpinion request) =>
+        Change(by, gathering, id, request.RequestId, "uphold", (_, opinion) =>
+        {
+            if (opinion is not { Dispute: not null, UpheldWhy: null })
+            {
+                return RoundRefusals.NotDisputable;
+            }
+
+            if (opinion.HiddenBy == by.Member)
+            {
+                return RoundRefusals.SameOfficer;
+            }
+
+            return ReasonOf(request) is { } why
+                ? Set(gathering, id, RoundActions.Uphold, $"upheld_why = {why}")
+                : RoundRefusals.Reason;
+        });
+
+    /// <summary>It takes no actor and no request id, and leaves no line in the audit: each would name the author.</summary>
+    public async Task<Refusal?> Dispute(string gathering, DisputeHiding request)
+    {
+        var id = RequestId.IsValid(request.Opinion) ? request.Opinion! : "";
+        if (
+            await results.SheetWith(gathering, id) is not { } sheet
+            || $"{new OpinionRows(gathering, sheet.Round.Number).KeyOf(request.Key ?? ""):x16}" != id
+        )
+        {
+            return Rulebook.NotFound;
+        }
+
+        var text = PlainText.Clean(request.Text, lines: true);
+        if (PlainText.CodePoints(text) is 0 or > RoomLimits.AppealCodePoints)
+        {
+            return ModerationRefusals.AppealText;
+        }
+
+        if (sheet.Find(id) is not { IsHidden: true, UpheldWhy: null })
+        {
+            return RoundRefusals.NotDisputable;
+        }
+
+        return await commands.Run(
+            new Changes()
+                .Must(
+                    $"""
+                    update opinion set dispute = {text},
+                        disputed_on = coalesce(disputed_on, {calendar.FirstMoment(clock.Now(), 0)})
+                    where gathering = {gathering} and id = {id} and hidden_by is not null and upheld_why is null
+                    """
+                )
+                .May(Raise(gathering, sheet.Round.Number))
+        );
+    }
+
+    /// <summary>A command on one opinion. Of two at once in one round, one is decided again.</summary>
+    internal Task<Refusal?> Change(
+        Actor by,
+        string gathering,
+        string id,
+        string? request,
+        string what,
+        Func<RoundSheet, OpinionRow, DateTimeOffset, Task<Changes>> decide
+    ) => commands.Run(by.Member, request, $"opinion {gathering} {id} {what}", async now =>
+        {
+            if (await results.SheetWith(gathering, id) is not { Round: var round } sheet)
+            {
+                return Rulebook.NotFound;
+            }
+
+            return new Changes()
+                .Must($"{Raise(gathering, round.Number)} and version = {round.Version}")
+                .Then(await decide(sheet, sheet.Find(id)!, now))
+                // An open room would notice at its next beat; a hidden opinion should not be dealt for another second.
+                .AfterCommit(grains => grains.Known<IGatheringGrain>(gathering).Tick().Ignore());
+        });
+
+    internal static Refusal? CheckStands(RoundSheet sheet, string id) =>
+        sheet.Round.IsRunning ? RoundRefusals.Running
+        : sheet.Stands(id) ? null
+        : RoundRefusals.Gone;
+
+    private Task<Refusal?> Change(
+        Actor by,
+        string gathering,
+        string id,
+        string? request,
+        string what,
+        Func<RoundSheet, OpinionRow, Changes> decide
+    ) => Change(by, gathering, id, request, what, (sheet, opinion, _) => Task.FromResult(decide(sheet, opinion)));
+
+    private static Refusal? CheckMerge(RoundSheet sheet, string into, string[] ids) =>
+        CheckStands(sheet, into)
+        ?? (
+            !ids.All(sheet.Stands) ? RoundRefusals.Gone
+            : !ids.All(id => sheet.IsAhead(into, id)) ? RoundRefusals.MergeUp
+            : ids.Any(sheet.HasReply) ? RoundRefusals.Replied
+            : null
+        );
+
+    private static string? ReasonOf(RuleOnOpinion request) =>
+        PlainText.Clean(request.Reason) is var why
+        && PlainText.CodePoints(why) is > 0 and <= RoomLimits.ReasonCodePoints
+            ? why
+            : null;
+
+    private static Changes Set(string gathering, string id, string action, Sql values) =>
+        new Changes()
+            .Must($"update opinion set {values} where gathering = {gathering} and id = {id}")
+            .Audit(action, gathering, id);
+
+    private static Sql Raise(string gathering, int round) =>
+        $"update opinion_round set version = version + 1 where gathering = {gathering} and number = {round}";
+}

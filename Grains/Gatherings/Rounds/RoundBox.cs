@@ -1,0 +1,161 @@
+using System.Globalization;
+using System.Runtime.InteropServices;
+
+namespace Grains.Gatherings;
+
+/// <summary>An opinion of a running round.</summary>
+/// <param name="place">Its number in the seal, from 1.</param>
+internal sealed class Card(long key, int place)
+{
+    public long Key => key;
+    public int Place => place;
+    public string Id { get; } = key.ToString("x16", CultureInfo.InvariantCulture);
+
+    /// <summary>By <see cref="Verdict"/>.</summary>
+    public int[] Counts { get; } = new int[3];
+    public int Agreed => Counts[(int)Verdict.Agree];
+    public int Judged => Agreed + Counts[(int)Verdict.Disagree];
+    public int Seen => Judged + Counts[(int)Verdict.Skip];
+
+    /// <summary>Null once it is withdrawn. This and what follows is not in the seal.</summary>
+    public string? Text { get; set; }
+    public PairSet Pairs => field ??= PairSet.Of(Text!);
+    public bool IsReleased { get; set; }
+    public bool IsHidden { get; set; }
+    public bool IsInPlay => IsReleased && !IsHidden && Text is not null;
+
+    /// <summary>How many have it in hand.</summary>
+    public int Held { get; set; }
+    public DateTimeOffset DealtAt { get; set; }
+
+    public OpinionText ToText() => new(Id, Text!);
+}
+
+/// <summary>A person in a running round. Of their judgments, only the last is known.</summary>
+internal sealed class Player
+{
+    /// <summary>The places of what they have judged, in ascending order.</summary>
+    private readonly List<ushort> _seen = [];
+
+    public Card? Own { get; set; }
+    public bool HasJoined { get; set; }
+    public byte Writes { get; set; }
+    public Card? Dealt { get; set; }
+    public Card? Last { get; set; }
+    public Verdict LastVerdict { get; set; }
+    public ReadOnlySpan<ushort> Seen => CollectionsMarshal.AsSpan(_seen);
+    public bool TookPart => Own is not null || Writes > 0 || _seen.Count > 0;
+
+    public bool HasSeen(Card card) => _seen.BinarySearch((ushort)card.Place) >= 0;
+
+    public bool MayJudge(Card card) => card.IsInPlay && card != Own && !HasSeen(card);
+
+    public void See(Card card) => _seen.Insert(~_seen.BinarySearch((ushort)card.Place), (ushort)card.Place);
+
+    public void Hold(Card? card)
+    {
+        Dealt?.Held -= 1;
+        Dealt = card;
+        Dealt?.Held += 1;
+    }
+}
+
+/// <summary>
+/// All that a running round knows of its people, with the counts. It is stored as one seal, and destroyed at the close (ADR 9).
+/// Every field has a fixed width, so that a seal's length tells nothing about a judgment.
+/// </summary>
+internal sealed class RoundBox
+{
+    private const byte Format = 1;
+
+    private readonly List<Card> _cards = [];
+    private readonly Dictionary<string, Card> _byId = [];
+    private readonly SortedDictionary<long, Player> _players = [];
+
+    public IReadOnlyList<Card> Cards => _cards;
+    public IEnumerable<Player> Players => _players.Values;
+
+    /// <summary>The number of those who took part.</summary>
+    public int People { get; set; }
+
+    public Card? Find(string id) => _byId.GetValueOrDefault(id);
+
+    public Player? PlayerOf(string member) => _players.GetValueOrDefault(SecretTally.NumberOf(member));
+
+    public void Seat(string member, Player player) => _players[SecretTally.NumberOf(member)] = player;
+
+    public Card Add(long key)
+    {
+        var card = new Card(key, _cards.Count + 1);
+        _cards.Add(card);
+        return _byId[card.Id] = card;
+    }
+
+    public int[] Seal()
+    {
+        using var bytes = new MemoryStream((_cards.Count * 20) + (_players.Count * 40) + 16);
+        using var writer = new BinaryWriter(bytes);
+        writer.Write(Format);
+        writer.Write(_cards.Count);
+        foreach (var card in _cards)
+        {
+            writer.Write(card.Key);
+            writer.Write(MemoryMarshal.AsBytes<int>(card.Counts));
+        }
+
+        writer.Write(_players.Count);
+        foreach (var (number, player) in _players)
+        {
+            writer.Write(number);
+            writer.Write((ushort)(player.Own?.Place ?? 0));
+            writer.Write((ushort)(player.Dealt?.Place ?? 0));
+            writer.Write((ushort)(player.Last?.Place ?? 0));
+            writer.Write((byte)player.LastVerdict);
+            writer.Write(player.HasJoined);
+            writer.Write(player.Writes);
+            writer.Write((ushort)player.Seen.Length);
+            writer.Write(MemoryMarshal.AsBytes(player.Seen));
+        }
+
+        var seal = new int[(bytes.Length + sizeof(int) - 1) / sizeof(int)];
+        Buffer.BlockCopy(bytes.GetBuffer(), 0, seal, 0, (int)bytes.Length);
+        return seal;
+    }
+
+    /// <summary>Null if the seal has a format that this version does not know.</summary>
+    public static RoundBox? Open(byte[] seal)
+    {
+        using var reader = new BinaryReader(new MemoryStream(seal));
+        if (reader.ReadByte() != Format)
+        {
+            return null;
+        }
+
+        var box = new RoundBox();
+        for (var cards = reader.ReadInt32(); cards > 0; cards--)
+        {
+            reader.BaseStream.ReadExactly(MemoryMarshal.AsBytes(box.Add(reader.ReadInt64()).Counts.AsSpan()));
+        }
+
+        for (var players = reader.ReadInt32(); players > 0; players--)
+        {
+            var player = box._players[reader.ReadInt64()] = new Player();
+            player.Own = NextCard();
+            player.Hold(NextCard());
+            player.Last = NextCard();
+            player.LastVerdict = (Verdict)reader.ReadByte();
+            player.HasJoined = reader.ReadBoolean();
+            player.Writes = reader.ReadByte();
+            for (var seen = reader.ReadUInt16(); seen > 0; seen--)
+            {
+                player.See(NextCard()!);
+            }
+
+            box.People += player.TookPart ? 1 : 0;
+        }
+
+        return box;
+
+        Card? NextCard() => reader.ReadUInt16() is > 0 and var place ? box._cards[place - 1] : null;
+    }
+}

@@ -1,0 +1,143 @@
+namespace Grains.Gatherings;
+
+/// <summary>The names are stored; never rename one.</summary>
+public enum RoundStage
+{
+    Writing,
+    Judging,
+
+    /// <summary>Counted. Only officers see the result, so that they can merge alike opinions first.</summary>
+    Closed,
+    Published,
+
+    /// <summary>It ended without an opinion, and no list has it.</summary>
+    Empty,
+}
+
+/// <summary>What the whole room knows of its latest round. Times are Unix milliseconds.</summary>
+/// <param name="Revision">Rises when an officer has changed something about any round of the gathering.</param>
+[GenerateSerializer, Immutable, Alias("round-notice")]
+public sealed record RoundNotice(
+    [property: Id(0)] int Number,
+    [property: Id(1)] string Question,
+    [property: Id(2)] RoundStage Stage,
+    [property: Id(3)] long OpenedAt,
+    [property: Id(4)] long WritingEndsAt,
+    [property: Id(5)] long EndsAt,
+    [property: Id(6)] long Revision
+);
+
+[GenerateSerializer, Immutable, Alias("open-round")]
+public sealed record OpenRound(
+    Actor By,
+    [property: Id(0)] string ClientId,
+    [property: Id(1)] string Question,
+    [property: Id(2)] int Minutes
+) : RoomCommand(By), IOrder
+{
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Rounds.Open(this, draft);
+}
+
+/// <summary>Makes the round last so many minutes in all, if that is longer than before.</summary>
+[GenerateSerializer, Immutable, Alias("extend-round")]
+public sealed record ExtendRound(Actor By, [property: Id(0)] int Round, [property: Id(1)] int Minutes)
+    : RoomCommand(By),
+        IOrder
+{
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Rounds.Extend(this, draft);
+}
+
+/// <summary>Takes the round to a later stage now.</summary>
+[GenerateSerializer, Immutable, Alias("advance-round")]
+public sealed record AdvanceRound(Actor By, [property: Id(0)] int Round, [property: Id(1)] RoundStage To)
+    : RoomCommand(By),
+        IOrder
+{
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Rounds.Advance(this, draft);
+}
+
+/// <summary>What a person does in a running round. It is in no log, and its answer is that person's <see cref="RoundHand"/>.</summary>
+[GenerateSerializer, Immutable, Alias("round-move")]
+public abstract record RoundMove(Actor By, [property: Id(0)] int Round) : RoomCommand(By)
+{
+    internal sealed override RoomAnswer DecideIn(Room room, Draft draft) => room.Rounds.Move(this, draft);
+
+    /// <summary>Leaves out who did what, so that no log can show it.</summary>
+    public sealed override string ToString() => GetType().Name;
+}
+
+/// <summary>Changes nothing.</summary>
+/// <param name="Typed">The answer has the opinions that are like this text.</param>
+[GenerateSerializer, Immutable, Alias("look-at-round")]
+public sealed record LookAtRound(Actor By, int Round, [property: Id(0)] string Typed = "") : RoundMove(By, Round);
+
+/// <param name="Key">Random, and kept by the device: it answers a retry, and later proves the authorship.</param>
+[GenerateSerializer, Immutable, Alias("give-opinion")]
+public sealed record GiveOpinion(
+    Actor By,
+    int Round,
+    [property: Id(0)] string Key,
+    [property: Id(1)] string Text,
+    [property: Id(2)] bool Named = false
+) : RoundMove(By, Round);
+
+[GenerateSerializer, Immutable, Alias("join-opinion")]
+public sealed record JoinOpinion(Actor By, int Round, [property: Id(0)] string Opinion) : RoundMove(By, Round);
+
+/// <summary>Withdraws the opinion that one wrote, or leaves the one that one joined.</summary>
+[GenerateSerializer, Immutable, Alias("withdraw-opinion")]
+public sealed record WithdrawOpinion(Actor By, int Round, [property: Id(0)] string Opinion) : RoundMove(By, Round);
+
+/// <param name="More">Deal also where Hub would pause: after the tenth, or to wait for late opinions.</param>
+[GenerateSerializer, Immutable, Alias("deal-opinion")]
+public sealed record DealOpinion(Actor By, int Round, [property: Id(0)] bool More = false) : RoundMove(By, Round);
+
+/// <summary>Judges the opinion in hand and deals the next, or changes the last judgment.</summary>
+[GenerateSerializer, Immutable, Alias("judge-opinion")]
+public sealed record JudgeOpinion(
+    Actor By,
+    int Round,
+    [property: Id(0)] string Opinion,
+    [property: Id(1)] Verdict Verdict,
+    [property: Id(2)] bool More = false
+) : RoundMove(By, Round);
+
+/// <summary>The numbers are in seals; never change one.</summary>
+public enum Verdict : byte
+{
+    Agree,
+    Disagree,
+    Skip,
+}
+
+[GenerateSerializer, Immutable, Alias("opinion-text")]
+public sealed record OpinionText([property: Id(0)] string Id, [property: Id(1)] string Text);
+
+/// <param name="Joined">Somebody else wrote it.</param>
+/// <param name="Text">Empty for a joined one that is hidden or withdrawn.</param>
+[GenerateSerializer, Immutable, Alias("own-opinion")]
+public sealed record OwnOpinion(
+    [property: Id(0)] string Id,
+    [property: Id(1)] string Text,
+    [property: Id(2)] bool Joined,
+    [property: Id(3)] bool Hidden,
+    [property: Id(4)] bool Withdrawn
+);
+
+/// <summary>A running round as one person has it before them. It never says how they judged.</summary>
+/// <param name="Judged">By this person, skipped ones included.</param>
+/// <param name="Last">The one whose judgment can still be changed.</param>
+/// <param name="Unread">Opinions that lack their first ten judgments, and that this person could judge.</param>
+/// <param name="Left">All that this person could still judge.</param>
+[GenerateSerializer, Immutable, Alias("round-hand")]
+public sealed record RoundHand(
+    [property: Id(0)] int People,
+    [property: Id(1)] int Opinions,
+    [property: Id(2)] int Judged,
+    [property: Id(3)] OwnOpinion? Own,
+    [property: Id(4)] OpinionText? Next,
+    [property: Id(5)] OpinionText? Last,
+    [property: Id(6)] int Unread,
+    [property: Id(7)] int Left,
+    [property: Id(8)] OpinionText[]? Alike = null
+);

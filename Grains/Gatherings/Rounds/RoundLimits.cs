@@ -1,0 +1,36 @@
+namespace Grains.Gatherings;
+
+/// <summary>The numbers of 大家说. docs/discussion.md gives their reasons.</summary>
+public static class RoundLimits
+{
+    public const int MaxQuestionLength = 100;
+    public const int MaxOpinionLength = 140;
+    public const int MaxReplyLength = 500;
+    public const int DefaultMinutes = 5;
+    public const int MaxMinutes = 30;
+    public const int MaxRounds = 20;
+
+    /// <summary>The part of a round's time in which opinions are written.</summary>
+    public const double WritingShare = 0.6;
+
+    /// <summary>How often a person can write in one round, having withdrawn the opinion before.</summary>
+    public const int MaxWrites = 3;
+
+    /// <summary>The seal numbers opinions in two bytes.</summary>
+    public const int MaxOpinions = 60_000;
+
+    /// <summary>A shorter key could be guessed, and another could dispute in the author's place.</summary>
+    public const int MinKeyLength = 16;
+
+    /// <summary>Each person is asked for so many judgments, and each opinion gets so many first.</summary>
+    public const int Hand = 10;
+
+    /// <summary>Opinions that the record always holds.</summary>
+    public const int Leading = 10;
+
+    /// <summary>Fewer judgments show no counts, and opinions come out at least so many at a time.</summary>
+    public const int Crowd = RoomLimits.BallotsLeast;
+
+    /// <summary>From this share of common pairs of characters, an opinion is proposed as alike.</summary>
+    public const double Likeness = 0.15;
+}

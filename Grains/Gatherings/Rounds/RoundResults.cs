@@ -1,0 +1,106 @@
+using Microsoft.Extensions.Caching.Memory;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>Reads what rounds came to. The caller has checked that the reader may see the gathering.</summary>
+public sealed class RoundResults(HubDatabase database, OpinionReplies replies) : IFeature, IDisposable
+{
+    public const int PageSize = 20;
+
+    /// <summary>A whole room asks for one result within seconds. The version is in the key, so only names can be this old.</summary>
+    private static readonly TimeSpan Kept = TimeSpan.FromSeconds(10);
+
+    private readonly MemoryCache _sheets = new(new MemoryCacheOptions());
+
+    public async Task<RoundView?> Page(string gathering, int round, OpinionList list, int after, bool isOfficer) =>
+        (await Sheet(gathering, round))?.Page(list, after, PageSize, isOfficer);
+
+    /// <summary>Each round with what the record holds of it, as far as the reader may know that yet.</summary>
+    public async Task<RoundView[]> Recorded(string gathering, bool isOfficer) =>
+        Array.ConvertAll(await Sheets(gathering), sheet =>
+            sheet.IsShownTo(isOfficer) && !sheet.Round.IsRunning
+                ? sheet.Recorded()
+                : sheet.Page(OpinionList.Leading, 0, 0, isOfficer: false)
+        );
+
+    /// <summary>Each round that has ended, with every opinion that is not hidden.</summary>
+    public async Task<RoundView[]> Whole(string gathering) =>
+        [
+            .. (await Sheets(gathering))
+                .Where(static it => !it.Round.IsRunning)
+                .Select(static it => it.Page(OpinionList.Leading, 0, RoundLimits.MaxOpinions, isOfficer: true)),
+        ];
+
+    public async Task<FoundOpinion?> Find(string gathering, string opinion, bool isOfficer) =>
+        await SheetWith(gathering, opinion) is { } sheet ? sheet.Found(sheet.Find(opinion)!, isOfficer) : null;
+
+    /// <summary>For one page of the leading list. Opinions without alike ones are left out.</summary>
+    public async Task<AlikeOpinions[]?> Alike(string gathering, int round, int after) =>
+        await Sheet(gathering, round) is not { } sheet ? null
+        : sheet.Round.IsRunning ? []
+        :
+        [
+            .. sheet
+                .Page(OpinionList.Leading, after, PageSize, isOfficer: true)
+                .Opinions.Select(it => new AlikeOpinions(it.Id, sheet.AlikeBehind(it.Id)))
+                .Where(static it => it.Alike.Length > 0),
+        ];
+
+    /// <summary>Why each hidden opinion is hidden.</summary>
+    public async Task<Dictionary<string, string>> Hidings(string gathering) =>
+        (
+            await database.Query<(string, string)>(
+                $"select id, hidden_why from opinion where gathering = {gathering} and hidden_by is not null"
+            )
+        ).ToDictionary();
+
+    public void Dispose() => _sheets.Dispose();
+
+    /// <summary>Null if there is no such opinion, or it still waits to come out.</summary>
+    internal async Task<RoundSheet?> SheetWith(string gathering, string opinion) =>
+        await database.First<int?>($"select round from opinion where gathering = {gathering} and id = {opinion}")
+            is { } round
+        && await Sheet(gathering, round) is { } sheet
+        && sheet.Find(opinion) is not null
+            ? sheet
+            : null;
+
+    private async Task<RoundSheet?> Sheet(string gathering, int round) =>
+        (await database.Query<RoundRow>(RoundRow.Of(gathering))).FirstOrDefault(it => it.Number == round) is { } row
+            ? await Sheet(gathering, row)
+            : null;
+
+    private async Task<RoundSheet[]> Sheets(string gathering)
+    {
+        var sheets = new List<RoundSheet>();
+        foreach (var round in await database.Query<RoundRow>(RoundRow.Of(gathering)))
+        {
+            if (round.Stage != RoundStage.Empty)
+            {
+                sheets.Add(await Sheet(gathering, round));
+            }
+        }
+
+        return [.. sheets];
+    }
+
+    private async Task<RoundSheet> Sheet(string gathering, RoundRow round)
+    {
+        if (_sheets.TryGetValue((gathering, round), out RoundSheet? kept))
+        {
+            return kept!;
+        }
+
+        var opinions = await database.Query<OpinionRow>(
+            $"""
+            select o.id, o.text, o.author, m.name as author_name, o.batch, o.joined, o.seen, o.judged, o.agreed,
+                o.merged_into, o.picked, o.hidden_by, o.hidden_why, o.dispute, o.upheld_why
+            from opinion o left join member m on m.id = o.author
+            where o.gathering = {gathering} and o.round = {round.Number} and o.batch > 0
+            """
+        );
+        var sheet = new RoundSheet(round, opinions, await replies.Latest(gathering));
+        return round.IsRunning ? sheet : _sheets.Set((gathering, round), sheet, Kept);
+    }
+}

@@ -1,0 +1,204 @@
+using Dapper;
+
+namespace Grains.Gatherings;
+
+/// <summary>A row of <c>opinion</c>.</summary>
+[method: ExplicitConstructor]
+internal sealed record OpinionRow(
+    string Id,
+    string Text,
+    string? Author,
+    string? AuthorName,
+    int Batch,
+    int Joined,
+    int Seen,
+    int? Judged,
+    int? Agreed,
+    string? MergedInto,
+    bool Picked,
+    string? HiddenBy,
+    string? HiddenWhy,
+    string? Dispute,
+    string? UpheldWhy
+)
+{
+    public bool IsHidden => HiddenBy is not null;
+
+    /// <summary>Without counts it stands behind all that have some.</summary>
+    public double Support => Judged is { } judged ? Wilson.Lower(Agreed!.Value, judged) : -1;
+
+    public int Minority => Math.Min(Agreed ?? 0, (Judged ?? 0) - (Agreed ?? 0));
+}
+
+/// <summary>One round's stored opinions in Hub's order: by the lower bound of agreement. It never changes.</summary>
+internal sealed class RoundSheet
+{
+    /// <summary>An opinion divides people if the smaller side has this share.</summary>
+    private const double DivisiveFrom = 0.4;
+
+    /// <summary>Below this, and below half of those who took part, judgments are called few.</summary>
+    private const int EnoughJudgments = 30;
+
+    private readonly IReadOnlyDictionary<string, OpinionReply> _replies;
+    private readonly OpinionRow[] _ordered;
+    private readonly Dictionary<string, int> _ranks;
+    private readonly OpinionRow[] _standing;
+    private readonly Dictionary<string, int> _places;
+    private readonly ILookup<string, OpinionRow> _merged;
+    private readonly OpinionRow[] _divisive;
+    private readonly OpinionRow[] _hidden;
+    private readonly Lazy<PairSet[]> _pairs;
+
+    public RoundSheet(
+        RoundRow round,
+        IEnumerable<OpinionRow> opinions,
+        IReadOnlyDictionary<string, OpinionReply> replies
+    )
+    {
+        (Round, _replies) = (round, replies);
+        // While it runs, that is the newest batch first. Ids are hashes, so they keep no order of writing.
+        _ordered =
+        [
+            .. opinions
+                .OrderByDescending(static it => it.Support)
+                .ThenByDescending(static it => it.Batch)
+                .ThenBy(static it => it.Id, StringComparer.Ordinal),
+        ];
+        _ranks = _ordered.Index().ToDictionary(static it => it.Item.Id, static it => it.Index);
+        _standing = Array.FindAll(_ordered, it => !it.IsHidden && HeadOf(it) == it);
+        _places = _standing.Index().ToDictionary(static it => it.Item.Id, static it => it.Index + 1);
+        _merged = _ordered.Where(it => !it.IsHidden && HeadOf(it) != it).ToLookup(it => HeadOf(it).Id);
+        _hidden = Array.FindAll(_ordered, static it => it.IsHidden);
+        _divisive =
+        [
+            .. _standing
+                .Where(static it => it.Minority > 0 && it.Minority >= it.Judged * DivisiveFrom)
+                .OrderByDescending(static it => Wilson.Lower(it.Minority, it.Judged!.Value)),
+        ];
+        _pairs = new Lazy<PairSet[]>(() => Array.ConvertAll(_standing, static it => PairSet.Of(it.Text)));
+    }
+
+    public RoundRow Round { get; }
+
+    public OpinionRow? Find(string id) => _ranks.TryGetValue(id, out var rank) ? _ordered[rank] : null;
+
+    /// <summary>Neither hidden nor merged into another.</summary>
+    public bool Stands(string id) => _places.ContainsKey(id);
+
+    public bool IsAhead(string one, string other) => _ranks[one] < _ranks[other];
+
+    public OpinionReply? ReplyTo(string id) => _replies.GetValueOrDefault(id);
+
+    public bool HasReply(string id) => ReplyTo(id) is { Kind: not ReplyKind.Withdrawn };
+
+    public bool IsShownTo(bool isOfficer) => isOfficer || Round.Stage == RoundStage.Published;
+
+    public RoundView Page(OpinionList list, int after, int count, bool isOfficer)
+    {
+        var all = list switch
+        {
+            _ when !IsShownTo(isOfficer) => [],
+            OpinionList.Divisive => _divisive,
+            OpinionList.Hidden => _hidden,
+            _ => _standing,
+        };
+        return With(all.Skip(after).Take(count), isOfficer) with
+        {
+            Next = after < all.Length - count ? after + count : null,
+        };
+    }
+
+    /// <summary>
+    /// The leading ten, and those that were picked or replied to. One that was hidden from among the ten keeps its line without its
+    /// text, so that hiding drops nothing unseen.
+    /// </summary>
+    public RoundView Recorded()
+    {
+        var last =
+            _standing.Length < RoundLimits.Leading ? int.MaxValue : _ranks[_standing[RoundLimits.Leading - 1].Id];
+        return With(
+            _ordered.Where(it =>
+                it.IsHidden
+                    ? _ranks[it.Id] < last
+                    : Stands(it.Id) && (_ranks[it.Id] <= last || it.Picked || HasReply(it.Id))
+            ),
+            isOfficer: false
+        );
+    }
+
+    /// <summary>Before the result is published, members learn only whether it is hidden.</summary>
+    public FoundOpinion Found(OpinionRow opinion, bool isOfficer)
+    {
+        if (!IsShownTo(isOfficer))
+        {
+            return new FoundOpinion(new OpinionView(opinion.Id, "") { Hidden = HidingOf(opinion, isOfficer) }, null);
+        }
+
+        var head = HeadOf(opinion);
+        return new FoundOpinion(View(opinion, isOfficer), head == opinion ? null : View(head, isOfficer));
+    }
+
+    public OpinionText[] AlikeBehind(string id)
+    {
+        var (place, pairs) = (_places[id], _pairs.Value);
+        return
+        [
+            .. Enumerable
+                .Range(place, _standing.Length - place)
+                .Where(at => pairs[at].IsLike(pairs[place - 1], RoundLimits.Likeness) && !HasReply(_standing[at].Id))
+                .OrderByDescending(at => pairs[at].Like(pairs[place - 1]))
+                .Select(at => new OpinionText(_standing[at].Id, _standing[at].Text)),
+        ];
+    }
+
+    private static OpinionHiding? HidingOf(OpinionRow opinion, bool isOfficer) =>
+        opinion.IsHidden
+            ? new OpinionHiding(
+                opinion.HiddenWhy!,
+                opinion.Dispute is null || isOfficer ? opinion.Dispute : "",
+                opinion.UpheldWhy
+            )
+            : null;
+
+    /// <summary>Merges only lead ahead, so this ends.</summary>
+    private OpinionRow HeadOf(OpinionRow opinion) =>
+        opinion.MergedInto is { } id && Find(id) is { } into ? HeadOf(into) : opinion;
+
+    private RoundView With(IEnumerable<OpinionRow> opinions, bool isOfficer)
+    {
+        var leastSeen = _ordered.Where(static it => !it.IsHidden).Min(static it => (int?)it.Seen);
+        return new RoundView(
+            Round.Number,
+            Round.Question,
+            Round.Stage,
+            Round.People,
+            _ordered.Length,
+            _hidden.Length,
+            _divisive.Length,
+            leastSeen >= RoundLimits.Crowd ? leastSeen : null,
+            [.. opinions.Select(it => View(it, isOfficer))]
+        );
+    }
+
+    private OpinionView View(OpinionRow opinion, bool isOfficer)
+    {
+        if (opinion.IsHidden)
+        {
+            return new OpinionView(opinion.Id, isOfficer ? opinion.Text : "") { Hidden = HidingOf(opinion, isOfficer) };
+        }
+
+        var merged = _merged[opinion.Id].ToArray();
+        return new OpinionView(opinion.Id, opinion.Text)
+        {
+            Author = opinion.Author is { } author ? new NamedPerson(author, opinion.AuthorName ?? "") : null,
+            Place = Round.IsRunning || !Stands(opinion.Id) ? null : _places[opinion.Id],
+            Judged = opinion.Judged,
+            Agreed = opinion.Agreed,
+            IsFew = !Round.IsRunning && !(opinion.Judged >= EnoughJudgments || 2 * opinion.Judged >= Round.People),
+            AlsoSaid = opinion.Joined + merged.Sum(static it => 1 + it.Joined),
+            Merged = Array.ConvertAll(merged, it => View(it, isOfficer)),
+            IsPicked = opinion.Picked,
+            Reply = ReplyTo(opinion.Id),
+        };
+    }
+}

@@ -1,0 +1,66 @@
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>The rounds of a gathering as they are stored.</summary>
+/// <param name="Box">Of the running round; null if none runs, or its seal can't be opened.</param>
+/// <param name="Unanswered">Opinions whose rows were committed, but whose seal was not kept. Nobody was told that they are stored.</param>
+internal sealed record StoredRounds(IReadOnlyList<RoundRow> Rounds, RoundBox? Box, string[] Unanswered);
+
+/// <summary>What officers have done outside the room.</summary>
+internal sealed record RoundChanges(long Revision, HashSet<string> Hidden);
+
+/// <summary>Reads rounds for their room.</summary>
+internal sealed class RoundStore(HubDatabase database)
+{
+    public async Task<StoredRounds> Load(string gathering, CancellationToken cancellation)
+    {
+        var rounds = await database.Query<RoundRow>(RoundRow.Of(gathering), cancellation);
+        if (rounds is not [.., { IsRunning: true } running])
+        {
+            return new StoredRounds(rounds, null, []);
+        }
+
+        var seals = await PollSeals.Of(database).Read(gathering, cancellation);
+        var seal = seals.GetValueOrDefault(new OpinionRows(gathering, running.Number).SealName);
+        if (seal is null || RoundBox.Open(seal) is not { } box)
+        {
+            return new StoredRounds(rounds, null, []);
+        }
+
+        var unanswered = new List<string>();
+        foreach (var (id, text, batch, hiddenBy) in await Opinions(gathering, running.Number, cancellation))
+        {
+            if (box.Find(id) is { } card)
+            {
+                (card.Text, card.IsReleased, card.IsHidden) = (text, batch > 0, hiddenBy is not null);
+            }
+            else
+            {
+                unanswered.Add(id);
+            }
+        }
+
+        return new StoredRounds(rounds, box, [.. unanswered]);
+    }
+
+    /// <summary>Null if nothing has changed since that revision.</summary>
+    public async Task<RoundChanges?> Changes(string gathering, long known)
+    {
+        var revision = await database.First<long>(
+            $"select cast(coalesce(sum(version), 0) as bigint) from opinion_round where gathering = {gathering}"
+        );
+        Sql hidden = $"select id from opinion where gathering = {gathering} and hidden_by is not null";
+        return revision == known ? null : new RoundChanges(revision, [.. await database.Query<string>(hidden)]);
+    }
+
+    private Task<IReadOnlyList<(string, string, long, string?)>> Opinions(
+        string gathering,
+        int round,
+        CancellationToken cancellation
+    ) =>
+        database.Query<(string, string, long, string?)>(
+            $"select id, text, batch, hidden_by from opinion where gathering = {gathering} and round = {round}",
+            cancellation
+        );
+}

@@ -1,0 +1,141 @@
+namespace Grains.Gatherings;
+
+/// <summary>The names are stored; never rename one.</summary>
+public enum ReplyKind
+{
+    /// <summary>采纳, with an owner and a date.</summary>
+    Adopted,
+
+    /// <summary>研究后答复, with a date.</summary>
+    Later,
+
+    /// <summary>不采纳, with a reason.</summary>
+    Declined,
+
+    /// <summary>The reply before was taken back.</summary>
+    Withdrawn,
+}
+
+/// <summary>What became of a promise. The names are stored; never rename one.</summary>
+public enum PromiseOutcome
+{
+    Done,
+    Declined,
+
+    /// <summary>It is promised anew, for another day.</summary>
+    Planned,
+}
+
+/// <param name="Version">Above 1, the reply has been changed.</param>
+/// <param name="Due">As it was promised in this reply.</param>
+/// <param name="Case">The suggestion that a promise became. Only its desk and its owner can open it.</param>
+[GenerateSerializer, Immutable, Alias("opinion-reply")]
+public sealed record OpinionReply(
+    [property: Id(0)] int Version,
+    [property: Id(1)] ReplyKind Kind,
+    [property: Id(2)] string Text,
+    [property: Id(3)] NamedPerson By,
+    [property: Id(4)] DateTimeOffset At,
+    [property: Id(5)] NamedPerson? Owner,
+    [property: Id(6)] DateOnly? Due,
+    [property: Id(7)] string? Case,
+    [property: Id(8)] PromiseResult? Result
+)
+{
+    internal bool IsPromise => Kind is ReplyKind.Adopted or ReplyKind.Later;
+}
+
+/// <param name="Due">The new day of one that is promised anew.</param>
+[GenerateSerializer, Immutable, Alias("promise-result")]
+public sealed record PromiseResult(
+    [property: Id(0)] PromiseOutcome Outcome,
+    [property: Id(1)] string Text,
+    [property: Id(2)] DateTimeOffset At,
+    [property: Id(3)] DateOnly? Due
+);
+
+/// <param name="Dispute">What its author objects, for officers. For others it is empty.</param>
+/// <param name="Upheld">Why it stays hidden after the dispute.</param>
+[GenerateSerializer, Immutable, Alias("opinion-hiding")]
+public sealed record OpinionHiding(
+    [property: Id(0)] string Why,
+    [property: Id(1)] string? Dispute,
+    [property: Id(2)] string? Upheld
+);
+
+/// <summary>An opinion with its counts, which are absent while the round runs and where fewer than five have judged it.</summary>
+/// <param name="Text">Of a hidden one, empty for all but officers.</param>
+[GenerateSerializer, Immutable, Alias("opinion-view")]
+public sealed record OpinionView([property: Id(0)] string Id, [property: Id(1)] string Text)
+{
+    /// <summary>Only if its author chose to sign it.</summary>
+    [Id(2)]
+    public NamedPerson? Author { get; init; }
+
+    /// <summary>From 1, among those that are neither hidden nor merged.</summary>
+    [Id(3)]
+    public int? Place { get; init; }
+
+    /// <summary>Agreed or disagreed. Skips are not counted.</summary>
+    [Id(4)]
+    public int? Judged { get; init; }
+
+    [Id(5)]
+    public int? Agreed { get; init; }
+
+    /// <summary>Too few have judged it for the share to be trusted.</summary>
+    [Id(6)]
+    public bool IsFew { get; init; }
+
+    /// <summary>Those who joined it, or whose opinions were merged into it.</summary>
+    [Id(7)]
+    public int AlsoSaid { get; init; }
+
+    /// <summary>The opinions that were merged into it, in Hub's order, each with its own counts.</summary>
+    [Id(8)]
+    public OpinionView[] Merged { get; init; } = [];
+
+    /// <summary>It was added to the record.</summary>
+    [Id(9)]
+    public bool IsPicked { get; init; }
+
+    [Id(10)]
+    public OpinionHiding? Hidden { get; init; }
+
+    [Id(11)]
+    public OpinionReply? Reply { get; init; }
+}
+
+/// <summary>A round with some of its opinions.</summary>
+/// <param name="People">Absent while it runs, and if its judgments were lost.</param>
+/// <param name="LeastSeen">Every opinion that is not hidden was dealt to at least so many. Absent below five.</param>
+[GenerateSerializer, Immutable, Alias("round-view")]
+public sealed record RoundView(
+    [property: Id(0)] int Number,
+    [property: Id(1)] string Question,
+    [property: Id(2)] RoundStage Stage,
+    [property: Id(3)] int? People,
+    [property: Id(4)] int Total,
+    [property: Id(5)] int Hidden,
+    [property: Id(6)] int Divisive,
+    [property: Id(7)] int? LeastSeen,
+    [property: Id(8)] OpinionView[] Opinions
+)
+{
+    /// <summary>In a page of a list: the <c>after</c> of the next one.</summary>
+    [Id(9)]
+    public int? Next { get; init; }
+}
+
+public enum OpinionList
+{
+    Leading,
+    Divisive,
+    Hidden,
+}
+
+/// <param name="MergedInto">The one that stands for it now.</param>
+public sealed record FoundOpinion(OpinionView Opinion, OpinionView? MergedInto);
+
+/// <summary>The ids and texts of the opinions that may say the same as this one, and stand behind it.</summary>
+public sealed record AlikeOpinions(string Opinion, OpinionText[] Alike);

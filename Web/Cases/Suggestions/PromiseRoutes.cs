@@ -1,0 +1,27 @@
+using Grains.Cases;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+using Web.Gatherings;
+
+namespace Web.Cases;
+
+/// <summary>Replies to the opinions of a round, and the outcomes of what they promise.</summary>
+[Tags("Rounds")]
+public sealed class PromiseRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapPost(
+            "/gatherings/{id}/opinions/{opinion}/reply",
+            (string opinion, ReplyToOpinion request, Entrance? entrance, PromiseService promises) =>
+                entrance.RunAsOfficer(it => promises.Reply(it.Actor, it.Gathering, opinion, request))
+        );
+        api.MapPost(
+            "/gatherings/{id}/opinions/{opinion}/outcome",
+            async (string id, string opinion, SettlePromise request, Acting by, PromiseService promises) =>
+                Answers.Done(await promises.Settle(by, id, opinion, request))
+        );
+    }
+}

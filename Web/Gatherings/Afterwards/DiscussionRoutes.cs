@@ -1,0 +1,92 @@
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <summary>One page about a gathering: who came, what was said, what was promised, and what has become of it.</summary>
+/// <param name="Units">Turnout by branch, for those who may read the roster.</param>
+/// <param name="Quotes">The messages that the signer picked.</param>
+public sealed record DiscussionView(
+    BriefView Gathering,
+    UnitTurnout[] Units,
+    Discussion? Discussion,
+    MinutesQuote[] Quotes,
+    Promise[] Promises
+);
+
+/// <summary>What a gathering's discussion came to.</summary>
+[Tags("Rounds")]
+public sealed class DiscussionRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/gatherings/{id}/discussion", Read);
+        api.MapGet("/gatherings/{id}/discussion.xlsx", Export);
+    }
+
+    private static async Task<Answer<DiscussionView>> Read(
+        Entrance? entrance,
+        DiscussionReader reader,
+        CancellationToken cancellation
+    ) => entrance is null ? Rulebook.NotFound : await reader.Read(entrance, cancellation);
+
+    private static Task<IResult> Export(
+        Entrance? entrance,
+        DiscussionReader reader,
+        GatheringExports exports,
+        HttpContext context,
+        CancellationToken cancellation
+    ) =>
+        exports.Answer(
+            entrance,
+            context,
+            ExportFile.Xlsx("discussion"),
+            "讨论情况",
+            async here => (await reader.Workbook(here, cancellation)).ToAsyncEnumerable(),
+            cancellation
+        );
+}
+
+public sealed class DiscussionReader(
+    GatheringDoor door,
+    Discussions discussions,
+    RoundResults rounds,
+    OpinionReplies replies,
+    MinutesService minutes,
+    UnitTurnouts turnouts
+) : IFeature
+{
+    public async Task<DiscussionView> Read(Entrance entrance, CancellationToken cancellation)
+    {
+        var charter = entrance.Gathering.Charter;
+        var record = (await minutes.NewestSigned(entrance.Id))?.Body.Record;
+        var readsUnits = UnitRoutes.Ask(entrance) is null && !entrance.Gathering.Terms.Voided;
+        return new DiscussionView(
+            (await door.Briefs([entrance], cancellation))[0],
+            readsUnits ? [.. await turnouts.Of(entrance.Id, cancellation)] : [],
+            await discussions.Of(charter, entrance.Officer, record?.Discussion),
+            await minutes.Quotes(entrance.Id, record),
+            await replies.Promises(entrance.Id, entrance.Officer)
+        );
+    }
+
+    /// <summary>It has every opinion and question, as long as the log is kept.</summary>
+    public async Task<IEnumerable<object[]>> Workbook(Entrance entrance, CancellationToken cancellation)
+    {
+        var view = await Read(entrance, cancellation);
+        if (view.Discussion is not { } recorded)
+        {
+            return DiscussionTable.Rows(view, [], []);
+        }
+
+        var (whole, questions) = (await rounds.Whole(entrance.Id), await discussions.Questions(entrance.Id));
+        return DiscussionTable.Rows(
+            view,
+            whole.Length > 0 ? whole : recorded.Rounds,
+            questions.Length > 0 ? questions : recorded.Questions
+        );
+    }
+}

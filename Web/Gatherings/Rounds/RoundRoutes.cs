@@ -1,0 +1,106 @@
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <summary>The id is in the body, because a proxy's log of addresses would tell who asks for which opinion.</summary>
+public sealed record FindOpinion(string? Opinion);
+
+/// <summary>大家说: what a round came to, and what officers do with its opinions.</summary>
+[Tags("Rounds")]
+public sealed class RoundRoutes : IRoutes
+{
+    private const string One = "/gatherings/{id}/opinions/{opinion}";
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/gatherings/{id}/rounds/{round:int}", Page);
+        api.MapGet("/gatherings/{id}/rounds/{round:int}/alike", Alike);
+        api.MapPost("/gatherings/{id}/opinions/find", Find);
+        api.MapPost(
+            "/gatherings/{id}/opinions/dispute",
+            (DisputeHiding request, Entrance? entrance, OpinionService opinions) =>
+                entrance.Run(it => opinions.Dispute(it.Id, request))
+        );
+        api.MapPost(
+            $"{One}/merge",
+            (string opinion, MergeOpinions request, Entrance? entrance, OpinionService opinions) =>
+                entrance.RunAsOfficer(it => opinions.Merge(it.Actor, it.Id, opinion, request))
+        );
+        api.MapPost(
+            $"{One}/unmerge",
+            (string opinion, UndoOnOpinion request, Entrance? entrance, OpinionService opinions) =>
+                entrance.RunAsOfficer(it => opinions.Unmerge(it.Actor, it.Id, opinion, request))
+        );
+        api.MapPost($"{One}/pick", (string opinion, PickOpinion request, Entrance? entrance, OpinionService opinions) =>
+            entrance.RunAsOfficer(it => opinions.Pick(it.Actor, it.Id, opinion, request))
+        );
+        api.MapPost(
+            $"{One}/hide",
+            (string opinion, RuleOnOpinion request, Entrance? entrance, OpinionService opinions) =>
+                entrance.RunAsOfficer(it => opinions.Hide(it.Actor, it.Id, opinion, request))
+        );
+        api.MapPost(
+            $"{One}/restore",
+            (string opinion, UndoOnOpinion request, Entrance? entrance, OpinionService opinions) =>
+                entrance.RunAsOfficer(it => opinions.Restore(it.Actor, it.Id, opinion, request))
+        );
+        api.MapPost(
+            $"{One}/uphold",
+            (string opinion, RuleOnOpinion request, Entrance? entrance, OpinionService opinions) =>
+                entrance.RunAsOfficer(it => opinions.Uphold(it.Actor, it.Id, opinion, request))
+        );
+    }
+
+    private static async Task<Answer<RoundView>> Page(
+        int round,
+        Entrance? entrance,
+        RoundResults results,
+        string? list = null,
+        int after = 0
+    )
+    {
+        OpinionList? wanted = list switch
+        {
+            null or "leading" => OpinionList.Leading,
+            "divisive" => OpinionList.Divisive,
+            "hidden" => OpinionList.Hidden,
+            _ => null,
+        };
+        if (wanted is null || after < 0)
+        {
+            return Rulebook.Invalid;
+        }
+
+        return entrance is null
+            ? Rulebook.NotFound
+            : Answers.Found(await results.Page(entrance.Id, round, wanted.Value, after, entrance.Officer));
+    }
+
+    private static async Task<Answer<AlikeOpinions[]>> Alike(
+        int round,
+        Entrance? entrance,
+        RoundResults results,
+        int after = 0
+    )
+    {
+        if (entrance is not { Officer: true })
+        {
+            return entrance is null ? Rulebook.NotFound : RightRefusals.OfficerOnly;
+        }
+
+        return after < 0 ? Rulebook.Invalid : Answers.Found(await results.Alike(entrance.Id, round, after));
+    }
+
+    private static async Task<Answer<FoundOpinion>> Find(
+        FindOpinion request,
+        Entrance? entrance,
+        RoundResults results
+    ) =>
+        entrance is null || !Shape.Id(request.Opinion)
+            ? Rulebook.NotFound
+            : Answers.Found(await results.Find(entrance.Id, request.Opinion, entrance.Officer));
+}

@@ -1,0 +1,86 @@
+using System.Text.Json;
+using Grains.Gatherings;
+using Web.Core;
+
+namespace Web.Live;
+
+/// <summary>大家说 while it runs (docs/protocol-rounds.md).</summary>
+public sealed partial class ActivityHub
+{
+    public Task<IHubAnswer> OpenRound(string? gathering, string? clientId, string? question, int? minutes) =>
+        Once(gathering, clientId, (me, id) =>
+            new OpenRound(me, id, Shape.Short(question), minutes ?? RoundLimits.DefaultMinutes)
+        );
+
+    public Task<IHubAnswer> ExtendRound(string? gathering, int round, int minutes) =>
+        Command(gathering, me => new ExtendRound(me, round, minutes));
+
+    public Task<IHubAnswer> EndWriting(string? gathering, int round) =>
+        Command(gathering, me => new AdvanceRound(me, round, RoundStage.Judging));
+
+    public Task<IHubAnswer> CloseRound(string? gathering, int round) =>
+        Command(gathering, me => new AdvanceRound(me, round, RoundStage.Closed));
+
+    public Task<IHubAnswer> PublishRound(string? gathering, int round) =>
+        Command(gathering, me => new AdvanceRound(me, round, RoundStage.Published));
+
+    public Task<IHubAnswer> LookAtRound(string? gathering, int round, string? typed) =>
+        Move(gathering, me => new LookAtRound(me, round, Shape.Short(typed)));
+
+    public Task<IHubAnswer> GiveOpinion(string? gathering, int round, string? key, string? text, bool named) =>
+        Move(gathering, me => new GiveOpinion(me, round, Shape.Short(key), Shape.Short(text), named));
+
+    public Task<IHubAnswer> JoinOpinion(string? gathering, int round, string? opinion) =>
+        Move(gathering, me => new JoinOpinion(me, round, Shape.Short(opinion)));
+
+    public Task<IHubAnswer> WithdrawOpinion(string? gathering, int round, string? opinion) =>
+        Move(gathering, me => new WithdrawOpinion(me, round, Shape.Short(opinion)));
+
+    public Task<IHubAnswer> DealOpinion(string? gathering, int round, bool more) =>
+        Move(gathering, me => new DealOpinion(me, round, more));
+
+    public Task<IHubAnswer> JudgeOpinion(string? gathering, int round, string? opinion, string? verdict, bool more) =>
+        VerdictOf(verdict) is { } known
+            ? Move(gathering, me => new JudgeOpinion(me, round, Shape.Short(opinion), known, more))
+            : Task.FromResult<IHubAnswer>(new Dealt(Rulebook.Invalid));
+
+    private static Verdict? VerdictOf(string? word) =>
+        word switch
+        {
+            "agree" => Verdict.Agree,
+            "disagree" => Verdict.Disagree,
+            "skip" => Verdict.Skip,
+            _ => null,
+        };
+
+    /// <summary>It starts no trace: one that named the command would tell who wrote an opinion at that moment.</summary>
+    private async Task<IHubAnswer> Move(string? gathering, Func<Actor, RoundMove> move)
+    {
+        var me = Me();
+        if (!Shape.Id(gathering) || me.Seats.Find(gathering) is not { } seat || relays.Find(gathering) is not { } relay)
+        {
+            return new Dealt(GatheringRefusals.NotInside);
+        }
+
+        var asked = move(await actors.Of(me));
+        var answer = await relay.RoundGate.Submit(asked);
+        if (answer.Refusal?.Rule == GatheringRefusals.NotInside.Rule && !me.IsProgram && !seat.Watching)
+        {
+            await relay.Review.Remind(seat);
+            answer = await relay.RoundGate.Submit(asked);
+        }
+
+        return new Dealt(answer.Refusal, answer.Hand);
+    }
+}
+
+/// <summary>The answer to every move in a round.</summary>
+public sealed record Dealt(Refusal? Refusal, RoundHand? Hand = null) : IHubAnswer
+{
+    public void WriteTo(Utf8JsonWriter writer)
+    {
+        writer.WriteBoolean("ok"u8, true);
+        writer.WritePropertyName("hand"u8);
+        JsonSerializer.Serialize(writer, Hand, ApiJson.Options);
+    }
+}
