@@ -3,6 +3,7 @@ using Bench.Backups;
 using Bench.Cases;
 using Bench.Connections;
 using Bench.Desks;
+using Bench.Discussion;
 using Bench.Dues;
 using Bench.Duties;
 using Bench.Fanout;
@@ -44,6 +45,7 @@ return await new RootCommand("bench: load for the hub")
 {
     BallotsCommand.Create(),
     DeskCommand.Create(),
+    DiscussionCommand.Create(),
     DuesCommand.Create(),
     EmergencyCommand.Create(),
     PhoneCommand.Create(),

@@ -37,6 +37,11 @@ public static class Scenarios
         new("R31", "three times the pages that a node can serve, beside a gathering", Overloaded.RunAsync),
         new("R32", "PostgreSQL fails over to a synchronous standby", DatabaseFailsOver.RunAsync),
         .. Proxied.ProxiedFaults.All,
+        new(
+            "R43",
+            "kill -9 the node of a gathering in the middle of a round of opinions",
+            Cluster.RoundKilled.RunAsync
+        ),
         new("UPGRADE", "a cluster goes from an older build to this one under load", Cluster.RollingUpgrade.RunAsync),
     ];
 

@@ -73,10 +73,10 @@ internal sealed class VoiceRun(VoicePlan plan, BenchHub hub, LossyProxy way, IPa
     }
 
     /// <summary>For each window of speech that the listener put out: when, and how long after it was spoken.</summary>
-    internal static List<(double At, double Ms)> Delays(Recording spoken, Recording heard)
+    internal static List<(double At, double Ms)> Delays(Recording spoken, Recording heard, int every = 1)
     {
         var delays = new List<(double, double)>();
-        foreach (var at in heard.Speech)
+        foreach (var at in heard.Speech.Where((_, nth) => nth % every == 0))
         {
             var time = heard.TimeOf(at);
             var first = spoken.SampleAt(time - MaxDelayMs);

@@ -155,6 +155,24 @@ public sealed class RightsMatrixTests
         .. Of("the people of the group; who may chair ends it too", typeof(CallChair)),
         .. Of("inside, and the electorate of the poll", typeof(Vote)),
         .. Of(
+            "inside, and on the roster",
+            typeof(LookAtRound),
+            typeof(GiveOpinion),
+            typeof(JoinOpinion),
+            typeof(WithdrawOpinion),
+            typeof(DealOpinion),
+            typeof(JudgeOpinion)
+        ),
+        .. Of(
+            "Lead",
+            typeof(MergeOpinions),
+            typeof(PickOpinion),
+            typeof(RuleOnOpinion),
+            typeof(UndoOnOpinion),
+            typeof(ReplyToOpinion)
+        ),
+        .. Of("its owner, else Lead", typeof(SettlePromise)),
+        .. Of(
             "Lead",
             [
                 .. typeof(RoomCommand)

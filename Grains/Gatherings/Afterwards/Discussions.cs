@@ -5,8 +5,8 @@ namespace Grains.Gatherings;
 /// <summary>A question that was put to the chair. It does not name who asked.</summary>
 /// <param name="Votes">Those who wanted it answered.</param>
 /// <param name="Answer">Absent if it is open, or was answered by word of mouth.</param>
-[GenerateSerializer, Immutable, Alias("asked-question")]
-public sealed record AskedQuestion(
+[GenerateSerializer, Immutable, Alias("recorded-question")]
+public sealed record RecordedQuestion(
     [property: Id(0)] long Seq,
     [property: Id(1)] string Text,
     [property: Id(2)] int Votes,
@@ -20,7 +20,7 @@ public sealed record AskedQuestion(
 [GenerateSerializer, Immutable, Alias("discussion")]
 public sealed record Discussion(
     [property: Id(0)] RoundView[] Rounds,
-    [property: Id(1)] AskedQuestion[] Questions,
+    [property: Id(1)] RecordedQuestion[] Questions,
     [property: Id(2)] int QuestionsAsked
 );
 
@@ -82,7 +82,7 @@ public sealed class Discussions(HubDatabase database, RoundResults rounds, LogQu
     }
 
     /// <summary>Those that are neither hidden nor merged, the most wanted first.</summary>
-    public async Task<AskedQuestion[]> Questions(string gathering)
+    public async Task<RecordedQuestion[]> Questions(string gathering)
     {
         var entries = await log.Entries(
             $"gathering = {gathering} and kind in ('Question', 'QuestionMerged', 'QuestionAnswered') order by seq",
@@ -112,7 +112,7 @@ public sealed class Discussions(HubDatabase database, RoundResults rounds, LogQu
         ];
     }
 
-    private static AskedQuestion Asked(Entry question, int votes, Entry? answer) =>
+    private static RecordedQuestion Asked(Entry question, int votes, Entry? answer) =>
         new(
             question.Seq,
             question.Text!,
@@ -131,7 +131,7 @@ public sealed class Discussions(HubDatabase database, RoundResults rounds, LogQu
             ),
         ];
 
-    private async Task<bool> IsErased(string gathering) =>
+    public async Task<bool> IsErased(string gathering) =>
         await database.First<string>($"select id from gathering where id = {gathering} and log_erased_at is not null")
             is not null;
 }

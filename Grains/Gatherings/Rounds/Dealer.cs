@@ -4,7 +4,7 @@ namespace Grains.Gatherings;
 /// Chooses the opinion that a person judges next: first one that lacks its ten judgments, then one that may still lead.
 /// It never looks at how that person has judged.
 /// </summary>
-internal sealed class Dealer(IReadOnlyList<Card> cards, Random random)
+internal sealed class Dealer(IReadOnlyList<OpinionCard> cards, Random random)
 {
     /// <summary>Twice the twenty that are to be ordered, because the twentieth is only known against those behind it.</summary>
     private const int Contenders = 40;
@@ -13,16 +13,16 @@ internal sealed class Dealer(IReadOnlyList<Card> cards, Random random)
     /// <summary>Somebody who holds an opinion for longer may have put the phone away.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    private Card[] _ranked = [];
+    private OpinionCard[] _ranked = [];
     private int _dealsSinceRanking;
 
     /// <summary>Skips count for half, so that an opinion which nobody can judge is not dealt for ever.</summary>
-    public static bool IsUnread(Card card) => card.Judged < RoundLimits.Hand && card.Seen < 2 * RoundLimits.Hand;
+    public static bool IsUnread(OpinionCard card) => card.Judged < RoundLimits.Hand && card.Seen < 2 * RoundLimits.Hand;
 
     /// <summary>The least judged of those that lack their first judgments.</summary>
-    public Card? Unread(Player player, DateTimeOffset now)
+    public OpinionCard? Unread(RoundPlayer player, DateTimeOffset now)
     {
-        var (chosen, fewest, equals) = ((Card?)null, RoundLimits.Hand, 0);
+        var (chosen, fewest, equals) = ((OpinionCard?)null, RoundLimits.Hand, 0);
         for (var i = 0; i < cards.Count; i++)
         {
             var card = cards[i];
@@ -41,7 +41,7 @@ internal sealed class Dealer(IReadOnlyList<Card> cards, Random random)
     }
 
     /// <summary>One of those whose support may be highest, by the upper bound. Null if the person has judged them all.</summary>
-    public Card? Promising(Player player)
+    public OpinionCard? Promising(RoundPlayer player)
     {
         if (_ranked.Length != cards.Count || ++_dealsSinceRanking >= DealsBetweenRankings)
         {

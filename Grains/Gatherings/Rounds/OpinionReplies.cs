@@ -5,14 +5,14 @@ using Storage;
 namespace Grains.Gatherings;
 
 /// <summary>An opinion with a promise, and what has become of it.</summary>
-public sealed record Promise(string Opinion, string Text, OpinionReply Reply);
+public sealed record PromisedOpinion(string Opinion, string Text, OpinionReply Reply);
 
 /// <summary>
 /// Stores replies and the outcomes of promises, and tells the room. Cases decides them, because a promise becomes a suggestion.
 /// </summary>
 public sealed class OpinionReplies(HubDatabase database) : IFeature
 {
-    public async Task<Promise[]> Promises(string gathering, bool isOfficer)
+    public async Task<PromisedOpinion[]> Promises(string gathering, bool isOfficer)
     {
         var replies = await Latest(gathering);
         var opinions = await database.Query<(string Id, string Text)>(
@@ -26,7 +26,7 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
         return
         [
             .. opinions
-                .Select(it => new Promise(it.Id, it.Text, replies[it.Id]))
+                .Select(it => new PromisedOpinion(it.Id, it.Text, replies[it.Id]))
                 .Where(static it => it.Reply.IsPromise)
                 .OrderBy(static it => it.Reply.Due)
                 .ThenBy(static it => it.Reply.At),

@@ -51,7 +51,7 @@ internal sealed class OpinionRows(string gathering, int round)
     public long KeyOf(string deviceKey) => SecretTally.NumberOf($"{gathering}/{round}/{deviceKey}");
 
     /// <summary>The row is there already if the hub died between its commit and the seal's key, before it had answered.</summary>
-    public PlanFact Insert(Card card, string? author) =>
+    public PlanFact Insert(OpinionCard card, string? author) =>
         PlanFact.Must(
             $"""
             insert into opinion (gathering, id, round, text, author, batch)
@@ -60,15 +60,12 @@ internal sealed class OpinionRows(string gathering, int round)
             """
         );
 
-    public PlanFact Release(IEnumerable<Card> cards, int batch) =>
+    public PlanFact Release(int batch) =>
         PlanFact.May(
-            $"""
-            update opinion set batch = {batch}
-            where gathering = {gathering} and id in {cards.Select(static it => it.Id).ToArray()}
-            """
+            $"update opinion set batch = {batch} where gathering = {gathering} and round = {round} and batch = 0"
         );
 
-    public PlanFact Delete(Card card) => Delete(card.Id);
+    public PlanFact Delete(OpinionCard card) => Delete(card.Id);
 
     public PlanFact Delete(string id) =>
         PlanFact.May($"delete from opinion where gathering = {gathering} and id = {id}");

@@ -40,9 +40,13 @@ public sealed class OpinionService(
                 return refusal;
             }
 
-            return new Changes()
-                .Must($"update opinion set merged_into = {into} where gathering = {gathering} and id in {ids}")
-                .Audit(RoundActions.Merge, gathering, $"{into} {ids.Length}");
+            var changes = new Changes().Audit(RoundActions.Merge, gathering, $"{into} {ids.Length}");
+            foreach (var id in ids)
+            {
+                changes.Must($"update opinion set merged_into = {into} where gathering = {gathering} and id = {id}");
+            }
+
+            return changes;
         });
 
     public Task<Refusal?> Unmerge(Actor by, string gathering, string id, UndoOnOpinion request) =>

@@ -5,17 +5,17 @@ namespace Grains.Gatherings;
 
 /// <summary>An opinion of a running round.</summary>
 /// <param name="place">Its number in the seal, from 1.</param>
-internal sealed class Card(long key, int place)
+internal sealed class OpinionCard(long key, int place)
 {
     public long Key => key;
     public int Place => place;
     public string Id { get; } = key.ToString("x16", CultureInfo.InvariantCulture);
 
-    /// <summary>By <see cref="Verdict"/>.</summary>
+    /// <summary>By <see cref="Stance"/>.</summary>
     public int[] Counts { get; } = new int[3];
-    public int Agreed => Counts[(int)Verdict.Agree];
-    public int Judged => Agreed + Counts[(int)Verdict.Disagree];
-    public int Seen => Judged + Counts[(int)Verdict.Skip];
+    public int Agreed => Counts[(int)Stance.Agree];
+    public int Judged => Agreed + Counts[(int)Stance.Disagree];
+    public int Seen => Judged + Counts[(int)Stance.Skip];
 
     /// <summary>Null once it is withdrawn. This and what follows is not in the seal.</summary>
     public string? Text { get; set; }
@@ -32,27 +32,27 @@ internal sealed class Card(long key, int place)
 }
 
 /// <summary>A person in a running round. Of their judgments, only the last is known.</summary>
-internal sealed class Player
+internal sealed class RoundPlayer
 {
     /// <summary>The places of what they have judged, in ascending order.</summary>
     private readonly List<ushort> _seen = [];
 
-    public Card? Own { get; set; }
+    public OpinionCard? Own { get; set; }
     public bool HasJoined { get; set; }
     public byte Writes { get; set; }
-    public Card? Dealt { get; set; }
-    public Card? Last { get; set; }
-    public Verdict LastVerdict { get; set; }
+    public OpinionCard? Dealt { get; set; }
+    public OpinionCard? Last { get; set; }
+    public Stance LastStance { get; set; }
     public ReadOnlySpan<ushort> Seen => CollectionsMarshal.AsSpan(_seen);
     public bool TookPart => Own is not null || Writes > 0 || _seen.Count > 0;
 
-    public bool HasSeen(Card card) => _seen.BinarySearch((ushort)card.Place) >= 0;
+    public bool HasSeen(OpinionCard card) => _seen.BinarySearch((ushort)card.Place) >= 0;
 
-    public bool MayJudge(Card card) => card.IsInPlay && card != Own && !HasSeen(card);
+    public bool MayJudge(OpinionCard card) => card.IsInPlay && card != Own && !HasSeen(card);
 
-    public void See(Card card) => _seen.Insert(~_seen.BinarySearch((ushort)card.Place), (ushort)card.Place);
+    public void See(OpinionCard card) => _seen.Insert(~_seen.BinarySearch((ushort)card.Place), (ushort)card.Place);
 
-    public void Hold(Card? card)
+    public void Hold(OpinionCard? card)
     {
         Dealt?.Held -= 1;
         Dealt = card;
@@ -68,25 +68,25 @@ internal sealed class RoundBox
 {
     private const byte Format = 1;
 
-    private readonly List<Card> _cards = [];
-    private readonly Dictionary<string, Card> _byId = [];
-    private readonly SortedDictionary<long, Player> _players = [];
+    private readonly List<OpinionCard> _cards = [];
+    private readonly Dictionary<string, OpinionCard> _byId = [];
+    private readonly SortedDictionary<long, RoundPlayer> _players = [];
 
-    public IReadOnlyList<Card> Cards => _cards;
-    public IEnumerable<Player> Players => _players.Values;
+    public IReadOnlyList<OpinionCard> Cards => _cards;
+    public IEnumerable<RoundPlayer> Players => _players.Values;
 
     /// <summary>The number of those who took part.</summary>
     public int People { get; set; }
 
-    public Card? Find(string id) => _byId.GetValueOrDefault(id);
+    public OpinionCard? Find(string id) => _byId.GetValueOrDefault(id);
 
-    public Player? PlayerOf(string member) => _players.GetValueOrDefault(SecretTally.NumberOf(member));
+    public RoundPlayer? PlayerOf(string member) => _players.GetValueOrDefault(SecretTally.NumberOf(member));
 
-    public void Seat(string member, Player player) => _players[SecretTally.NumberOf(member)] = player;
+    public void Seat(string member, RoundPlayer player) => _players[SecretTally.NumberOf(member)] = player;
 
-    public Card Add(long key)
+    public OpinionCard Add(long key)
     {
-        var card = new Card(key, _cards.Count + 1);
+        var card = new OpinionCard(key, _cards.Count + 1);
         _cards.Add(card);
         return _byId[card.Id] = card;
     }
@@ -110,7 +110,7 @@ internal sealed class RoundBox
             writer.Write((ushort)(player.Own?.Place ?? 0));
             writer.Write((ushort)(player.Dealt?.Place ?? 0));
             writer.Write((ushort)(player.Last?.Place ?? 0));
-            writer.Write((byte)player.LastVerdict);
+            writer.Write((byte)player.LastStance);
             writer.Write(player.HasJoined);
             writer.Write(player.Writes);
             writer.Write((ushort)player.Seen.Length);
@@ -139,11 +139,11 @@ internal sealed class RoundBox
 
         for (var players = reader.ReadInt32(); players > 0; players--)
         {
-            var player = box._players[reader.ReadInt64()] = new Player();
+            var player = box._players[reader.ReadInt64()] = new RoundPlayer();
             player.Own = NextCard();
             player.Hold(NextCard());
             player.Last = NextCard();
-            player.LastVerdict = (Verdict)reader.ReadByte();
+            player.LastStance = (Stance)reader.ReadByte();
             player.HasJoined = reader.ReadBoolean();
             player.Writes = reader.ReadByte();
             for (var seen = reader.ReadUInt16(); seen > 0; seen--)
@@ -156,6 +156,6 @@ internal sealed class RoundBox
 
         return box;
 
-        Card? NextCard() => reader.ReadUInt16() is > 0 and var place ? box._cards[place - 1] : null;
+        OpinionCard? NextCard() => reader.ReadUInt16() is > 0 and var place ? box._cards[place - 1] : null;
     }
 }

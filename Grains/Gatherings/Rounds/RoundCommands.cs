@@ -98,12 +98,12 @@ public sealed record JudgeOpinion(
     Actor By,
     int Round,
     [property: Id(0)] string Opinion,
-    [property: Id(1)] Verdict Verdict,
+    [property: Id(1)] Stance Stance,
     [property: Id(2)] bool More = false
 ) : RoundMove(By, Round);
 
 /// <summary>The numbers are in seals; never change one.</summary>
-public enum Verdict : byte
+public enum Stance : byte
 {
     Agree,
     Disagree,

@@ -20,7 +20,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
     /// <param name="cannotWrite">Why this person may not write here, if so.</param>
     public RoomAnswer Decide(RoundMove move, Draft draft, Refusal? cannotWrite = null)
     {
-        var player = box.PlayerOf(move.By.Member) ?? new Player();
+        var player = box.PlayerOf(move.By.Member) ?? new RoundPlayer();
         var (tookPart, before) = (player.TookPart, StateOf(player));
         var refusal = move switch
         {
@@ -58,14 +58,14 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         if (waiting.Count >= atLeast)
         {
             waiting.ForEach(static it => it.IsReleased = true);
-            draft.Add(_rows.Release(waiting, batch: box.Cards.Count));
+            draft.Add(_rows.Release(batch: box.Cards.Count));
         }
     }
 
-    private static (Card?, Card?, Card?, Verdict) StateOf(Player player) =>
-        (player.Own, player.Dealt, player.Last, player.LastVerdict);
+    private static (OpinionCard?, OpinionCard?, OpinionCard?, Stance) StateOf(RoundPlayer player) =>
+        (player.Own, player.Dealt, player.Last, player.LastStance);
 
-    private Refusal? Give(Player player, GiveOpinion give, Refusal? cannotWrite, Draft draft)
+    private Refusal? Give(RoundPlayer player, GiveOpinion give, Refusal? cannotWrite, Draft draft)
     {
         if (!RequestId.IsValid(give.Key) || give.Key.Length < RoundLimits.MinKeyLength)
         {
@@ -94,7 +94,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         return null;
     }
 
-    private Refusal? CheckWriting(Player player, string text) =>
+    private Refusal? CheckWriting(RoundPlayer player, string text) =>
         !IsWriting ? RoundRefusals.WritingOver
         : PlainText.CodePoints(text) is 0 or > RoundLimits.MaxOpinionLength ? RoundRefusals.Text
         : player.Own?.Text is not null ? RoundRefusals.OnlyOne
@@ -102,7 +102,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         : box.Cards.Count >= RoundLimits.MaxOpinions ? RoundRefusals.Full
         : null;
 
-    private Refusal? Join(Player player, JoinOpinion join)
+    private Refusal? Join(RoundPlayer player, JoinOpinion join)
     {
         var card = box.Find(join.Opinion);
         if (card is not null && card == player.Own)
@@ -124,7 +124,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         return refusal;
     }
 
-    private Refusal? Withdraw(Player player, WithdrawOpinion withdraw, Draft draft)
+    private Refusal? Withdraw(RoundPlayer player, WithdrawOpinion withdraw, Draft draft)
     {
         if (player.Own is not { } card || card.Id != withdraw.Opinion)
         {
@@ -141,9 +141,9 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         return null;
     }
 
-    private Refusal? Judge(Player player, JudgeOpinion judge, DateTimeOffset now)
+    private Refusal? Judge(RoundPlayer player, JudgeOpinion judge, DateTimeOffset now)
     {
-        if (!Enum.IsDefined(judge.Verdict) || box.Find(judge.Opinion) is not { } card)
+        if (!Enum.IsDefined(judge.Stance) || box.Find(judge.Opinion) is not { } card)
         {
             return RoundRefusals.NotDealt;
         }
@@ -152,13 +152,13 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         {
             player.Hold(null);
             player.See(card);
-            card.Counts[(int)judge.Verdict]++;
-            (player.Last, player.LastVerdict) = (card, judge.Verdict);
+            card.Counts[(int)judge.Stance]++;
+            (player.Last, player.LastStance) = (card, judge.Stance);
         }
         else if (card == player.Last)
         {
-            card.Counts[(int)player.LastVerdict]--;
-            card.Counts[(int)(player.LastVerdict = judge.Verdict)]++;
+            card.Counts[(int)player.LastStance]--;
+            card.Counts[(int)(player.LastStance = judge.Stance)]++;
         }
         else if (card.IsInPlay && !player.HasSeen(card))
         {
@@ -168,7 +168,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         return Deal(player, judge.More, now);
     }
 
-    private Refusal? Deal(Player player, bool more, DateTimeOffset now)
+    private Refusal? Deal(RoundPlayer player, bool more, DateTimeOffset now)
     {
         if (player.Dealt is { IsInPlay: true })
         {
@@ -199,7 +199,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         ];
     }
 
-    private RoundHand HandOf(Player player)
+    private RoundHand HandOf(RoundPlayer player)
     {
         var (opinions, unread, left) = (0, 0, 0);
         for (var i = 0; i < box.Cards.Count; i++)
@@ -225,7 +225,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         );
     }
 
-    private static OwnOpinion? OwnOf(Player player) =>
+    private static OwnOpinion? OwnOf(RoundPlayer player) =>
         player.Own is { } own
             ? new OwnOpinion(
                 own.Id,

@@ -17,7 +17,7 @@ internal sealed class GatheringsObjects(Setting on)
             ["gatherings", _, "proposals" or "time" or "series" or "reply" or "cancel"] => PlanAsync(),
             ["gatherings", _, "votes", _, "count" or "confirm"] => PaperVoteAsync(),
             ["gatherings", _, "votes"] when !on.Operation.Reads => MeetingAsync(),
-            _ => Task.CompletedTask,
+            _ => RoundObjects.AreFor(on.Operation) ? new RoundObjects(on).MakeAsync() : Task.CompletedTask,
         };
 
     private async Task GuestAsync()

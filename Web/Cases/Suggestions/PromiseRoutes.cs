@@ -14,12 +14,12 @@ public sealed class PromiseRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapPost(
-            "/gatherings/{id}/opinions/{opinion}/reply",
+            "/gatherings/{id}/rounds/opinions/{opinion}/reply",
             (string opinion, ReplyToOpinion request, Entrance? entrance, PromiseService promises) =>
                 entrance.RunAsOfficer(it => promises.Reply(it.Actor, it.Gathering, opinion, request))
         );
         api.MapPost(
-            "/gatherings/{id}/opinions/{opinion}/outcome",
+            "/gatherings/{id}/rounds/opinions/{opinion}/outcome",
             async (string id, string opinion, SettlePromise request, Acting by, PromiseService promises) =>
                 Answers.Done(await promises.Settle(by, id, opinion, request))
         );

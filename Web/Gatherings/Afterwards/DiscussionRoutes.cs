@@ -9,12 +9,14 @@ namespace Web.Gatherings;
 /// <summary>One page about a gathering: who came, what was said, what was promised, and what has become of it.</summary>
 /// <param name="Units">Turnout by branch, for those who may read the roster.</param>
 /// <param name="Quotes">The messages that the signer picked.</param>
+/// <param name="IsErased">The log is past its retention, so the rounds are those of the signed record.</param>
 public sealed record DiscussionView(
     BriefView Gathering,
     UnitTurnout[] Units,
     Discussion? Discussion,
     MinutesQuote[] Quotes,
-    Promise[] Promises
+    PromisedOpinion[] Promises,
+    bool IsErased
 );
 
 /// <summary>What a gathering's discussion came to.</summary>
@@ -69,7 +71,8 @@ public sealed class DiscussionReader(
             readsUnits ? [.. await turnouts.Of(entrance.Id, cancellation)] : [],
             await discussions.Of(charter, entrance.Officer, record?.Discussion),
             await minutes.Quotes(entrance.Id, record),
-            await replies.Promises(entrance.Id, entrance.Officer)
+            await replies.Promises(entrance.Id, entrance.Officer),
+            await discussions.IsErased(entrance.Id)
         );
     }
 

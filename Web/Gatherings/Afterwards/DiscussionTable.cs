@@ -6,7 +6,7 @@ namespace Web.Gatherings;
 /// <summary>A gathering's discussion as a workbook. Opinions are never broken down by people or branches.</summary>
 internal static class DiscussionTable
 {
-    public static IEnumerable<object[]> Rows(DiscussionView view, RoundView[] rounds, AskedQuestion[] questions) =>
+    public static IEnumerable<object[]> Rows(DiscussionView view, RoundView[] rounds, RecordedQuestion[] questions) =>
         [
             .. Summary(view, rounds),
             [new NextSheet("意见")],
@@ -58,7 +58,7 @@ internal static class DiscussionTable
             DiscussionText.Of(opinion.Reply) ?? "",
         ];
 
-    private static object[] Promise(Promise promise) =>
+    private static object[] Promise(PromisedOpinion promise) =>
         [
             promise.Text,
             DiscussionText.Of(promise.Reply.Kind),
@@ -69,7 +69,7 @@ internal static class DiscussionTable
             promise.Reply.Result?.Text ?? "",
         ];
 
-    private static object[] Question(AskedQuestion question) =>
+    private static object[] Question(RecordedQuestion question) =>
         [question.Text, question.Votes, question.AnsweredBy?.Name ?? "", DiscussionText.AnswerOf(question)];
 
     private static object Cell(int? count) => count is { } known ? known : "";

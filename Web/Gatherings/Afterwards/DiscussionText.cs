@@ -34,7 +34,7 @@ internal static class DiscussionText
         }
     }
 
-    public static string AnswerOf(AskedQuestion question) =>
+    public static string AnswerOf(RecordedQuestion question) =>
         question.Answer ?? (question.AnsweredBy is null ? "会上未答复" : "已口头答复");
 
     public static string FewOf(OpinionView opinion) =>

@@ -13,15 +13,15 @@ public sealed record FindOpinion(string? Opinion);
 [Tags("Rounds")]
 public sealed class RoundRoutes : IRoutes
 {
-    private const string One = "/gatherings/{id}/opinions/{opinion}";
+    private const string One = "/gatherings/{id}/rounds/opinions/{opinion}";
 
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/gatherings/{id}/rounds/{round:int}", Page);
         api.MapGet("/gatherings/{id}/rounds/{round:int}/alike", Alike);
-        api.MapPost("/gatherings/{id}/opinions/find", Find);
+        api.MapPost("/gatherings/{id}/rounds/opinions/find", Find);
         api.MapPost(
-            "/gatherings/{id}/opinions/dispute",
+            "/gatherings/{id}/rounds/opinions/dispute",
             (DisputeHiding request, Entrance? entrance, OpinionService opinions) =>
                 entrance.Run(it => opinions.Dispute(it.Id, request))
         );

@@ -39,17 +39,17 @@ public sealed partial class ActivityHub
     public Task<IHubAnswer> DealOpinion(string? gathering, int round, bool more) =>
         Move(gathering, me => new DealOpinion(me, round, more));
 
-    public Task<IHubAnswer> JudgeOpinion(string? gathering, int round, string? opinion, string? verdict, bool more) =>
-        VerdictOf(verdict) is { } known
+    public Task<IHubAnswer> JudgeOpinion(string? gathering, int round, string? opinion, string? stance, bool more) =>
+        StanceOf(stance) is { } known
             ? Move(gathering, me => new JudgeOpinion(me, round, Shape.Short(opinion), known, more))
             : Task.FromResult<IHubAnswer>(new Dealt(Rulebook.Invalid));
 
-    private static Verdict? VerdictOf(string? word) =>
+    private static Stance? StanceOf(string? word) =>
         word switch
         {
-            "agree" => Verdict.Agree,
-            "disagree" => Verdict.Disagree,
-            "skip" => Verdict.Skip,
+            "agree" => Stance.Agree,
+            "disagree" => Stance.Disagree,
+            "skip" => Stance.Skip,
             _ => null,
         };
 

@@ -20,8 +20,8 @@ const { kindWord } = useCaseWords()
         <dd data-testid="answer-promised">{{ date(answer.day) }}</dd>
       </template>
       <template v-for="it in ['decision', 'findings', 'rule', 'remedy'] as const" :key="it">
-        <dt class="small quiet">{{ t(`cases.answer.${it}`) }}</dt>
-        <dd>{{ answer[it] }}</dd>
+        <dt v-if="answer[it]" class="small quiet">{{ t(`cases.answer.${it}`) }}</dt>
+        <dd v-if="answer[it]">{{ answer[it] }}</dd>
       </template>
     </dl>
     <p class="small quiet">

@@ -5,7 +5,7 @@ import type { Ack } from '@/shared/api/wire'
 import type { LiveConnection } from './connection'
 
 /** The methods that store what somebody typed, and where their client id is put in. */
-const ID_AT: Record<string, number> = { Post: 1, Ask: 1, Decide: 1, Edit: 2 }
+const ID_AT: Record<string, number> = { Post: 1, Ask: 1, Decide: 1, OpenRound: 1, Edit: 2 }
 
 /** A hub method that answers an acknowledgement: resolves once it is committed, throws the refusal otherwise. */
 export function command(connection: LiveConnection, method: string, ...args: unknown[]): Promise<Ack> {

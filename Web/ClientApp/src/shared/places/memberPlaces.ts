@@ -5,7 +5,17 @@ const meetings: Page[] = [
   {
     to: '/meetings',
     name: ['全部会议', 'All meetings'],
-    below: ['/meeting', '/minutes', '/replay', '/votes', '/room', '/console', '/check-in', '/summon'],
+    below: [
+      '/meeting',
+      '/minutes',
+      '/discussion',
+      '/replay',
+      '/votes',
+      '/room',
+      '/console',
+      '/check-in',
+      '/summon',
+    ],
     pages: [
       { to: '/summon?vote', name: ['安排表决', 'Plan a vote'], for: keepers },
       { to: '/org/late-entry', name: ['事后录入', 'Enter a past meeting'], for: rosterKeepers },

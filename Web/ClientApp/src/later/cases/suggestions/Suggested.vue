@@ -3,6 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
 import Similar from '@/member/cases/suggestions/Similar.vue'
+import { PromiseOfCase } from '@/member/gatherings/rounds/lazy'
 import { post } from '@/shared/api/http'
 import type { CaseView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -35,8 +36,9 @@ const unfollow = useCommand(async () => {
 </script>
 
 <template>
+  <PromiseOfCase v-if="data?.promise" :promise="data.promise" @changed="emit('changed')" />
   <section
-    v-if="data && (follows || data.mergedInto || data.mayMergeInto.length)"
+    v-else-if="data && (follows || data.mergedInto || data.mayMergeInto.length)"
     class="card stack"
     data-testid="suggested"
   >

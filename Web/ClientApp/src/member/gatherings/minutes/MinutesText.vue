@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { RecordedDiscussion } from '@/member/gatherings/rounds/lazy'
 import type { MinutesContent } from '@/shared/api/schema'
 import type { Minutes } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
@@ -55,6 +56,7 @@ const facts = computed(() => {
     </section>
     <p v-if="!content.items.length" class="quiet">{{ t('minutes.noDecisions') }}</p>
     <MinutesExtras :gathering="gathering" :content="content" />
+    <RecordedDiscussion v-if="minutes.discussion" :gathering="gathering" :discussion="minutes.discussion" />
     <section v-if="minutes.quotes.length">
       <h3>{{ t('minutes.quotes') }}</h3>
       <p v-for="it in minutes.quotes" :key="it.seq" class="lines" data-testid="minutes-quote">

@@ -13,6 +13,7 @@ import type { RoomMessage } from '@/shared/live/roomItem'
 import { useRead } from '@/shared/live/useRead'
 import { useSession } from '@/shared/stores/session'
 import { ReplayLink } from '@/member/gatherings/replay/lazy'
+import { RoomRound } from '@/member/gatherings/rounds/lazy'
 import { RoomVotes } from '@/member/gatherings/votes/lazy'
 import { GroupRoom, GroupsOut, RoomStage, UnsentInGroups } from '@/member/gatherings/stage/lazy'
 import Composer from './Composer.vue'
@@ -62,6 +63,10 @@ const unsent = computed(() => room.outgoing.value.filter((it) => !it.seq))
 const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
 const session = useSession()
 const group = computed(() => room.visitedGroup.value ?? room.ownGroup.value)
+const round = computed(() =>
+  proceedings.value.round?.stage === 'empty' ? undefined : proceedings.value.round,
+)
+const isInRound = ref(false)
 const mayHaveUnsent = useUnsentInGroups(room)
 const { isOnStage } = useRoles(room)
 const isShowing = computed(() => {
@@ -109,7 +114,8 @@ const isTurnShown = computed(
       <aside v-if="panes" :aria-label="$t('room.hall')">
         <HallPane :room="room" /><AgendaPane v-if="proceedings.agenda.length" :room="room" />
       </aside>
-      <section class="middle" :aria-label="$t('room.log')">
+      <section class="middle" :class="{ covered: round && isInRound }" :aria-label="$t('room.log')">
+        <RoomRound v-if="round" :key="round.number" v-model="isInRound" :room="room" :round="round" />
         <CurrentItem
           v-if="(proceedings.agenda.length && !isAgendaAside) || proceedings.observers.length"
           class="top"
@@ -204,8 +210,13 @@ const isTurnShown = computed(
   height: 100%;
 }
 .middle {
+  position: relative;
   display: flex;
   flex-direction: column;
+}
+/* Beneath a round, the talk keeps its place and its draft. */
+.covered {
+  visibility: hidden;
 }
 .top {
   flex: none;

@@ -3,42 +3,32 @@ import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import ConnectionLine from '@/shared/components/ConnectionLine.vue'
 import Loading from '@/shared/components/Loading.vue'
+import { MOST_SEATS } from '@/shared/components/seats'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
-import { plannedMotion } from '@/officer/gatherings/summon/motion'
 import TrialLine from '@/member/gatherings/room/TrialLine.vue'
 import TrialOver from '@/member/gatherings/room/TrialOver.vue'
 import { useCall } from '@/member/gatherings/room/useCall'
 import { GroupRoom, UnsentInGroups } from '@/member/gatherings/stage/lazy'
 import GroupsControls from '@/officer/gatherings/groups/GroupsControls.vue'
 import GroupsDesk from '@/officer/gatherings/groups/GroupsDesk.vue'
-import Agenda from './Agenda.vue'
-import VotePanel from '@/officer/gatherings/votes/VotePanel.vue'
-import Decide from './Decide.vue'
-import Polls from './Polls.vue'
-import Questions from './Questions.vue'
-import Queue from './Queue.vue'
+import Business from './Business.vue'
 import Roll from './Roll.vue'
-import StageTools from './StageTools.vue'
 import Talk from './Talk.vue'
 import TopLine from './TopLine.vue'
 import { useConsole } from './useConsole'
-import VoiceSettings from './VoiceSettings.vue'
 
 /** Who leads a gathering has three things side by side: who is here, what is going on, what is said. */
 const props = defineProps<{ id: string }>()
 const Report = defineAsyncComponent(() => import('./Report.vue'))
-const MeetingElection = defineAsyncComponent(() => import('@/officer/elections/MeetingElection.vue'))
-const LifeEvaluation = defineAsyncComponent(() => import('@/member/elections/evaluations/LifeEvaluation.vue'))
 const TABS = ['roster', 'order', 'stream'] as const
 const SHUT_OUT = ['right.officer-only', 'request.not-found']
 const { t } = useFormat()
 const view = useConsole(props.id)
 const { brief, counts, refusal, room, state, load } = view
 useCall(room, `/console/${props.id}`)
-const planned = computed(() => plannedMotion(view.proceedings.value.agenda, view.proceedings.value.current))
 const wide = useWide(1200)
 const live = computed(() => state.value === 'open')
 const over = computed(() => state.value === 'closed' || state.value === 'signed')
@@ -55,8 +45,10 @@ watch(
   (is) => is && router.replace(`/minutes/${props.id}`),
 )
 const split = computed(() => room.proceedings.value.split)
-/** Except in a 党课, polls are used more than the stage. */
-const isPollFirst = computed(() => view.brief.value?.type !== 'lesson')
+/** With a crowd or a round, what people say gets the width, and the controls take turns behind tabs. */
+const isTabbed = computed(
+  () => live.value && ((counts.value?.present ?? 0) > MOST_SEATS || !!room.proceedings.value.round),
+)
 const visited = room.visitedGroup
 /** While the groups are out, the chair can still go back to the roster and the agenda. */
 const showsHall = ref(false)
@@ -129,36 +121,10 @@ watch(
             {{ t(`console.${it}`) }}
           </button>
         </div>
-        <div :class="wide ? 'panes console' : 'alone'">
+        <div :class="wide ? ['panes', { console: !isTabbed }] : 'alone'">
           <div v-if="shows('roster')" class="pane white"><Roll :view="view" :live="live" /></div>
-          <div v-if="shows('order')" class="pane stack">
-            <Agenda :view="view" :live="live" />
-            <VotePanel
-              v-if="live && room.holdsVotes.value"
-              v-slot="{ chairs, version }"
-              :gathering="id"
-              :planned="planned"
-              :room="room"
-            >
-              <MeetingElection
-                v-if="chairs && session.has('elections') && brief.type === 'branchMeeting'"
-                :gathering="id"
-                :node="brief.node"
-                :version="version"
-              />
-            </VotePanel>
-            <LifeEvaluation
-              v-if="live && session.has('elections') && brief.type === 'organisationalLife'"
-              :node="brief.node"
-              leads
-            />
-            <Queue v-if="live" :room="room" :dropped="view.roster.dropped" />
-            <Polls v-if="isPollFirst" :room="room" :live="live" :over="false" />
-            <StageTools :view="view" :live="live" />
-            <VoiceSettings v-if="view.chairs.value" :view="view" />
-            <Polls v-if="!isPollFirst" :room="room" :live="live" :over="false" />
-            <Decide v-if="live" :room="room" />
-            <Questions v-if="live" :room="room" :live="live" />
+          <div v-if="shows('order')" class="pane">
+            <Business :view="view" :live="live" :is-tabbed="isTabbed" />
           </div>
           <Talk v-if="shows('stream')" class="talk white" :room="room" />
         </div>
@@ -209,10 +175,6 @@ watch(
   position: relative;
   overflow-y: auto;
   padding: 16px;
-}
-.panes > .pane.stack {
-  display: grid;
-  align-content: start;
 }
 .white {
   background: var(--surface);

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { defineAsyncComponent } from 'vue'
 import { exportPath } from '@/shared/api/gatherings'
+import { MOST_SEATS } from '@/shared/components/seats'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
@@ -13,6 +14,7 @@ import Proof from './Proof.vue'
 import Questions from './Questions.vue'
 import Roster from './Roster.vue'
 import Split from './Split.vue'
+import Units from './Units.vue'
 import type { ConsoleView } from './useConsole'
 
 /** What follows the gathering: the minutes to sign, and how it went in figures. */
@@ -35,6 +37,13 @@ const session = useSession()
       </div>
     </div>
     <div class="stack">
+      <RouterLink
+        v-if="proceedings.round"
+        class="button"
+        :to="`/discussion/${id}`"
+        data-testid="report-discussion"
+        >{{ t('rounds.toPage') }}</RouterLink
+      >
       <section v-if="counts" class="card stack">
         <h2>{{ t('console.figures') }}</h2>
         <Figures :counts="counts" />
@@ -49,6 +58,7 @@ const session = useSession()
         </div>
         <Roster :roster="roster" :room="room" :live="false" />
       </section>
+      <Units v-if="counts && counts.expected > MOST_SEATS" :id="id" class="card" :counts="counts" is-over />
       <Split v-if="timeline" :rows="timeline.byCategory" />
       <Flags :room="room" />
       <Polls :room="room" :live="false" over />

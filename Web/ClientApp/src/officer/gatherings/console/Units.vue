@@ -9,7 +9,7 @@ import { serverNow, useNow } from '@/shared/live/clock'
 import { useGet } from '@/shared/reading/useGet'
 
 /** A large gathering by branch, in the order of the tree: its seats, and one button to remind those who are absent. */
-const props = defineProps<{ id: string; counts: Counts }>()
+const props = defineProps<{ id: string; counts: Counts; isOver?: boolean }>()
 const emit = defineEmits<{ reminded: [] }>()
 /** The hub goes through the whole roster for it. */
 const APART_MS = 3_000
@@ -28,7 +28,8 @@ onUnmounted(() => clearTimeout(soon))
 
 const absent = (it: UnitTurnout) => it.expected - it.present - it.excused
 const dots = (it: UnitTurnout) => Math.min(it.expected, MOST_DOTS)
-const taken = (it: UnitTurnout) => Math.ceil((it.inside / it.expected) * dots(it))
+const here = (it: UnitTurnout) => (props.isOver ? it.present : it.inside)
+const taken = (it: UnitTurnout) => Math.ceil((here(it) / it.expected) * dots(it))
 const remindedAt = reactive(new Map<string, number>())
 const rests = (it: UnitTurnout) => now.value - (remindedAt.get(it.node) ?? 0) < REST_MS
 
@@ -53,8 +54,8 @@ const { refusal, submit: remind } = useCommand(async (unit: UnitTurnout) => {
           </p>
           <p class="tiny quiet">
             {{
-              t('console.units.line', {
-                inside: count(it.inside),
+              t(isOver ? 'console.units.came' : 'console.units.line', {
+                inside: count(here(it)),
                 expected: count(it.expected),
                 excused: count(it.excused),
               })
@@ -62,7 +63,7 @@ const { refusal, submit: remind } = useCommand(async (unit: UnitTurnout) => {
           </p>
         </div>
         <button
-          v-if="absent(it) > 0"
+          v-if="absent(it) > 0 && !isOver"
           type="button"
           class="button soft slim"
           :aria-disabled="rests(it)"

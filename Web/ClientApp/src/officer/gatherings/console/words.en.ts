@@ -4,8 +4,17 @@ const words: typeof zh = {
   units: {
     title: 'By branch',
     line: '{inside}/{expected} seated, {excused} excused',
+    came: '{inside} of {expected} came, {excused} excused',
     remind: 'Remind {n}',
     reminded: 'Reminded',
+  },
+  parts: {
+    round: 'Have your say',
+    questions: 'Questions',
+    hands: 'Hands',
+    polls: 'Polls',
+    agenda: 'Agenda',
+    stage: 'Voice and slides',
   },
   shutOut: 'You hold no post that runs this meeting',
   joinAsMember: 'Join as a member',

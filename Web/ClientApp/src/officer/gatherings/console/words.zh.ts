@@ -2,8 +2,17 @@ export default {
   units: {
     title: '各支部',
     line: '在座 {inside}/{expected}，请假 {excused}',
+    came: '实到 {inside}/{expected}，请假 {excused}',
     remind: '提醒 {n} 人',
     reminded: '已提醒',
+  },
+  parts: {
+    round: '大家说',
+    questions: '大家在问',
+    hands: '举手',
+    polls: '征求意见',
+    agenda: '议程与表决',
+    stage: '语音与课件',
   },
   shutOut: '你现在的职务不能管理这场会议',
   joinAsMember: '以成员身份参加',

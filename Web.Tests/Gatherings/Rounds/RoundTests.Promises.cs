@@ -1,0 +1,165 @@
+using System.Globalization;
+using System.Net;
+using System.Text.Json;
+using Grains.Core;
+using Grains.Gatherings;
+using Web.Tests.Organisation;
+using Web.Tests.Support;
+
+namespace Web.Tests.Gatherings;
+
+/// <summary>Something follows.</summary>
+public sealed partial class RoundTests
+{
+    private string InDays(int days) =>
+        HubCalendar.Usual.DateOf(hub.Clock.GetUtcNow()).AddDays(days).ToString("O", CultureInfo.InvariantCulture);
+
+    private object Adopted(Person owner) =>
+        new
+        {
+            kind = "adopted",
+            text = "调整班车时刻。",
+            owner = owner.Id,
+            due = InDays(20),
+        };
+
+    private static async Task<JsonElement> PromiseOf(HeldRound round, Person reader) =>
+        Assert
+            .Single((await round.GetAsync(reader, "discussion")).Json.GetProperty("promises").EnumerateArray())
+            .GetProperty("reply");
+
+    private static async Task<string[]> Told(HeldRound round, Person person) =>
+        [
+            .. (await round.GetAsync(person, "/api/me/notices"))
+                .Json.GetProperty("notices")
+                .EnumerateArray()
+                .Where(it =>
+                    it.Text("id").EndsWith(round.Gathering, StringComparison.Ordinal) && it.Text("kind") == "promise"
+                )
+                .Select(static it => $"{it.Text("variant")} {it.Text("title")}"),
+        ];
+
+    private static async Task<JsonElement> CaseOf(HeldRound round, Person reader, string id) =>
+        (await round.GetAsync(reader, $"/api/cases/{id}")).Expect(HttpStatusCode.OK).Json.GetProperty("summary");
+
+    [Fact]
+    public async Task A_promise_becomes_a_case_of_its_owner_and_everybody_who_came_is_told_the_outcome()
+    {
+        var (round, people, ids, _) = await Hold();
+        await round.ActAsync(Chair, ids[0], "reply", Adopted(people[7]));
+        await hub.SubmitAsync(round.Gathering, new Close(round.Chair));
+        await round.PostAsync(Chair, "minutes", new { version = 1 });
+        var file = (await PromiseOf(round, people[0])).Text("case");
+        Assert.True((await CaseOf(round, people[7], file)).GetProperty("isMine").GetBoolean());
+        (await round.GetAsync(people[0], $"/api/cases/{file}")).Expect(HttpStatusCode.NotFound);
+        Assert.Empty(await Told(round, people[0]));
+
+        await Pass(round, TimeSpan.FromDays(7));
+        var outcome = new { outcome = "done", text = "末班车已改为 22:45。" };
+        await round.ActAsync(people[0], ids[0], "outcome", outcome, "request.not-found");
+        await round.ActAsync(people[7], ids[0], "outcome", outcome);
+
+        Assert.Equal([$"outcomeDone {Bus}"], await Told(round, people[0]));
+        Assert.Empty(await Told(round, Tenant.Member));
+        Assert.Equal(outcome.text, (await PromiseOf(round, Above)).GetProperty("result").Text("text"));
+        Assert.Equal("closed", (await CaseOf(round, Chair, file)).Text("state"));
+    }
+
+    [Fact]
+    public async Task An_officer_who_owns_a_promise_has_it_on_the_desk_and_answers_it_as_any_suggestion()
+    {
+        var (round, people, actors) = await Open(1);
+        var opinion = await round.GiveAsync(actors[0], $"请{Chair.Name}书记多来车间");
+        await hub.SubmitAsync(round.Gathering, new Close(round.Chair));
+        await round.ActAsync(Chair, opinion, "reply", new { kind = "later", due = InDays(5) });
+        Assert.StartsWith("Later ", Assert.Single(await Told(round, people[0])));
+        var file = (await PromiseOf(round, Chair)).Text("case");
+        Assert.Equal(Chair.Name, (await CaseOf(round, Chair, file)).Text("officer"));
+        using var chair = await hub.CallAsync(Chair);
+        Assert.NotNull(await chair.WaitingAsync("case"));
+
+        var answer = new
+        {
+            outcome = "planned",
+            findings = "已研究",
+            decision = "每周三去",
+            rule = "无",
+            remedy = "无",
+            day = InDays(9),
+        };
+        await round.PostAsync(Chair, $"/api/cases/{file}/steps", new { step = "answer", answer });
+
+        var result = (await PromiseOf(round, people[0])).GetProperty("result");
+        Assert.Equal(
+            ("planned", "每周三去", InDays(9)),
+            (result.Text("outcome"), result.Text("text"), result.Text("due"))
+        );
+        Assert.StartsWith("outcomePlanned ", Assert.Single(await Told(round, people[0])));
+    }
+
+    [Fact]
+    public async Task A_reply_names_what_it_lacks_and_can_be_changed_or_withdrawn()
+    {
+        var (round, people, ids, _) = await Hold();
+        await round.ActAsync(Chair, ids[0], "reply", new { kind = "declined" }, "opinion.reply-text");
+        await round.ActAsync(Chair, ids[0], "reply", new { kind = "later", due = InDays(-1) }, "opinion.due");
+        await round.ActAsync(Chair, ids[0], "reply", Adopted(Tenant.OffRoster), "opinion.owner");
+        await round.ActAsync(Chair, ids[0], "reply", Adopted(people[6]));
+        var first = (await PromiseOf(round, Chair)).Text("case");
+        await round.ActAsync(Chair, ids[0], "hide", new { reason = "反悔" }, "opinion.replied");
+
+        await round.ActAsync(Chair, ids[0], "reply", Adopted(people[7]));
+        Assert.Equal("withdrawn", (await CaseOf(round, people[6], first)).Text("ending"));
+        await round.ActAsync(
+            people[6],
+            ids[0],
+            "outcome",
+            new { outcome = "done", text = "好了" },
+            "request.not-found"
+        );
+
+        await round.ActAsync(Chair, ids[0], "reply", new { kind = "withdrawn" });
+        var reply = Opinions(await round.ResultAsync(people[0]))[0].GetProperty("reply");
+        Assert.Equal(("withdrawn", 3), (reply.Text("kind"), reply.GetProperty("version").GetInt32()));
+        Assert.Equal(0, (await round.GetAsync(Chair, "discussion")).Json.GetProperty("promises").GetArrayLength());
+    }
+
+    [Fact]
+    public async Task The_record_and_the_workbook_hold_the_round_the_questions_and_the_picked_messages()
+    {
+        var (round, people, ids, _) = await Hold();
+        var asker = await hub.ActorAsync(people[0]);
+        var said = await hub.SubmitAsync(
+            round.Gathering,
+            new AskQuestion(asker, "q-1", "外包同事能不能坐班车？"),
+            new Post(asker, "c-1", "晚班十点半下班。", null, null)
+        );
+        await hub.SubmitAsync(
+            round.Gathering,
+            new React(await hub.ActorAsync(people[1]), said[0].Seq, "👍", true),
+            new AnswerQuestion(round.Chair, said[0].Seq, "可以，凭工牌上车。"),
+            new Close(round.Chair)
+        );
+        await round.ActAsync(Chair, ids[0], "reply", Adopted(people[7]));
+        await round.ActAsync(Chair, ids[4], "hide", new { reason = "人身攻击" });
+        await round.PostAsync(Chair, "minutes", new { version = 1, messages = new[] { said[1].Seq } });
+
+        using var record = await WordFile.GetAsync(hub, Chair, $"/api/gatherings/{round.Gathering}/minutes.docx");
+        using var book = TableFile.Open(new MemoryStream((await round.GetAsync(Above, "discussion.xlsx")).Bytes));
+        var rows = book
+            .Tables.SelectMany(static it => it.Rows)
+            .Select(static row => string.Join('|', row.Cells.Where(static it => it != "")))
+            .ToList();
+
+        Assert.Contains($"1．{Bus}（7人表态，6人赞同）", record.Lines);
+        Assert.Contains($"答复：采纳。调整班车时刻。（{people[7].Name}负责，", record.Text);
+        Assert.Contains("有一条意见被隐藏，理由：人身攻击", record.Lines);
+        Assert.Contains("问：外包同事能不能坐班车？（1人也想问）", record.Lines);
+        Assert.Contains($"{Chair.Name}答：可以，凭工牌上车。", record.Lines);
+        Assert.Contains($"1|4|{Parking}|7|3|0", rows);
+        Assert.Contains($"{Bus}|采纳|调整班车时刻。|{people[7].Name}|{InDays(20)}|办理中", rows);
+        Assert.Contains($"外包同事能不能坐班车？|1|{Chair.Name}|可以，凭工牌上车。", rows);
+        Assert.Contains($"{people[0].Name}|晚班十点半下班。", rows);
+        Assert.DoesNotContain(Rude, record.Text + string.Concat(rows));
+    }
+}

@@ -1,0 +1,177 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import type { RoomView } from '@/member/gatherings/room/useRoom'
+import type { RoundNotice } from '@/shared/api/schema'
+import Bar from '@/shared/components/Bar.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { useCommand } from '@/shared/forms/useCommand'
+import { HAND } from './limits'
+import OwnOpinion from './OwnOpinion.vue'
+import type { Hand, Play, Stance } from './useHand'
+import { useSpread } from './useSpread'
+
+/** Other people's opinions, one at a time, without names or counts. */
+const props = defineProps<{ room: RoomView; round: RoundNotice; play: Play; hand: Hand }>()
+const emit = defineEmits<{ write: [] }>()
+const STANCES = ['disagree', 'skip', 'agree'] as const
+const ASK_AGAIN_MS = 4_000
+const { t, count } = useFormat()
+/** The number of judgments up to which this person has asked to go on. */
+const goesOnTo = ref(0)
+const isChanging = ref(false)
+const shown = computed(() => (isChanging.value && props.hand.last) || props.hand.next)
+const mayWrite = computed(() => props.round.stage === 'writing')
+const own = computed(() => (props.hand.own?.withdrawn ? undefined : props.hand.own))
+
+const waiting = computed(() => {
+  const { judged, left } = props.hand
+  if (judged >= HAND) return 'done'
+  if (left) return judged && mayWrite.value ? 'saved' : 'dealing'
+  if (mayWrite.value) return 'notYet'
+  return judged ? 'done' : 'none'
+})
+
+const { busy, refusal, submit } = useCommand(async (send: () => Promise<unknown>, _tap?: Event) => {
+  await send()
+  isChanging.value = false
+})
+const deal = () => props.play.deal(props.hand.judged < goesOnTo.value)
+
+function judge(stance: Stance, tap: Event): void {
+  const { id } = shown.value!
+  const judged = props.hand.judged + (isChanging.value ? 0 : 1)
+  if (!busy.value) void submit(() => props.play.judge(id, stance, judged < goesOnTo.value), tap)
+}
+
+function goOn(): void {
+  goesOnTo.value = (Math.floor(props.hand.judged / HAND) + 1) * HAND
+  void submit(deal)
+}
+
+// Without an opinion in hand, new ones may come at any time. After the tenth, only the end of writing brings news.
+const spread = useSpread(props.room)
+function askAgain(): void {
+  if (!props.hand.next) void deal().catch(() => spread(askAgain, ASK_AGAIN_MS))
+}
+watch(
+  () => props.hand,
+  ({ next, judged }) => !next && judged < HAND && mayWrite.value && spread(askAgain, ASK_AGAIN_MS),
+)
+watch(mayWrite, () => spread(askAgain))
+if (!props.hand.next) void submit(deal)
+</script>
+
+<template>
+  <div class="play">
+    <div class="body">
+      <p class="spread tiny quiet">
+        <span>{{ round.question }}</span>
+        <span class="figure" data-testid="round-progress">{{
+          shown && hand.judged < HAND && !isChanging
+            ? t('rounds.judge.nth', { n: hand.judged + 1, of: Math.min(HAND, hand.judged + hand.left) })
+            : t('rounds.judge.seen', { n: hand.judged })
+        }}</span>
+      </p>
+      <Bar :share="hand.judged / HAND" />
+      <div class="card main opinion" aria-live="polite">
+        <p v-if="shown" :key="shown.id" data-testid="opinion-dealt">{{ shown.text }}</p>
+        <div v-else class="stack" data-testid="round-waiting" :data-why="waiting">
+          <p>{{ t(`rounds.judge.${waiting}`) }}</p>
+          <p v-if="waiting === 'done' && hand.unread" class="small quiet">
+            {{ t('rounds.judge.unread', { n: count(hand.unread) }) }}
+          </p>
+          <button v-if="hand.left" type="button" class="button" data-testid="round-more" @click="goOn">
+            {{ t(waiting === 'saved' ? 'rounds.judge.notWait' : 'rounds.judge.more') }}
+          </button>
+        </div>
+      </div>
+      <RefusalNote :refusal="refusal" />
+      <p class="row tiny quiet foot">
+        {{ t(isChanging ? 'rounds.judge.changing' : 'rounds.judge.onlyTotals') }}
+        <button
+          v-if="hand.last"
+          type="button"
+          class="link"
+          data-testid="opinion-last"
+          @click="isChanging = !isChanging"
+        >
+          {{ t(isChanging ? 'act.cancel' : 'rounds.judge.last') }}
+        </button>
+      </p>
+      <OwnOpinion
+        v-if="own?.hidden && !own.joined"
+        :gathering="room.id"
+        :round="round.number"
+        :revision="round.revision"
+      />
+      <p v-if="own" class="spread small own" data-testid="opinion-own">
+        <span>{{ t(own.joined ? 'rounds.own.joined' : 'rounds.own.title') }} {{ own.text }}</span>
+        <button
+          type="button"
+          class="link"
+          data-testid="opinion-withdraw"
+          @click="submit(() => play.withdraw(own!.id))"
+        >
+          {{ t('rounds.own.withdraw') }}
+        </button>
+      </p>
+      <p v-else-if="hand.own" class="small quiet">{{ t('rounds.own.joinedGone') }}</p>
+      <button
+        v-if="!own && mayWrite"
+        type="button"
+        class="link small"
+        data-testid="opinion-write"
+        @click="emit('write')"
+      >
+        {{ t('rounds.write.mine') }}
+      </button>
+    </div>
+    <div class="keys">
+      <button
+        v-for="it in STANCES"
+        :key="it"
+        type="button"
+        class="button"
+        :class="{ soft: it === 'skip' }"
+        :disabled="!shown"
+        :aria-disabled="busy"
+        :data-testid="`opinion-${it}`"
+        @click="judge(it, $event)"
+      >
+        {{ t(`rounds.judge.${it}`) }}
+      </button>
+    </div>
+  </div>
+</template>
+
+<style scoped src="./play.css" />
+<style scoped>
+.opinion {
+  flex: 1 0 auto;
+  display: grid;
+  align-content: center;
+  padding: 24px;
+}
+.opinion > p {
+  font-size: 1.3125rem;
+}
+.bar {
+  flex: none;
+}
+.foot {
+  justify-content: center;
+  min-height: 2.75rem;
+}
+.foot .link,
+.own .link {
+  flex: none;
+  min-width: 2.75rem;
+  min-height: 2.75rem;
+}
+.own > span {
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+</style>

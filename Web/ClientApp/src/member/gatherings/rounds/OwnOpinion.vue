@@ -1,0 +1,84 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { post } from '@/shared/api/http'
+import { useFormat } from '@/shared/format/useFormat'
+import ActButton from '@/shared/pages/ActButton.vue'
+import TextField from '@/shared/pages/TextField.vue'
+import { useReader } from '@/shared/reading/useReader'
+import { MAX_LENGTH } from './limits'
+import ReplyNote from './ReplyNote.vue'
+import { useKeptOpinion } from './useKeptOpinion'
+import { useRoundWords } from './useRoundWords'
+
+/** What became of the opinion that this device knows as the member's. */
+const props = defineProps<{ gathering: string; round: number; revision?: number }>()
+const { t } = useFormat()
+const { ofOpinion } = useRoundWords()
+const { kept } = useKeptOpinion(props.gathering, props.round)
+const { data, load } = useReader(
+  () =>
+    post('/api/gatherings/{id}/rounds/opinions/find', { opinion: kept.value.id! }, { id: props.gathering }),
+  { when: () => kept.value.id, isLive: true },
+)
+watch(
+  () => props.revision,
+  () => kept.value.id && load(),
+)
+const hidden = computed(() => data.value?.opinion.hidden)
+const standing = computed(() => data.value?.mergedInto ?? data.value?.opinion)
+const text = ref('')
+const dispute = () =>
+  post(
+    '/api/gatherings/{id}/rounds/opinions/dispute',
+    { opinion: kept.value.id!, key: kept.value.key!, text: text.value },
+    { id: props.gathering },
+  )
+</script>
+
+<template>
+  <section v-if="data && standing" class="card own" data-testid="opinion-mine">
+    <p class="tiny quiet">{{ t('rounds.own.onDevice') }}</p>
+    <p>{{ kept.text }}</p>
+    <template v-if="hidden">
+      <p class="small">{{ t('rounds.hidden.why', { why: hidden.why }) }}</p>
+      <p v-if="hidden.upheld" class="small">{{ t('rounds.hidden.upheld', { why: hidden.upheld }) }}</p>
+      <p v-else-if="hidden.dispute != null" class="small">{{ t('rounds.own.disputed') }}</p>
+      <ActButton
+        v-else-if="kept.key"
+        :label="t('rounds.own.dispute')"
+        testid="opinion-dispute"
+        :run="dispute"
+        @done="load"
+      >
+        <TextField
+          v-model="text"
+          :label="t('rounds.own.disputeWhy')"
+          :hint="t('rounds.own.disputeHint')"
+          :rows="3"
+          :most="MAX_LENGTH.dispute"
+          testid="dispute-text"
+        />
+      </ActButton>
+    </template>
+    <template v-else-if="standing.place">
+      <p class="small quiet">
+        {{ t(data.mergedInto ? 'rounds.own.merged' : 'rounds.own.place', { n: standing.place }) }}
+        {{ ofOpinion(standing) }}
+      </p>
+      <ReplyNote v-if="standing.reply" :reply="standing.reply" />
+      <p v-if="standing.reply?.owner && !standing.reply.result" class="small">
+        {{ t('rounds.own.willHear') }}
+      </p>
+    </template>
+  </section>
+</template>
+
+<style scoped>
+.own {
+  display: grid;
+  justify-items: start;
+  gap: 4px;
+  padding: 12px 16px;
+  background: var(--own);
+}
+</style>

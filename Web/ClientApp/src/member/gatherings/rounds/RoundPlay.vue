@@ -1,0 +1,40 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import type { RoomView } from '@/member/gatherings/room/useRoom'
+import type { RoundNotice } from '@/shared/api/schema'
+import { useCommand } from '@/shared/forms/useCommand'
+import Pending from '@/shared/pages/Pending.vue'
+import JudgeOpinions from './JudgeOpinions.vue'
+import { useHand } from './useHand'
+import WriteOpinion from './WriteOpinion.vue'
+
+/** A running round: first one's own opinion, then other people's. */
+const props = defineProps<{ room: RoomView; round: RoundNotice; isShown: boolean }>()
+const play = useHand(props.room, props.round.number)
+const { hand } = play
+const isWriting = ref(false)
+const mayWrite = computed(() => props.round.stage === 'writing')
+
+const { refusal, submit: begin } = useCommand(async () => {
+  const { own, judged, next } = await play.look()
+  isWriting.value = mayWrite.value && !own && !judged && !next
+})
+watch(
+  () => props.isShown && !!props.room.seat.value,
+  (is) => is && !hand.value && begin(),
+  { immediate: true },
+)
+</script>
+
+<template>
+  <Pending v-if="!hand" :refusal="refusal" @retry="begin" />
+  <WriteOpinion v-else-if="isWriting" :room="room" :round="round" :play="play" @done="isWriting = false" />
+  <JudgeOpinions
+    v-else-if="isShown"
+    :room="room"
+    :round="round"
+    :play="play"
+    :hand="hand"
+    @write="isWriting = true"
+  />
+</template>

@@ -1,0 +1,31 @@
+import type { OpinionReply, OpinionView, RoundView } from '@/shared/api/schema'
+import { useFormat } from '@/shared/format/useFormat'
+import { nameOf } from '@/shared/pages/people'
+import { isRunning } from './limits'
+
+/** The sentences that the room, the console and the record share. */
+export function useRoundWords() {
+  const { t, count, date } = useFormat()
+  const joined = (...parts: unknown[]) => parts.filter(Boolean).join(' · ')
+
+  function ofRound(round: RoundView): string {
+    const total = t('rounds.total', { n: count(round.total) })
+    if (isRunning(round)) return total
+    if (round.people == null) return joined(total, t('rounds.lost'))
+    const seen = round.leastSeen && t('rounds.leastSeen', { n: count(round.leastSeen) })
+    return joined(t('rounds.people', { n: count(round.people) }), total, seen)
+  }
+
+  const ofOpinion = ({ judged, agreed, isFew, alsoSaid, author }: OpinionView) =>
+    joined(
+      judged && t('rounds.counts', { judged: count(judged), agreed: count(agreed ?? 0) }),
+      isFew && t(judged ? 'rounds.few' : 'rounds.tooFew'),
+      alsoSaid && t('rounds.alsoSaid', { n: count(alsoSaid) }),
+      author && t('rounds.signedBy', { name: nameOf(author) }),
+    )
+
+  const ofPromise = ({ owner, due }: OpinionReply) =>
+    owner && due ? t('rounds.reply.promised', { name: nameOf(owner), day: date(due) }) : ''
+
+  return { ofRound, ofOpinion, ofPromise }
+}

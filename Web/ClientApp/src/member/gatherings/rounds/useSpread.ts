@@ -1,0 +1,14 @@
+import { onScopeDispose } from 'vue'
+import type { RoomView } from '@/member/gatherings/room/useRoom'
+
+/** A whole room hears of a change in one moment. Each page waits its own while, so that the hub answers 500 a second. */
+const MS_A_PERSON = 2
+
+export function useSpread(room: RoomView): (act: () => unknown, after?: number) => void {
+  let timer: ReturnType<typeof setTimeout> | undefined
+  onScopeDispose(() => clearTimeout(timer))
+  return (act, after = 0) => {
+    clearTimeout(timer)
+    timer = setTimeout(act, after + Math.random() * (room.counts.value?.inside ?? 0) * MS_A_PERSON)
+  }
+}
