@@ -91,7 +91,7 @@ public sealed class RoundStoryTests(DemoHub hub) : IClassFixture<DemoHub>
         await Expect(phone.At("opinion-alike")).ToHaveCountAsync(2);
         await Look.LookAsync(phone, "round-write");
         await phone.At("opinion-join").First.ClickAsync();
-        await phone.TapAsync("opinion-withdraw", "opinion-write");
+        await phone.TapAsync("opinion-withdraw", "ask-confirm", "opinion-write");
         await phone.At("opinion-text").FillAsync(Own);
         await phone.Page.ReloadAsync();
         await phone.At("opinion-write").ClickAsync();

@@ -6,6 +6,8 @@ create table opinion_round (
     -- The entry of the log that opened it.
     seq bigint not null,
     question ctext not null,
+    -- As it was asked for, before any extension.
+    minutes bigint not null,
     asked_by ctext not null,
     -- These three are in the room's own time.
     opened_at bigint not null,

@@ -47,7 +47,7 @@ internal sealed class OpinionRounds(Room room)
         var question = PlainText.Clean(open.Question);
         if (_rounds.Find(it => it.Request == open.ClientId && it.AskedBy == open.By.Member) is { } known)
         {
-            var repeat = known.Question == question ? Repeat.Same : Repeat.Changed;
+            var repeat = (known.Question, known.Minutes) == (question, open.Minutes) ? Repeat.Same : Repeat.Changed;
             return Done with { Seq = known.Seq, At = draft.At, Repeat = repeat };
         }
 
@@ -63,6 +63,7 @@ internal sealed class OpinionRounds(Room room)
             open.ClientId,
             draft.NextSeq,
             question,
+            open.Minutes,
             open.By.Member,
             draft.At,
             draft.At + (length * RoundLimits.WritingShare),

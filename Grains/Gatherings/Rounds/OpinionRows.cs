@@ -10,6 +10,7 @@ internal sealed record RoundRow(
     string Request,
     long Seq,
     string Question,
+    int Minutes,
     string AskedBy,
     DateTimeOffset OpenedAt,
     DateTimeOffset WritingEndsAt,
@@ -23,7 +24,8 @@ internal sealed record RoundRow(
 
     public static Sql Of(string gathering) =>
         $"""
-            select number, request, seq, question, asked_by, opened_at, writing_ends_at, ends_at, stage, people, version
+            select number, request, seq, question, minutes, asked_by, opened_at, writing_ends_at, ends_at, stage,
+                people, version
             from opinion_round where gathering = {gathering} order by number
             """;
 
@@ -31,10 +33,10 @@ internal sealed record RoundRow(
     Storage.Journal.RowWrite IRoomFact.Row(string gathering) =>
         Sql.Must(
             $"""
-            insert into opinion_round (gathering, number, request, seq, question, asked_by, opened_at, writing_ends_at,
-                ends_at, stage, people, version)
-            values ({gathering}, {Number}, {Request}, {Seq}, {Question}, {AskedBy}, {OpenedAt}, {WritingEndsAt},
-                {EndsAt}, {Stage}, {People}, 0)
+            insert into opinion_round (gathering, number, request, seq, question, minutes, asked_by, opened_at,
+                writing_ends_at, ends_at, stage, people, version)
+            values ({gathering}, {Number}, {Request}, {Seq}, {Question}, {Minutes}, {AskedBy}, {OpenedAt},
+                {WritingEndsAt}, {EndsAt}, {Stage}, {People}, 0)
             on conflict (gathering, number) do update set writing_ends_at = excluded.writing_ends_at,
                 ends_at = excluded.ends_at, stage = excluded.stage, people = excluded.people
             """

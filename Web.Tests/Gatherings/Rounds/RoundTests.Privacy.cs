@@ -84,6 +84,25 @@ public sealed partial class RoundTests
         }
     }
 
+    /// <summary>A new field is a decision about the promise, so it has to be entered here.</summary>
+    [Fact]
+    public async Task A_result_has_no_field_that_could_break_it_down_by_people()
+    {
+        var (round, _, _, _) = await Hold();
+
+        var result = await round.ResultAsync(Above);
+
+        Assert.Equal(
+            ["number", "question", "stage", "people", "total", "hidden", "divisive", "leastSeen", "opinions"],
+            result.EnumerateObject().Select(static it => it.Name)
+        );
+        Assert.Equal(
+            ["id", "text", "place", "judged", "agreed", "isFew", "alsoSaid", "merged", "isPicked"],
+            Opinions(result)[0].EnumerateObject().Select(static it => it.Name)
+        );
+        Assert.Equal(JsonValueKind.Number, result.GetProperty("people").ValueKind);
+    }
+
     [Fact]
     public async Task Fewer_than_five_judgments_show_and_store_no_counts()
     {

@@ -15,6 +15,7 @@ import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import BackfillTag from './BackfillTag.vue'
 import ForYearTag from './ForYearTag.vue'
+import { RecordedDiscussion } from '@/member/gatherings/rounds/lazy'
 import MinutesEditor from './MinutesEditor.vue'
 import MinutesText from './MinutesText.vue'
 import './print.css'
@@ -139,7 +140,13 @@ watchEffect(() =>
           >
         </ul>
         <p v-else-if="!current && !editing" class="quiet">{{ t('minutes.none') }}</p>
-        <RecordEditor v-if="editing" ref="editor" :brief="brief" :signed="isSigned" @saved="load" />
+        <RecordEditor v-if="editing" ref="editor" :brief="brief" :signed="isSigned" @saved="load">
+          <RecordedDiscussion
+            v-if="newest?.discussion"
+            :gathering="brief.id"
+            :discussion="newest.discussion"
+          />
+        </RecordEditor>
         <MinutesText
           v-if="current && content && (!editing || printing)"
           :gathering="brief.id"

@@ -111,6 +111,7 @@ onUnmounted(() => clearInterval(timer))
         >
       </template>
       <MinutesExtras :gathering="id" :content="record.own" />
+      <slot />
       <section class="stack">
         <h3>{{ t('minutes.photos') }}</h3>
         <PhotoList v-if="photos?.length" v-slot="{ photo }" :gathering="id" :photos="photos">

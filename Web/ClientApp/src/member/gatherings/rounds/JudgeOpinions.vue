@@ -3,6 +3,7 @@ import { computed, ref, watch } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import type { RoundNotice } from '@/shared/api/schema'
 import Bar from '@/shared/components/Bar.vue'
+import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useCommand } from '@/shared/forms/useCommand'
@@ -20,6 +21,7 @@ const { t, count } = useFormat()
 /** The number of judgments up to which this person has asked to go on. */
 const goesOnTo = ref(0)
 const isChanging = ref(false)
+const isWithdrawing = ref(false)
 const shown = computed(() => (isChanging.value && props.hand.last) || props.hand.next)
 const mayWrite = computed(() => props.round.stage === 'writing')
 const own = computed(() => (props.hand.own?.withdrawn ? undefined : props.hand.own))
@@ -107,12 +109,7 @@ if (!props.hand.next) void submit(deal)
       />
       <p v-if="own" class="spread small own" data-testid="opinion-own">
         <span>{{ t(own.joined ? 'rounds.own.joined' : 'rounds.own.title') }} {{ own.text }}</span>
-        <button
-          type="button"
-          class="link"
-          data-testid="opinion-withdraw"
-          @click="submit(() => play.withdraw(own!.id))"
-        >
+        <button type="button" class="link" data-testid="opinion-withdraw" @click="isWithdrawing = true">
           {{ t('rounds.own.withdraw') }}
         </button>
       </p>
@@ -127,6 +124,14 @@ if (!props.hand.next) void submit(deal)
         {{ t('rounds.write.mine') }}
       </button>
     </div>
+    <ConfirmSheet
+      v-if="isWithdrawing"
+      :title="t('rounds.own.withdraw')"
+      :text="t(mayWrite ? 'rounds.own.withdrawAsk' : 'rounds.own.withdrawLate')"
+      :confirm="t('rounds.own.withdraw')"
+      :run="async () => own && play.withdraw(own.id)"
+      @close="isWithdrawing = false"
+    />
     <div class="keys">
       <button
         v-for="it in STANCES"
@@ -155,6 +160,10 @@ if (!props.hand.next) void submit(deal)
 }
 .opinion > p {
   font-size: 1.3125rem;
+}
+/* On a phone the last one tapped would stay darker, for a neighbour to see. */
+.keys .button:hover {
+  filter: none;
 }
 .bar {
   flex: none;

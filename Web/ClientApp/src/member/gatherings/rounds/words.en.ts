@@ -79,6 +79,8 @@ const words: typeof zh = {
     title: 'Yours:',
     joined: 'You joined:',
     withdraw: 'Withdraw',
+    withdrawAsk: 'Afterwards you can write another, or join one.',
+    withdrawLate: 'The time for writing is over, so you cannot write another.',
     joinedGone: 'The opinion that you joined was withdrawn.',
     onDevice: 'Your opinion (only this device knows)',
     place: 'It stands at number {n}.',

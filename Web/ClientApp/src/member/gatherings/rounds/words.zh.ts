@@ -73,6 +73,8 @@ export default {
     title: '你的意见：',
     joined: '你加入了：',
     withdraw: '撤回',
+    withdrawAsk: '撤回后可以另写一条，或加入别人的。',
+    withdrawLate: '写意见的时间已过，撤回后不能再写。',
     joinedGone: '你加入的那条意见已被作者撤回。',
     onDevice: '你的意见（只有这台设备知道）',
     place: '排在第 {n} 条。',

@@ -186,6 +186,12 @@ watch(
   padding-inline: 24px;
   border-right: 1px solid var(--line);
 }
+/* Beside what people say, the reminder is a small matter. */
+.panes:not(.console) :deep(.roll > .button) {
+  min-height: 2.75rem;
+  padding-inline: 8px;
+  font-size: 0.9375rem;
+}
 .panes > .talk {
   display: flex;
   padding: 0;
