@@ -22,7 +22,6 @@ internal sealed class World(int seed, ModelHub hub)
         "post.muted",
         "post.slow-mode",
         "post.target",
-        "post.depth",
     ];
 
     private readonly Random _random = new(seed);

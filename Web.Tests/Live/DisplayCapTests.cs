@@ -51,6 +51,37 @@ public sealed class DisplayCapTests : IDisposable
     }
 
     [Fact]
+    public void The_chairs_words_reach_everybody_and_a_reply_reaches_whom_it_calls_however_busy_the_room_is()
+    {
+        var (called, other) = (Enter("1"), Enter("3"));
+        Say(_options.ShownASecond);
+
+        Publish(() =>
+        {
+            _gathering.Add(EntryKind.Message, static it =>
+                it with
+                {
+                    Author = "m-9",
+                    Text = "chair",
+                    Byline = new(null, true, null),
+                }
+            );
+            _gathering.Add(EntryKind.Message, it =>
+                it with
+                {
+                    Author = "m-2",
+                    Text = "reply",
+                    Called = [called.Member],
+                }
+            );
+        });
+        Turn(TimeSpan.FromSeconds(1));
+
+        Assert.Equal(["chair", "reply"], called.Seen.TakeLast(2).Select(static it => it.Text));
+        Assert.Equal(("chair", 1), (other.Seen[^1].Text, (int)other.Log.LeftOut));
+    }
+
+    [Fact]
     public void Within_any_second_no_more_than_the_cap_is_shown()
     {
         var cap = new DisplayCap(_options);

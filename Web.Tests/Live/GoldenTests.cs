@@ -89,6 +89,73 @@ public sealed class GoldenTests
                 leftOut: [3, 4, 6, 7],
                 reader: new Reader("m-2", Officer: false)
             ),
+        ["frame-called"] = () =>
+            Frame(
+                [
+                    Message with
+                    {
+                        Author = "m-3",
+                        Called = ["m-2"],
+                        Byline = new(null, null, "a1B2c3"),
+                    },
+                    Message with
+                    {
+                        Seq = 3,
+                        Author = "m-3",
+                        Called = ["m-4"],
+                    },
+                    Message with
+                    {
+                        Seq = 4,
+                        Author = "m-1",
+                        Called = ["m-4"],
+                        Byline = new("secretary", true, null),
+                    },
+                    new(5, EntryKind.Proceedings, At)
+                    {
+                        Proceedings = Proceedings.None with { Pins = [4], Paused = true },
+                    },
+                ],
+                counts: false,
+                leftOut: [2, 3],
+                reader: new Reader("m-2", Officer: false)
+            ),
+        ["answer-highlights"] = static () =>
+            Answer(
+                Highlighted.Of(
+                    new HighlightsView(
+                        9,
+                        [
+                            EntryView.Standing(
+                                new RoomMessage(
+                                    Message with
+                                    {
+                                        Byline = new("secretary", true, "a1B2c3"),
+                                    },
+                                    false,
+                                    [new(2, "👍", 7)],
+                                    3
+                                )
+                            ),
+                        ],
+                        [
+                            QuestionView.Of(
+                                new QuestionState(
+                                    new(4, EntryKind.Question, At, "m-3", "张三", Text: "何时？"),
+                                    Votes: 5,
+                                    Answered: true,
+                                    Answer: "周三"
+                                )
+                                {
+                                    AnsweredBy = "王一",
+                                }
+                            ),
+                        ],
+                        6,
+                        new() { ["a1B2c3"] = "仓储党支部" }
+                    )
+                )
+            ),
         ["frame-beat"] = () => Frame([], counts: false),
         ["frame-entries"] = () =>
             Frame(
@@ -381,6 +448,7 @@ public sealed class GoldenTests
                         Voted = [new("p-1", [1]), new("p-2", null)],
                         WhyMuted = "离题",
                         Reacted = [new(3, "👍")],
+                        Called = [3],
                         Appealed = [2],
                     },
                     Epoch = "e1",

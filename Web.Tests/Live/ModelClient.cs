@@ -19,6 +19,7 @@ internal sealed class ModelClient
         Log = new RoomLog(gathering) { Applied = Apply, Replaced = Model.Replace };
     }
 
+    public string Member => _connection.Member;
     public FakeOutlet Outlet { get; }
     public RoomModel Model { get; } = new();
     public RoomLog Log { get; }

@@ -117,7 +117,7 @@ internal sealed class ReleasedData : IAsyncDisposable
         var differences = new List<string>();
         foreach (var readings in Readings.All.Where(it => which?.Invoke(it) != false).GroupBy(static it => it.Reader))
         {
-            await using var reader = await Player.SignInAsync(_hub!.Origin, readings.Key);
+            await using var reader = await Bench.Releases.Player.SignInAsync(_hub!.Origin, readings.Key);
             foreach (var (_, path, answer) in readings)
             {
                 try

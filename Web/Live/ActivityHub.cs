@@ -23,6 +23,7 @@ public sealed partial class ActivityHub(
     BranchWatches branches,
     ILiveGrains grains,
     PictureGate pictures,
+    SharedHighlights highlights,
     LiveMeter meter,
     ReadingReports reading,
     ReflectionWatches reflections,

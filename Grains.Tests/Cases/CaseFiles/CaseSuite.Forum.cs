@@ -26,8 +26,7 @@ public abstract partial class CaseSuite
         for (var to = 1; to <= 5; to++)
         {
             MoveTo(9, 30, 11, to);
-            Assert.Equal(
-                to == 5 ? PostRefusals.Depth : null,
+            Assert.Null(
                 await JudgeAsync(
                     wide,
                     new Post(_member, NewId, "七点半正好赶上送孩子上学，冬天路滑也不用摸黑出门，我们组都赞成", to, null)
@@ -38,7 +37,7 @@ public abstract partial class CaseSuite
         MoveTo(9, 30, 12);
         Assert.Null(await JudgeAsync(narrow, new Flag(_deputy, 1, "不妥")));
         Assert.Equal(
-            [(wide, 4), (narrow, 0)],
+            [(wide, 5), (narrow, 0)],
             (await Topics.List(_member, null)).Items.Select(static it => (it.Id, it.Replies))
         );
         Assert.All((await Get<Reflections>().Page(_member, wide))!.Own, static it =>

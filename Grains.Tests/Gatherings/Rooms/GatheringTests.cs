@@ -315,10 +315,26 @@ public sealed class GatheringTests(HubFixture hub) : IClassFixture<HubFixture>
     }
 
     [Fact]
+    public async Task Counting_and_single_signs_earn_nothing()
+    {
+        var (gathering, _) = await InCompany("m-20");
+        foreach (var text in new[] { "1", "2", "3", "666", "a", "哈哈哈", "。。", "👍" })
+        {
+            Assert.Null((await gathering.Post("m-20", $"c-{Guid.NewGuid():N}", text)).Refusal);
+        }
+
+        await gathering.Post("m-20", "said", "同意");
+
+        Assert.Single(await Earned(gathering, "m-20"), static e => e.Rule == PointRules.Spoke);
+    }
+
+    [Fact]
     public async Task The_same_words_again_earn_nothing()
     {
         var (gathering, _) = await InCompany("m-20");
-        foreach (var (text, n) in new[] { "好", "好！", " 好 ", "我同意第二条" }.Select(static (text, n) => (text, n)))
+        foreach (
+            var (text, n) in new[] { "好的", "好的！", " 好 的", "我同意第二条" }.Select(static (text, n) => (text, n))
+        )
         {
             Assert.Null((await gathering.Post("m-20", $"again-{n}", text)).Refusal);
         }

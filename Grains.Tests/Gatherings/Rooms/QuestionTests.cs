@@ -95,7 +95,48 @@ public sealed class QuestionTests(HubFixture hub) : IClassFixture<HubFixture>
     }
 
     [Fact]
-    public async Task A_question_out_of_bounds_and_the_hundred_and_first_are_refused()
+    public async Task Its_author_recalls_a_question_until_it_is_answered_or_stands_for_others()
+    {
+        var gathering = await With(2);
+        var (late, answered) = (await Ask(gathering, "m-1", "q-1"), await Ask(gathering, "m-1", "q-2"));
+        var (kept, merged) = (await Ask(gathering, "m-1", "q-3"), await Ask(gathering, "m-2", "q-4"));
+        await gathering.Do(new AnswerQuestion(HubFixture.Secretary, answered, "下周三"));
+        await gathering.Do(new MergeQuestion(HubFixture.Secretary, merged, kept));
+        hub.Clock.Advance(RoomLimits.RecallWithin * 2);
+
+        Assert.Equal(TakeBackRefusals.Other, await Recall("m-2", late));
+        Assert.Null(await Recall("m-1", late));
+        Assert.Equal(TakeBackRefusals.TakenUp, await Recall("m-1", answered));
+        Assert.Equal(TakeBackRefusals.TakenUp, await Recall("m-1", kept));
+        Assert.Null(await Recall("m-2", merged));
+        Assert.Equal([true, false, false, true], (await Questions(gathering)).Select(static it => it.Hidden));
+
+        async Task<Refusal?> Recall(string member, long seq) =>
+            (await gathering.Do(new TakeBack(HubFixture.Actor(member), seq))).Refusal;
+    }
+
+    [Fact]
+    public void A_snapshot_carries_the_most_wanted_and_the_newest_of_many_questions()
+    {
+        QuestionState[] all =
+        [
+            .. Enumerable
+                .Range(1, 5_000)
+                .Select(static seq => new QuestionState(
+                    new Entry(seq, EntryKind.Question, default),
+                    Hidden: seq == 1,
+                    Votes: seq is 1 or 700 ? 9 : 0
+                )),
+        ];
+
+        var carried = Array.ConvertAll(QuestionBook.ForSnapshot(all), static it => it.Entry.Seq);
+
+        Assert.Equal(RoomLimits.SnapshotQuestions, carried.Length);
+        Assert.Equal((false, true, true), (carried.Contains(1), carried.Contains(700), carried.Contains(5_000)));
+    }
+
+    [Fact]
+    public async Task A_question_out_of_bounds_is_refused_and_only_open_ones_count_towards_the_limit()
     {
         var gathering = await With(1);
         var me = HubFixture.Actor("m-1");
@@ -104,9 +145,32 @@ public sealed class QuestionTests(HubFixture hub) : IClassFixture<HubFixture>
             "question.text",
             (await gathering.Do(new AskQuestion(me, "q-0", new string('问', 201)))).Refusal!.Rule
         );
-        for (var n = 0; n < RoomLimits.QuestionsMost; n++)
+        var asked = new List<long>();
+        foreach (var batch in Enumerable.Range(0, RoomLimits.QuestionsMost).Chunk(RoomLimits.BatchCommands))
         {
-            await Ask(gathering, "m-1", $"q-{n}");
+            var answers = await gathering.Grain.Submit(
+                "n-1",
+                [.. batch.Select(n => new AskQuestion(me, $"q-{n}", "何时？"))]
+            );
+            Assert.All(answers, static it => Assert.Null(it.Refusal));
+            asked.AddRange(answers.Select(static it => it.Seq));
+        }
+
+        RoomCommand[] makeRoom =
+        [
+            new MergeQuestion(HubFixture.Secretary, asked[1], asked[0]),
+            new Hide(HubFixture.Secretary, asked[2], "离题"),
+            new AnswerQuestion(HubFixture.Secretary, asked[3], ""),
+            new TakeBack(me, asked[4]),
+        ];
+        foreach (var command in makeRoom)
+        {
+            Assert.Equal(
+                FloorRefusals.QuestionTooMany,
+                (await gathering.Do(new AskQuestion(me, "q-more", "还有"))).Refusal
+            );
+            Assert.Null((await gathering.Do(command)).Refusal);
+            await Ask(gathering, "m-1", $"after-{command.GetType().Name}");
         }
 
         Assert.Equal("question.too-many", (await gathering.Do(new AskQuestion(me, "q-more", "还有"))).Refusal!.Rule);

@@ -245,19 +245,18 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         var (member, other) = (await _scene.MemberAsync(_scene.Branch), await _scene.MemberAsync(_scene.Branch));
         var top = (await SayAsync(item, member, Own)).Seq;
         var last = top;
-        for (var depth = 1; depth <= 4; depth++)
+        for (var depth = 1; depth <= 5; depth++)
         {
             last = (await SayAsync(item, other, $"第{depth}层", last)).Seq;
         }
 
-        Assert.Equal(
-            PostRefusals.Depth,
-            (await TryAsync(item, new Post(other, "c-deep", "第5层", last, null))).Refusal
-        );
         await SayAsync(item, other, Others[0]);
         var page = (await Threads.Page(member, item))!;
-        Assert.Equal([Others[0], Own, "第1层", "第2层", "第3层", "第4层"], page.Items.Select(static it => it.Text));
-        Assert.Equal(4, page.Items[1].Answers);
+        Assert.Equal(
+            [Others[0], Own, "第1层", "第2层", "第3层", "第4层", "第5层"],
+            page.Items.Select(static it => it.Text)
+        );
+        Assert.Equal(5, page.Items[1].Answers);
 
         var reply = Assert.Single((await _scene.Readers.Week(member, null)).Replies);
         Assert.Equal((item, "第1层", other.Name), (reply.Item, reply.Text, reply.Name));

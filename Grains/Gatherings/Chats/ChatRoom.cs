@@ -66,9 +66,8 @@ internal sealed class ChatRoom : IConversationHost
         }
 
         // The call itself leaves out those who no longer belong.
-        Conversation.CallNamed(draft, message, NameBook.IsIn(message.Text) ? People.Names : null, meant, static _ =>
-            true
-        );
+        var names = NameBook.IsIn(message.Text) ? People.Names : null;
+        Conversation.Call(draft, message, Conversation.Named(message, names, meant, static _ => true));
     }
 
     private Refusal? Ask(RoomCommand command, DateTimeOffset now) =>

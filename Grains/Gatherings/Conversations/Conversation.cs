@@ -8,11 +8,13 @@ internal sealed class Conversation : ITalk
 {
     private readonly EntryLog _log;
     private readonly IConversationHost _host;
+    private readonly CallBook _calls;
 
     public Conversation(EntryLog log, IConversationHost host, RoomOptions options)
     {
         (_log, _host) = (log, host);
         Posting = new PostingBook(options);
+        _calls = new CallBook(Posting);
         Moderation = new Moderation(this);
         Rules = new PostingConsents(log);
         TakingBack = new TakingBack(log, host, Posting, Moderation);
@@ -37,7 +39,8 @@ internal sealed class Conversation : ITalk
         var (member, muted) = (actor.Member, _log.Fold.Muted(actor.Member));
         return new EntranceView(_host.IsOfficer(actor), muted is null && _host.IsInside(member), Expected: false, since)
         {
-            Reacted = Reactions.By(member, _log.Fold.Shown),
+            Reacted = Reactions.By(member),
+            Called = _calls.Of(member),
             Appealed = Moderation.Flags.AppealedBy(member),
             Accepted = Rules.HasAccepted(member),
             WhyMuted = muted?.Why,
@@ -64,7 +67,8 @@ internal sealed class Conversation : ITalk
             : !Rules.HasAccepted(post.By.Member) ? PostRefusals.Rules
             : text.Length == 0 && post.Picture is null && post.Clip is null && post.File is null ? PostRefusals.Empty
             : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
-            : Posting.AskTarget(post.ReplyTo)
+            : _host.AskWrite(post.By)
+                ?? Posting.AskTarget(post.ReplyTo)
                 ?? Posting.Spend(post.By.Member, _log.Fold.SlowSeconds, _host.IsOfficer(post.By), draft.At);
         if (refusal is not null)
         {
@@ -91,6 +95,7 @@ internal sealed class Conversation : ITalk
             Meant = post.Meant,
             ToAll = CallsToAll.Decide(text, _host.IsOfficer(post.By), draft.At),
         };
+        entry = _host.Complete(entry, post.By);
         _log.Write(draft, entry);
         _host.Posted(draft, entry, post.Meant ?? []);
         return Done with { Seq = entry.Seq, At = entry.At, ClientId = post.ClientId };
@@ -114,7 +119,8 @@ internal sealed class Conversation : ITalk
             !_host.IsInside(edit.By.Member) ? GatheringRefusals.NotInside
             : _log.Fold.IsMuted(edit.By.Member) ? PostRefusals.Muted
             : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
-            : Posting.AskEdit(edit.Seq, edit.By.Member, text, draft.At)
+            : _host.AskWrite(edit.By)
+                ?? Posting.AskEdit(edit.Seq, edit.By.Member, text, draft.At)
                 ?? Posting.Spend(edit.By.Member, slowSeconds: 0, _host.IsOfficer(edit.By), draft.At);
         if (refusal is not null)
         {
@@ -156,7 +162,7 @@ internal sealed class Conversation : ITalk
         }
 
         if (
-            _log.Fold.Questions.FirstOrDefault(asked => asked.Entry.Seq == react.Seq) is { } question
+            _log.Fold.Questions.Find(react.Seq) is { } question
             && (react.Emoji != QuestionState.UpVote || question.MergedInto is not null)
         )
         {
@@ -242,14 +248,14 @@ internal sealed class Conversation : ITalk
         }
     }
 
-    /// <summary>Calls those whom a message mentions or answers.</summary>
+    /// <summary>Those whom a message mentions or answers.</summary>
     /// <param name="names">Null if it mentions nobody.</param>
     /// <param name="takesPart">Whether the author of an answered message is still to be called.</param>
-    public void CallNamed(Draft draft, Entry message, NameBook? names, string[] meant, Func<string, bool> takesPart)
+    public string[] Named(Entry message, NameBook? names, string[] meant, Func<string, bool> takesPart)
     {
         if (message.Target is null && names is null)
         {
-            return;
+            return [];
         }
 
         var members = names?.Find(message.Text!, meant) ?? [];
@@ -258,7 +264,12 @@ internal sealed class Conversation : ITalk
             members.Add(answered);
         }
 
-        foreach (var member in members.Where(member => member != message.Author && !Guests.IsGuest(member)).Distinct())
+        return [.. members.Where(member => member != message.Author && !Guests.IsGuest(member)).Distinct()];
+    }
+
+    public static void Call(Draft draft, Entry message, string[] members)
+    {
+        foreach (var member in members)
         {
             draft.Add(new PersonalCall(message.Seq, message.Author!, draft.At, member));
         }
@@ -272,6 +283,7 @@ internal sealed class Conversation : ITalk
     {
         Posting.Apply(entry);
         CallsToAll.Apply(entry);
+        _calls.Apply(entry);
         if (entry.Kind == EntryKind.Reactions)
         {
             Reactions.Apply(entry);

@@ -10,6 +10,12 @@ internal interface IConversationHost
 
     bool IsOfficer(Actor actor);
 
+    /// <summary>Why somebody who is inside and not muted may not write now.</summary>
+    Refusal? AskWrite(Actor author) => null;
+
+    /// <summary>Adds to a new message what only this kind of room stores with it.</summary>
+    Entry Complete(Entry message, Actor author) => message;
+
     /// <summary>Adds what follows from a new message here, such as points or calls to those it names.</summary>
     /// <param name="meant">See <see cref="Post.Meant"/>.</param>
     void Posted(Draft draft, Entry message, string[] meant) { }

@@ -8,7 +8,6 @@ internal sealed record PostedMessage(
     string[] Excerpts,
     DateTimeOffset At,
     string[] Uploads,
-    int Depth,
     bool Hidden = false,
     bool Question = false,
     string? HiddenBy = null,

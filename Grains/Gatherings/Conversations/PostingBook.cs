@@ -1,8 +1,8 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// What the room remembers of posting: ids already taken (so that a retry answers the same seq), who wrote what, how
-/// deep a thread is, and the pace. Rebuilt from the log; the pace starts afresh with an activation.
+/// What the room remembers of posting: ids already taken (so that a retry answers the same seq), who wrote what,
+/// and the pace. Rebuilt from the log; the pace starts afresh with an activation.
 /// </summary>
 internal sealed class PostingBook(RoomOptions options)
 {
@@ -45,20 +45,17 @@ internal sealed class PostingBook(RoomOptions options)
                 [Excerpt(entry.Text)],
                 entry.At,
                 Uploads: [],
-                Depth: 0,
                 Question: true
             );
         }
         else if (entry.Kind == EntryKind.Message)
         {
-            var depth = entry.Target is { } to && _posts.TryGetValue(to, out var parent) ? parent.Depth + 1 : 0;
             _posts[entry.Seq] = new PostedMessage(
                 entry.Author!,
                 entry.AuthorName ?? "",
                 [Excerpt(entry.Text)],
                 entry.At,
                 UploadsOf(entry),
-                depth,
                 IsTakenBack: entry.TakenBack is not null,
                 ToAll: entry.ToAll
             );
@@ -86,18 +83,13 @@ internal sealed class PostingBook(RoomOptions options)
         }
     }
 
-    /// <summary>
-    /// Whether a reply may hang there: the target is a message that stands, and the thread is not too deep.
-    /// </summary>
+    /// <summary>Any message can be answered, also one that was hidden or recalled while the reply was being written.</summary>
     public Refusal? AskTarget(long? target) =>
-        target is not { } seq ? null
-        : !_posts.TryGetValue(seq, out var post) || post.Hidden || post.Question ? PostRefusals.Target
-        : post.Depth + 1 > RoomLimits.ReplyDepth ? PostRefusals.Depth
-        : null;
+        target is { } seq && Find(seq) is not { Question: false } ? PostRefusals.Target : null;
 
-    /// <summary>The beginning of a message, for a reply to it; null where it is not there.</summary>
+    /// <summary>The beginning of a message, for a reply to it; null where it is hidden or not there.</summary>
     public Quote? QuoteOf(long? target) =>
-        target is { } seq && _posts.TryGetValue(seq, out var post) ? new Quote(post.Name, post.Excerpts[^1]) : null;
+        target is { } seq && Find(seq) is { Hidden: false } post ? new Quote(post.Name, post.Excerpts[^1]) : null;
 
     /// <summary>
     /// Null: the author may give the message this text. A message that shows nothing else keeps a text.

@@ -6,7 +6,10 @@ namespace Grains.Gatherings;
 /// </summary>
 internal sealed class ReactionBook
 {
+    private const int MaxOwnTold = 300;
+
     private static readonly string[] Each = [.. RoomLimits.Emoji, RoomLimits.Received];
+    private readonly Dictionary<string, HashSet<(long Seq, string Emoji)>> _byMember = [];
     private readonly Dictionary<(long Seq, string Emoji), HashSet<string>> _standing = [];
     private readonly Dictionary<(long Seq, string Emoji), int> _told = [];
     private readonly HashSet<(long Seq, string Emoji)> _pending = [];
@@ -16,7 +19,7 @@ internal sealed class ReactionBook
     {
         foreach (var fact in standing)
         {
-            Members(fact.Seq, fact.Emoji).Add(fact.Member);
+            Put(fact.Seq, fact.Emoji, fact.Member);
         }
 
         foreach (var key in _standing.Keys.Union(_told.Keys))
@@ -38,7 +41,7 @@ internal sealed class ReactionBook
     {
         foreach (var fact in standing)
         {
-            Members(fact.Seq, fact.Emoji).Add(fact.Member);
+            Put(fact.Seq, fact.Emoji, fact.Member);
             _told[(fact.Seq, fact.Emoji)] = Count((fact.Seq, fact.Emoji));
         }
     }
@@ -55,8 +58,7 @@ internal sealed class ReactionBook
     /// <summary>Puts or withdraws; false where nothing changed (a retry).</summary>
     public bool Set(long seq, string emoji, string member, bool on)
     {
-        var members = Members(seq, emoji);
-        var changed = on ? members.Add(member) : members.Remove(member);
+        var changed = on ? Put(seq, emoji, member) : Withdraw(seq, emoji, member);
         if (changed)
         {
             _pending.Add((seq, emoji));
@@ -76,14 +78,33 @@ internal sealed class ReactionBook
     public IReadOnlyCollection<string> MembersOf(long seq, string emoji) =>
         _standing.TryGetValue((seq, emoji), out var members) ? [.. members] : [];
 
-    /// <summary>What the member has put under these entries.</summary>
-    public Reacted[] By(string member, IEnumerable<long> seqs) =>
-        [
-            .. from seq in seqs
-            from emoji in Each
-            where _standing.TryGetValue((seq, emoji), out var members) && members.Contains(member)
-            select new Reacted(seq, emoji),
-        ];
+    /// <summary>What the member has put under the latest entries that they reacted to.</summary>
+    public Reacted[] By(string member) =>
+        _byMember.TryGetValue(member, out var own)
+            ?
+            [
+                .. own.OrderBy(static it => (it.Seq, Array.IndexOf(Each, it.Emoji)))
+                    .TakeLast(MaxOwnTold)
+                    .Select(static it => new Reacted(it.Seq, it.Emoji)),
+            ]
+            : [];
+
+    private bool Put(long seq, string emoji, string member)
+    {
+        if (!_byMember.TryGetValue(member, out var own))
+        {
+            own = _byMember[member] = [];
+        }
+
+        own.Add((seq, emoji));
+        return Members(seq, emoji).Add(member);
+    }
+
+    private bool Withdraw(long seq, string emoji, string member)
+    {
+        _byMember.GetValueOrDefault(member)?.Remove((seq, emoji));
+        return Members(seq, emoji).Remove(member);
+    }
 
     private int Count((long Seq, string Emoji) key) => _standing.TryGetValue(key, out var members) ? members.Count : 0;
 

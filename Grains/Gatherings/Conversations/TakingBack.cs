@@ -14,14 +14,14 @@ public enum TakenBack
 }
 
 /// <summary>
-/// An author removes a message. The log gets a <see cref="EntryKind.Hidden"/> entry, which every client understands.
+/// An author removes a message or a question. The log gets a <see cref="EntryKind.Hidden"/> entry, which every client understands.
 /// The same commit erases the text, its quotes and its uploads, so no reader of the database can show them again.
 /// </summary>
 internal sealed class TakingBack(EntryLog log, IConversationHost host, PostingBook posting, Moderation moderation)
 {
     public RoomAnswer Decide(TakeBack command, Draft draft)
     {
-        if (!host.Knows(command.By) || posting.Find(command.Seq) is not { Question: false } message)
+        if (!host.Knows(command.By) || posting.Find(command.Seq) is not { } message)
         {
             return Refuse(Rulebook.NotFound);
         }
@@ -41,7 +41,13 @@ internal sealed class TakingBack(EntryLog log, IConversationHost host, PostingBo
             return Refuse(TakeBackRefusals.Judged);
         }
 
-        var how = draft.At - message.At <= RoomLimits.RecallWithin ? TakenBack.Recalled : TakenBack.Deleted;
+        if (message.Question && IsTakenUp(command.Seq))
+        {
+            return Refuse(TakeBackRefusals.TakenUp);
+        }
+
+        var isInTime = message.Question || draft.At - message.At <= RoomLimits.RecallWithin;
+        var how = isInTime ? TakenBack.Recalled : TakenBack.Deleted;
         if (how == TakenBack.Deleted && !RoomId.IsChat(log.Id))
         {
             return Refuse(TakeBackRefusals.Late);
@@ -56,6 +62,11 @@ internal sealed class TakingBack(EntryLog log, IConversationHost host, PostingBo
         log.Write(draft, entry with { TakenBack = how });
         return Done with { Seq = entry.Seq, At = draft.At };
     }
+
+    // An answer, and the questions of others that were merged into it, would go with it.
+    private bool IsTakenUp(long question) =>
+        log.Fold.Questions.Find(question)!.Answered
+        || Array.Exists(log.Fold.Questions.All, it => it.MergedInto == question && !it.Hidden);
 
     private IEnumerable<Sql> Erase(long seq, PostedMessage message, TakenBack how)
     {
@@ -100,6 +111,12 @@ public static class TakeBackRefusals
         "take-back.late",
         "会议里的消息发出超过 2 分钟，不能再撤回。可以请主持人隐藏。",
         "A message in a meeting can only be recalled within 2 minutes. You can ask the chair to hide it."
+    );
+
+    public static readonly Refusal TakenUp = new(
+        "take-back.taken-up",
+        "这个提问已有答复，或者已有别人的提问并入，不能再撤回。可以请主持人隐藏。",
+        "This question has been answered, or others were merged into it, so it cannot be recalled. You can ask the chair to hide it."
     );
 
     public static readonly Refusal Judged = new(

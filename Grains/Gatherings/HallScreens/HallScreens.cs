@@ -94,9 +94,9 @@ public sealed class HallScreens(
             by.Member
         );
 
-    /// <summary>Shows one message on the screens, or with null none.</summary>
+    /// <summary>Shows one message or question on the screens, or with null none.</summary>
     public async Task<Refusal?> Pin(Actor by, string gathering, long? seq) =>
-        seq is { } message && await log.Visible(gathering, [message]) is not [{ Text.Length: > 0 }]
+        seq is { } message && await log.Visible(gathering, [message], orQuestions: true) is not [{ Text.Length: > 0 }]
             ? HallRefusals.Pin
             : await commands.Run(
                 new Changes()
@@ -117,7 +117,7 @@ public sealed class HallScreens(
         )
             is var (seq, at)
         && (officer is null || await logs.Ask(gathering, officer) is null)
-        && await log.Visible(gathering, [seq]) is [var message]
+        && await log.Visible(gathering, [seq], orQuestions: true) is [var message]
         && !(message.EditedAt > at)
             ? message.Text
             : null;

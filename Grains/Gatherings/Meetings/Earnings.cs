@@ -1,3 +1,4 @@
+using System.Text;
 using Grains.Organisation;
 
 namespace Grains.Gatherings;
@@ -59,6 +60,7 @@ internal sealed class Earnings(Room room)
             && room.Charter.Type.EarnsPoints()
             && room.Attendance.MembersInside >= PointRules.Company
             && _earned.GetValueOrDefault(author.Member) < PointRules.SpokeMost
+            && SaysSomething(message)
             && NoteIfNew(author.Member, message)
         )
         {
@@ -88,6 +90,11 @@ internal sealed class Earnings(Room room)
     }
 
     public string SourceOf(long seq) => $"{room.Charter.Id}/{seq}";
+
+    // "1", "666" and "a" show that somebody is there, and say nothing.
+    private static bool SaysSomething(Entry message) =>
+        message is not { Picture: null, Clip: null, File: null }
+        || message.Text!.EnumerateRunes().Where(Rune.IsLetter).Select(Rune.ToLowerInvariant).Distinct().Skip(1).Any();
 
     private static int Gist(string? text)
     {

@@ -63,17 +63,37 @@ internal sealed class Floor(Room room)
 
     public RoomAnswer DecideGive(GiveFloor give, Draft draft)
     {
+        if (give.IsInvitation)
+        {
+            return Invite(give, draft);
+        }
+
         var hand =
             give.Member.Length > 0
                 ? room.Log.Fold.Floor.HandOf(give.Member)
                 : room
                     .Log.Fold.Floor.Queue.Where(h => room.Attendance.Find(h.Member) is { Inside: true })
                     .MinBy(h => room.Attendance.Find(h.Member)!.IsInGrace);
-        if (hand is null)
+        return hand is null ? Refuse(FloorRefusals.Nobody) : Give(give, hand.Member, hand.Name, draft);
+    }
+
+    private RoomAnswer Invite(GiveFloor give, Draft draft)
+    {
+        if (room.Attendance.Find(give.Member) is not { Inside: true } invited || room.Log.Fold.IsMuted(give.Member))
         {
-            return Refuse(FloorRefusals.Nobody);
+            return Refuse(FloorRefusals.CannotInvite);
         }
 
+        return room.Log.Fold.Floor.Speaker?.Member == give.Member
+            ? Done with
+            {
+                At = draft.At,
+            }
+            : Give(give, invited.Member, invited.Name, draft);
+    }
+
+    private RoomAnswer Give(GiveFloor give, string member, string name, Draft draft)
+    {
         long? until =
             room.Log.Fold.Floor.Seconds > 0
                 ? (draft.At + room.Terms.ClockSet).AddSeconds(room.Log.Fold.Floor.Seconds).ToUnixTimeMilliseconds()
@@ -85,8 +105,8 @@ internal sealed class Floor(Room room)
                 EntryKind.FloorGiven,
                 draft.At,
                 give.By.Member,
-                Subject: hand.Member,
-                Text: hand.Name,
+                Subject: member,
+                Text: name,
                 Value: until
             ),
             FloorActions.Give

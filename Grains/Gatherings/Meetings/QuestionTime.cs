@@ -27,13 +27,14 @@ internal sealed class QuestionTime(Room room)
             : room.Log.Fold.IsMuted(ask.By.Member) ? PostRefusals.Muted
             : !room.Conversation.Rules.HasAccepted(ask.By.Member) ? PostRefusals.Rules
             : PlainText.CodePoints(text) is 0 or > RoomLimits.QuestionCodePoints ? FloorRefusals.QuestionText
-            : room.Log.Fold.Questions.Count >= RoomLimits.QuestionsMost ? FloorRefusals.QuestionTooMany
-            : room.Conversation.Posting.Spend(
-                ask.By.Member,
-                room.Log.Fold.SlowSeconds,
-                room.IsOfficer(ask.By),
-                draft.At
-            );
+            : room.Log.Fold.Questions.Open >= RoomLimits.QuestionsMost ? FloorRefusals.QuestionTooMany
+            : room.Steering.AskWrite(ask.By)
+                ?? room.Conversation.Posting.Spend(
+                    ask.By.Member,
+                    room.Log.Fold.SlowSeconds,
+                    room.IsOfficer(ask.By),
+                    draft.At
+                );
         if (refusal is not null)
         {
             return Refuse(refusal) with { ClientId = ask.ClientId };
@@ -115,5 +116,5 @@ internal sealed class QuestionTime(Room room)
 
     /// <summary>A question that is not hidden.</summary>
     private QuestionState? Question(long seq) =>
-        room.Log.Fold.Questions.FirstOrDefault(q => q.Entry.Seq == seq && !q.Hidden);
+        room.Log.Fold.Questions.Find(seq) is { Hidden: false } question ? question : null;
 }

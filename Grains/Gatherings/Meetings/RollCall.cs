@@ -44,9 +44,12 @@ internal sealed class RollCall(Room room)
 
     public void Apply(Entry entry)
     {
-        if (entry.Kind == EntryKind.Message && room.Attendance.Find(entry.Author!) is { } author)
+        var isRecall =
+            entry is { Kind: EntryKind.Hidden, TakenBack: not null, Target: { } target }
+            && room.Log.Fold.Questions.Find(target) is null;
+        if ((entry.Kind == EntryKind.Message || isRecall) && room.Attendance.Find(entry.Author!) is { } author)
         {
-            author.Messages++;
+            author.Messages += isRecall ? -1 : 1;
             room.Attendance.Touch(author.Member);
         }
     }

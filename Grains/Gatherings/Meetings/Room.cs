@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 /// A meeting: its charter, terms and roster, and the parts that decide its commands. A part changes its own state at
 /// once and notes in the <see cref="Draft"/> what is to be stored.
 /// </summary>
-internal sealed class Room : IConversationHost
+internal sealed class Room : IConversationHost, ISteeredRoom
 {
     public Room(GatheringRow row, RoomOptions options)
     {
@@ -18,6 +18,7 @@ internal sealed class Room : IConversationHost
         var beforeAll = RoomState.Before(Terms with { State = GatheringState.Planned, SlowSeconds = 0 });
         Log = new EntryLog(Id, row.Epoch, row.Fence, beforeAll);
         Conversation = new Conversation(Log, this, options);
+        Steering = new Steering(this, Conversation.Posting);
         Stage = new Stage(this);
         Feeds = new Feeds(this);
         FilmShow = new FilmShow(this);
@@ -42,6 +43,7 @@ internal sealed class Room : IConversationHost
         Earnings = new Earnings(this);
         Log.Applied += Apply;
         Log.Written += FollowLog;
+        Log.Written += Steering.Follow;
     }
 
     public GatheringCharter Charter { get; set; }
@@ -54,6 +56,7 @@ internal sealed class Room : IConversationHost
     public VoteBook Votes => field ??= new VoteBook(Attendance);
 
     public Conversation Conversation { get; }
+    public Steering Steering { get; }
     public Stage Stage { get; }
     public Feeds Feeds { get; }
     public FilmShow FilmShow { get; }
@@ -145,6 +148,9 @@ internal sealed class Room : IConversationHost
 
     public bool IsOfficer(Actor actor) => RosterScope.IsOfficer(Charter, actor);
 
+    public bool Leads(string member) =>
+        member == (Proceedings.Chair?.Member ?? Charter.Summoner) || member == Proceedings.Lecturer?.Member;
+
     public bool IsInside(string member) => Attendance.Find(member) is { Inside: true };
 
     public RoomAnswer RefuseOrder(Actor actor) => Refuse(Knows(actor) ? RightRefusals.OfficerOnly : Rulebook.NotFound);
@@ -175,15 +181,22 @@ internal sealed class Room : IConversationHost
         }
     }
 
+    Refusal? IConversationHost.AskWrite(Actor author) => Steering.AskWrite(author);
+
+    Entry IConversationHost.Complete(Entry message, Actor author)
+    {
+        var names = NameBook.IsIn(message.Text) ? RollCall.Names : null;
+        var called = Conversation.Named(message, names, message.Meant ?? [], RollCall.TakesPart);
+        return message with
+        {
+            Byline = Byline.Of(Charter, author, Leads(author.Member) || message.ToAll == ToAll.Notified),
+            Called = called.Length > 0 ? called : null,
+        };
+    }
+
     void IConversationHost.Posted(Draft draft, Entry message, string[] meant)
     {
-        Conversation.CallNamed(
-            draft,
-            message,
-            NameBook.IsIn(message.Text) ? RollCall.Names : null,
-            meant,
-            RollCall.TakesPart
-        );
+        Conversation.Call(draft, message, message.Called ?? []);
         if (message.ToAll == ToAll.Notified && !Charter.Trial)
         {
             draft.Add(RollCall.CallAll(message));

@@ -61,7 +61,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
                 e.reason,
                 (select count(*) from message m
                     where m.gathering = r.gathering and m.author = r.member and m.client_id is not null
-                        and m.kind = 'Message') as messages
+                        and m.kind = 'Message' and not {LogQueries.IsRecalled}) as messages
             from (select *, row_number() over (order by member) as place from roster_line where gathering = {id}) r
             left join excuse e on e.gathering = r.gathering and e.member = r.member
             where r.place > {after} and r.unmarked = 0
@@ -214,8 +214,8 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
                 select e.at / 60000 as minute, cast(sum(e.said) as bigint) as messages,
                     cast(sum(e.came) as bigint) as joined, cast(sum(e.went) as bigint) as gone
                 from (
-                    select at, 1 as said, 0 as came, 0 as went from message where gathering = {gathering}
-                        and kind = 'Message'
+                    select at, 1 as said, 0 as came, 0 as went from message m where gathering = {gathering}
+                        and kind = 'Message' and not {LogQueries.IsRecalled}
                     union all
                     select at, 0, case when inside = 1 then 1 else 0 end, case when inside = 1 then 0 else 1 end
                     from attendance_mark

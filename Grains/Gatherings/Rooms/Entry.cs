@@ -76,6 +76,16 @@ public sealed record Entry(
     [Id(33)]
     public string[]? Meant { get; init; }
 
+    /// <summary>On a message of a meeting, where there is anything to say beside the author's name.</summary>
+    [Id(34)]
+    public Byline? Byline { get; init; }
+
+    /// <summary>The members whom a message of a meeting answers or mentions. Each is told only of themselves.</summary>
+    [Id(35)]
+    public string[]? Called { get; init; }
+
+    public bool Calls(string? member) => Called is not null && Array.IndexOf(Called, member) >= 0;
+
     /// <summary>Who was muted is for that member and the officers.</summary>
     public bool IsDiscreet => Kind is EntryKind.Muted or EntryKind.Unmuted;
 

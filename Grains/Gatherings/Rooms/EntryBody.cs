@@ -26,7 +26,9 @@ internal sealed record EntryBody(
     VoteRecord? Vote = null,
     TakenBack? TakenBack = null,
     ToAll? ToAll = null,
-    string[]? Meant = null
+    string[]? Meant = null,
+    Byline? Byline = null,
+    string[]? Called = null
 )
 {
     public static string Write(Entry entry) =>
@@ -49,7 +51,9 @@ internal sealed record EntryBody(
                 entry.Vote,
                 entry.TakenBack,
                 entry.ToAll,
-                entry.Meant
+                entry.Meant,
+                entry.Byline,
+                entry.Called
             ),
             StoredJson.Compact.EntryBody
         );

@@ -23,6 +23,10 @@ public sealed record LowerHand(Actor By, [property: Id(0)] string Member) : Room
 [GenerateSerializer, Immutable, Alias("give-floor")]
 public sealed record GiveFloor(Actor By, [property: Id(0)] string Member) : RoomCommand(By), IOrder
 {
+    /// <summary>The member need not have raised a hand.</summary>
+    [Id(1)]
+    public bool IsInvitation { get; init; }
+
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideGive(this, draft);
 }
 

@@ -16,6 +16,12 @@ public static class FloorRefusals
         "There is nobody to give the floor to."
     );
 
+    public static readonly Refusal CannotInvite = new(
+        "floor.cannot-invite",
+        "这位同志不在座，或者已被禁言，不能请其发言。",
+        "This person is not in the room, or is muted, so they cannot be given the floor."
+    );
+
     public static readonly Refusal Seconds = new(
         "floor.seconds",
         "每人发言时间为 0 到 900 秒。",
@@ -32,8 +38,8 @@ public static class FloorRefusals
 
     public static readonly Refusal QuestionTooMany = new(
         "question.too-many",
-        "本次闪聚的提问已满 100 条。",
-        "This gathering has 100 questions already."
+        "已有 10000 个提问等待答复。可以给相近的提问点“同问”。",
+        "10,000 questions are waiting for an answer. You can vote for one that is like yours."
     );
 
     public static readonly Refusal QuestionTarget = new(

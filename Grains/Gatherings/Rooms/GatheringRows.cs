@@ -116,6 +116,8 @@ internal sealed record EntryRow(
                 TakenBack = body.TakenBack,
                 ToAll = body.ToAll,
                 Meant = body.Meant,
+                Byline = body.Byline,
+                Called = body.Called,
             };
         }
     }

@@ -57,6 +57,13 @@ public sealed class LogQueries(HubDatabase database) : IFeature
                     and b.kind = 'Restored'))
             """;
 
+    /// <summary>A condition: the author of the message <c>m</c> took it back, so it is no 发言.</summary>
+    internal static Sql IsRecalled =>
+        $"""
+            exists (select 1 from message h where h.gathering = m.gathering and h.kind = 'Hidden' and h.target = m.seq
+                and h.author = m.author)
+            """;
+
     /// <summary>One entry; null where there is none.</summary>
     public async Task<Entry?> One(string gathering, long seq, CancellationToken cancellation = default) =>
         (
@@ -74,15 +81,13 @@ public sealed class LogQueries(HubDatabase database) : IFeature
         ];
 
     /// <summary>Those of the messages that are not hidden, with their latest text.</summary>
-    public async Task<Entry[]> Visible(string gathering, long[] seqs)
+    public async Task<Entry[]> Visible(string gathering, long[] seqs, bool orQuestions = false)
     {
+        string[] kinds = orQuestions ? ["Message", "Question"] : ["Message"];
         var messages =
             seqs.Length == 0
                 ? []
-                : await Entries(
-                    $"gathering = {gathering} and seq in {seqs} and kind = 'Message' order by seq",
-                    default
-                );
+                : await Entries($"gathering = {gathering} and seq in {seqs} and kind in {kinds} order by seq", default);
         return [.. messages.Select((await About(gathering, messages)).Told).Where(static it => it.Text is not null)];
     }
 

@@ -46,13 +46,6 @@ public static class PostRefusals
         400
     );
 
-    public static readonly Refusal Depth = new(
-        "post.depth",
-        "回复层数过深。",
-        "Replies cannot be nested that deep.",
-        400
-    );
-
     public static readonly Refusal Picture = new(
         "post.picture",
         "图片不存在、不属于你，或者已被隐藏。",

@@ -73,6 +73,14 @@ public sealed record Proceedings(
     [Id(21)]
     public RoundNotice? Round { get; init; }
 
+    /// <summary>The messages that are pinned for everybody, by seq, in the order in which they were pinned.</summary>
+    [Id(30)]
+    public long[]? Pins { get; init; }
+
+    /// <summary>True while the chair has paused writing.</summary>
+    [Id(31)]
+    public bool? Paused { get; init; }
+
     public bool IsAtItemAboutPerson() => Agenda.ElementAtOrDefault(Current - 1)?.AboutPerson == true;
 
     /// <summary>A mode as <see cref="Voice"/> holds it.</summary>
@@ -87,6 +95,7 @@ public sealed record Proceedings(
             is { Agenda: [], Chair: null, Recorder: null, Observers: [], Voice: null, Lecturer: null, HadGroups: null }
                 and { Stage: null, ConferenceAt: null, Split: null, Group: null, Recording: null }
                 and { Screen: null, Film: null, Cameras: null, Round: null }
+                and { Pins: null, Paused: null }
             ? null
             : JsonSerializer.Serialize(this, StoredJson.Compact.Proceedings);
 }

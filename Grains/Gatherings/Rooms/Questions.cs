@@ -49,45 +49,27 @@ public sealed record QuestionState(
     /// <summary>The reaction that up-votes a question; no other is offered there.</summary>
     public const string UpVote = "👍";
 
-    /// <summary>The questions after one more entry; entries of other kinds change nothing.</summary>
-    public static IReadOnlyList<QuestionState> Apply(IReadOnlyList<QuestionState> questions, Entry entry) =>
+    /// <summary>The name of the officer who answered.</summary>
+    [Id(6)]
+    public string? AnsweredBy { get; init; }
+
+    public bool Stands => !Hidden && MergedInto is null;
+
+    /// <summary>The question after an entry whose target it is.</summary>
+    public QuestionState After(Entry entry) =>
         entry.Kind switch
         {
-            EntryKind.Question => [.. questions, new QuestionState(entry)],
-            EntryKind.Hidden => Change(questions, entry.Target, static q => q with { Hidden = true }),
-            EntryKind.Restored => Change(questions, entry.Target, static q => q with { Hidden = false }),
-            EntryKind.QuestionMerged => Change(questions, entry.Target, q => q with { MergedInto = entry.Value }),
-            EntryKind.QuestionAnswered => Change(questions, entry.Target, q =>
-                q with
-                {
-                    Answered = true,
-                    Answer = entry.Text,
-                }
-            ),
-            EntryKind.Reactions => (entry.Counters ?? [])
-                .Where(static c => c.Emoji == UpVote)
-                .Aggregate(questions, static (all, counter) =>
-                    Change(all, counter.Seq, q => q with { Votes = counter.Count })
-                ),
-            _ => questions,
-        };
-
-    private static IReadOnlyList<QuestionState> Change(
-        IReadOnlyList<QuestionState> questions,
-        long? seq,
-        Func<QuestionState, QuestionState> change
-    )
-    {
-        for (var i = 0; i < questions.Count; i++)
-        {
-            if (questions[i].Entry.Seq == seq)
+            EntryKind.Hidden => this with { Hidden = true },
+            EntryKind.Restored => this with { Hidden = false },
+            EntryKind.QuestionMerged => this with { MergedInto = entry.Value },
+            EntryKind.QuestionAnswered => this with
             {
-                return [.. questions.Take(i), change(questions[i]), .. questions.Skip(i + 1)];
-            }
-        }
-
-        return questions;
-    }
+                Answered = true,
+                Answer = entry.Text,
+                AnsweredBy = entry.AuthorName,
+            },
+            _ => this,
+        };
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

@@ -62,6 +62,9 @@ public sealed class Retractions
             _ => entry,
         };
 
+    /// <summary>The entry that hid a message which has not been restored.</summary>
+    public Entry? HidingOf(long seq) => IsGone(seq) ? _hiddenBy[seq] : null;
+
     public void Clear()
     {
         _hiddenBy.Clear();

@@ -73,7 +73,7 @@ public sealed record EntranceView(
     [Id(8)]
     public OwnVote[] Voted { get; init; } = [];
 
-    /// <summary>What the member has put under the messages and questions of a snapshot.</summary>
+    /// <summary>What the member has put under messages and questions, as far as the room remembers them.</summary>
     [Id(5)]
     public Reacted[] Reacted { get; init; } = [];
 
@@ -96,6 +96,10 @@ public sealed record EntranceView(
     /// <summary>现场: the member hears the hall's screen.</summary>
     [Id(11)]
     public bool OnSite { get; init; }
+
+    /// <summary>The latest messages of a meeting that answer or mention the member.</summary>
+    [Id(12)]
+    public long[]? Called { get; init; }
 }
 
 /// <summary>A reaction of the member who is told of it.</summary>

@@ -22,7 +22,7 @@ public sealed class RoomFold
         SlowSeconds = from.SlowSeconds;
         _polls = from.Polls;
         Floor = from.Floor;
-        Questions = from.Questions;
+        Questions = new QuestionBook(from.Questions);
         Rules = from.Rules;
         Proceedings = from.Proceedings;
         _decisions.AddRange(from.Decisions);
@@ -43,13 +43,9 @@ public sealed class RoomFold
     public DateTimeOffset ClosesAt { get; private set; }
     public int SlowSeconds { get; private set; }
     public FloorState Floor { get; private set; }
-    public IReadOnlyList<QuestionState> Questions { get; private set; }
+    public QuestionBook Questions { get; }
     public PostingRules? Rules { get; private set; }
     public Proceedings Proceedings { get; private set; }
-
-    /// <summary>Seqs of what a snapshot shows and members react to.</summary>
-    public IEnumerable<long> Shown =>
-        _bySeq.Keys.Concat(Questions.Select(static q => q.Entry.Seq)).Union(_notices.Select(static n => n.Entry.Seq));
 
     public bool IsNotice(long seq) => _notices.Exists(n => n.Entry.Seq == seq);
 
@@ -74,7 +70,7 @@ public sealed class RoomFold
         Head = entry.Seq;
         Floor = Floor.Apply(entry);
         Proceedings = entry.Proceedings ?? Proceedings;
-        Questions = QuestionState.Apply(Questions, entry);
+        Questions.Apply(entry);
         switch (entry.Kind)
         {
             case EntryKind.Opened:
@@ -144,7 +140,7 @@ public sealed class RoomFold
         {
             Polls = [.. _polls],
             Floor = Floor,
-            Questions = [.. Questions],
+            Questions = Questions.All,
             Rules = Rules,
             Proceedings = Proceedings,
             Notices = [.. _notices],

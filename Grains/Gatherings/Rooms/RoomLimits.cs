@@ -15,7 +15,7 @@ public static class RoomLimits
 
     /// <summary>Messages that a snapshot carries.</summary>
     public const int SnapshotMessages = 50;
-    public const int ReplyDepth = 4;
+    public const int SnapshotQuestions = 100;
 
     /// <summary>UTF-16 units that a reply carries of what it answers, and that the minutes quote of a post.</summary>
     public const int QuoteLength = 120;
@@ -39,7 +39,9 @@ public static class RoomLimits
     public const int AppealCodePoints = 500;
     public const int HandsMost = 200;
     public const int FloorSecondsMost = 900;
-    public const int QuestionsMost = 100;
+
+    /// <summary>Questions that wait for an answer. Merged, hidden and recalled ones do not count.</summary>
+    public const int QuestionsMost = 10_000;
     public const int QuestionCodePoints = 200;
     public const int AnswerCodePoints = 500;
 

@@ -23,9 +23,7 @@ public sealed record RoomState(
     [Id(8)]
     public FloorState Floor { get; init; } = FloorState.Empty;
 
-    /// <summary>
-    /// All questions, in the order in which they were asked (≤<see cref="RoomLimits.QuestionsMost"/>).
-    /// </summary>
+    /// <summary>All questions, in the order in which they were asked.</summary>
     [Id(9)]
     public QuestionState[] Questions { get; init; } = [];
 

@@ -15,6 +15,9 @@ public sealed class WaitingNoticeSource(
 {
     private static readonly TimeSpan Shown = TimeSpan.FromDays(3);
 
+    /// <summary>Of one kind in one place. The place itself lists the earlier ones.</summary>
+    private const int MaxMessages = 20;
+
     public bool KnowsUnread => true;
 
     public Sql Sign(NoticeRequest request) =>
@@ -42,7 +45,7 @@ public sealed class WaitingNoticeSource(
     }
 
     /// <summary>
-    /// What waits for the member in chats, gatherings, consultations, cases, censuses and transfers: of each place the latest of its kind, for as
+    /// What waits for the member in chats, gatherings, consultations, cases, censuses and transfers: each message that calls them, and else the latest line of a place, for as
     /// long as phones would ring for it. What was answered below an item comes with the week's reading.
     /// </summary>
     public async Task<IEnumerable<Waiting>> Waits(string member, DateTimeOffset now, CancellationToken cancellation) =>
@@ -73,7 +76,7 @@ public sealed class WaitingNoticeSource(
                 """,
                 cancellation
             )
-        ).DistinctBy(static line => (line.Place, line.Answers, line.IsNotice));
+        ).GroupBy(static line => (line.Place, line.Answers, line.IsNotice)).SelectMany(static alike => alike.Take(alike.First().Body is null ? 1 : MaxMessages)).OrderByDescending(static line => line.At);
 
     private Sql Titles(string member, DateTimeOffset now) =>
         places.Aggregate((Sql)$"null", (all, place) => $"({place.Title(member, now)}), {all}");
@@ -98,7 +101,7 @@ public sealed class WaitingNoticeSource(
 }
 
 /// <summary>
-/// Something for the member that a place holds: the last thing said to them in a chat or gathering, a gathering that
+/// Something for the member that a place holds: something said to them in a chat or gathering, a gathering that
 /// comes up, a consultation or census that waits.
 /// </summary>
 /// <param name="Id">The place; of a message also its seq: <c>chat-…/17</c>.</param>

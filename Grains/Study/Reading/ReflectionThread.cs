@@ -68,6 +68,8 @@ internal sealed class ReflectionThread : ITalk
             : text.Length == 0 && post.Clip is null ? PostRefusals.Empty
             : isTopic && PlainText.CodePoints(text) > CaseFile.TextMost ? CaseRefusals.Text
             : !isTopic && PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
+            // A thread shows replies under what they answer, so nobody would find this one.
+            : post.ReplyTo is { } target && Posting.IsHidden(target) ? PostRefusals.Target
             : Posting.AskTarget(post.ReplyTo) ?? Posting.Spend(post.By.Member, slowSeconds: 0, officer, draft.At);
         if (refusal is not null)
         {

@@ -64,10 +64,10 @@ public sealed class ChatRoutes : IRoutes
         string id,
         Acting by,
         ChatQueries chats,
-        IGatheringStore store,
-        LogQueries log,
+        LogPages pages,
         long after = 0,
         int count = Page,
+        long? replyTo = null,
         CancellationToken cancellation = default
     )
     {
@@ -83,17 +83,8 @@ public sealed class ChatRoutes : IRoutes
 
         var head = await chats.Head(id, cancellation);
         var from = await chats.Before(id, head, since, cancellation);
-        var entries = await store.Entries(id, Math.Max(after, from), count, cancellation);
-        // Read after the page, so that what is hidden or changed meanwhile does not slip through.
-        var retractions = await log.About(id, entries, cancellation);
-        return new LogView(
-            [
-                .. entries.Select(entry =>
-                    EntryView.Of(retractions.Told(entry).For(by.Actor.Member, officer: false, from))
-                ),
-            ],
-            head
-        );
+        var reader = new LogReader(id, by.Actor.Member, From: from);
+        return await pages.Read(reader, Math.Max(after, from), count, replyTo, head, cancellation);
     }
 
     private static async Task<Answer<ChatFilesView>> Files(

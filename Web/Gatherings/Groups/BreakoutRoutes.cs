@@ -123,10 +123,11 @@ public sealed class BreakoutRoutes : IRoutes
         string id,
         HttpContext context,
         IGrainFactory grains,
-        IGatheringStore store,
-        LogQueries log,
+        LogPages pages,
+        TalkQueries talk,
         long after = 0,
         int count = LogPage,
+        long? replyTo = null,
         CancellationToken cancellation = default
     )
     {
@@ -141,12 +142,8 @@ public sealed class BreakoutRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        var entries = await store.Entries(id, after, count, cancellation);
-        var edits = await log.About(id, entries, cancellation);
-        return new LogView(
-            [.. entries.Select(entry => EntryView.Of(edits.Told(entry).For(member, officer: false, from)))],
-            entries.Count == 0 ? after : entries[^1].Seq
-        );
+        var reader = new LogReader(id, member, From: from);
+        return await pages.Read(reader, after, count, replyTo, await talk.Head(id, cancellation), cancellation);
     }
 
     private static Refusal? AskMayChair(Entrance? entrance) =>

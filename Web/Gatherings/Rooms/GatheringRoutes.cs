@@ -65,11 +65,11 @@ public sealed class GatheringRoutes : IRoutes
 
     private static async Task<Answer<LogView>> Log(
         Entrance? entrance,
-        IGatheringStore store,
-        LogQueries log,
+        LogPages pages,
         MeetingLogs logs,
         long after = 0,
         int count = LogPage,
+        long? replyTo = null,
         CancellationToken cancellation = default
     )
     {
@@ -88,17 +88,8 @@ public sealed class GatheringRoutes : IRoutes
             return refusal;
         }
 
-        var entries = await store.Entries(entrance.Id, after, count, cancellation);
-        // Read after the page, so that what is hidden or changed meanwhile does not slip through.
-        var retractions = await log.About(entrance.Id, entries, cancellation);
-        return new LogView(
-            [
-                .. entries.Select(entry =>
-                    EntryView.Of(retractions.Told(entry).For(entrance.Actor.Member, entrance.Officer))
-                ),
-            ],
-            Math.Max(entrance.Gathering.Head, entries.Count == 0 ? 0 : entries[^1].Seq)
-        );
+        var reader = new LogReader(entrance.Id, entrance.Actor.Member, entrance.Officer);
+        return await pages.Read(reader, after, count, replyTo, entrance.Gathering.Head, cancellation);
     }
 
     /// <summary>

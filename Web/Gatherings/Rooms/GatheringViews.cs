@@ -105,7 +105,11 @@ public sealed record BriefView(
 }
 
 /// <summary>A page of the log and the seq of the last entry there is.</summary>
-public sealed record LogView(EntryView[] Entries, long Head);
+public sealed record LogView(EntryView[] Entries, long Head)
+{
+    /// <summary>What the reader has put under these messages; absent if nothing.</summary>
+    public Reacted[]? Reacted { get; init; }
+}
 
 /// <summary>An entry of the log, as the protocol's <c>Entry</c> with its one-letter names.</summary>
 /// <param name="R">Absolute reaction counters: <c>[seq, emoji, count]</c>.</param>
@@ -135,6 +139,33 @@ public sealed record EntryView(
     ToAll? All
 )
 {
+    /// <summary>The author's post, such as <c>secretary</c>.</summary>
+    public string? Post { get; init; }
+
+    /// <summary>The chair or the lecturer wrote it, or an officer to everybody.</summary>
+    public bool? Lead { get; init; }
+
+    /// <summary>The last six characters of the id of the author's branch, where several meet.</summary>
+    public string? Br { get; init; }
+
+    /// <summary>Why the message was hidden. In a page of the log, as are the next two.</summary>
+    public string? Why { get; init; }
+
+    public ReactionView[]? Reactions { get; init; }
+
+    /// <summary>Counted up to the page's <c>head</c>.</summary>
+    public int? Replies { get; init; }
+
+    public static EntryView Standing(RoomMessage message) =>
+        Of(message.Entry) with
+        {
+            Why = message.Why,
+            Reactions = message.Reactions is []
+                ? null
+                : Array.ConvertAll(message.Reactions, static it => new ReactionView(it.Emoji, it.Count)),
+            Replies = message.Replies > 0 ? message.Replies : null,
+        };
+
     /// <summary>The entry as it may be told (<see cref="Retractions.Told"/>, <see cref="Entry.For"/>).</summary>
     public static EntryView Of(Entry entry) =>
         new(
@@ -161,8 +192,15 @@ public sealed record EntryView(
             entry.Vote,
             entry.TakenBack,
             entry.ToAll
-        );
+        )
+        {
+            Post = entry.Byline?.Post,
+            Lead = entry.Byline?.Leads,
+            Br = entry.Byline?.Branch,
+        };
 }
+
+public sealed record ReactionView(string Emoji, int Count);
 
 /// <summary>A picture by reference.</summary>
 public sealed record PictureView(string Media, int W, int H)

@@ -85,8 +85,9 @@ public sealed record GuestRoom(
             state.Rules is { } rules && !seat.Accepted ? new GuestRules(rules.Version, rules.Text) : null,
             [.. state.Messages.Where(static it => !it.Hidden).Select(static it => GuestLine.Of(it.Entry, null))],
             [
-                .. state
-                    .Questions.Where(static it => !it.Hidden && it.MergedInto is null)
+                .. QuestionBook
+                    .ForSnapshot(state.Questions)
+                    .Where(static it => it.Stands)
                     .Select(static it => GuestLine.Of(it.Entry, it.Answer)),
             ]
         )

@@ -4,7 +4,7 @@ namespace Web.Live;
 
 /// <summary>
 /// What a large room is spared live: more messages than anybody reads. What is left out is in the log like everything
-/// else, and frames say where it stands; every other kind of entry always goes out. Not thread-safe: its room's lock is
+/// else, and frames say where it stands; the chair's words and every other kind of entry always go out. Not thread-safe: its room's lock is
 /// its guard.
 /// </summary>
 public sealed class DisplayCap(LiveOptions options)
@@ -17,7 +17,11 @@ public sealed class DisplayCap(LiveOptions options)
     /// <summary>Whether an entry that comes in now is not shown live to a room of so many.</summary>
     public bool LeavesOut(Entry entry, int inside, long now)
     {
-        if (entry.Kind != EntryKind.Message || options.WholeRoomMost <= 0 || inside <= options.WholeRoomMost)
+        if (
+            entry is not { Kind: EntryKind.Message, Byline: null or { Leads: not true } }
+            || options.WholeRoomMost <= 0
+            || inside <= options.WholeRoomMost
+        )
         {
             return false;
         }

@@ -70,9 +70,15 @@ public sealed class FrameWriter(string gathering)
             writer.WriteStartArray("m"u8);
             for (var seq = after + 1; seq <= last; seq++)
             {
-                if (ring.LeftOut(seq) is { } author && author != reader?.Member)
+                var entry = ring.EntryAt(seq);
+                if (entry.Called is { } called)
                 {
-                    (own ??= new HashSet<string>(StringComparer.Ordinal)).Add(author);
+                    (own ??= new HashSet<string>(StringComparer.Ordinal)).UnionWith(called);
+                }
+
+                if (ring.IsLeftOut(seq, reader?.Member))
+                {
+                    (own ??= new HashSet<string>(StringComparer.Ordinal)).Add(entry.Author!);
                     leftOut = true;
                     continue;
                 }
@@ -98,6 +104,7 @@ public sealed class FrameWriter(string gathering)
             if (leftOut)
             {
                 Runs(writer, ring, after, last, reader?.Member);
+                RepliesLeftOut(writer, ring, after, last, reader?.Member);
             }
         }
 
@@ -108,6 +115,35 @@ public sealed class FrameWriter(string gathering)
         return new EncodedFrame(message, last, _buffer.WrittenCount, own, officers, repeats);
     }
 
+    // [[reply, what it answers], …], so that the number of replies is right where they are not shown.
+    private static void RepliesLeftOut(Utf8JsonWriter writer, RelayRing ring, long after, long last, string? reader)
+    {
+        var isBegun = false;
+        for (var seq = after + 1; seq <= last; seq++)
+        {
+            if (ring.EntryAt(seq).Target is not { } target || !ring.IsLeftOut(seq, reader))
+            {
+                continue;
+            }
+
+            if (!isBegun)
+            {
+                writer.WriteStartArray("xr"u8);
+                isBegun = true;
+            }
+
+            writer.WriteStartArray();
+            writer.WriteNumberValue(seq);
+            writer.WriteNumberValue(target);
+            writer.WriteEndArray();
+        }
+
+        if (isBegun)
+        {
+            writer.WriteEndArray();
+        }
+    }
+
     // [[first, last], …] of what is left out.
     private static void Runs(Utf8JsonWriter writer, RelayRing ring, long after, long last, string? reader)
     {
@@ -115,7 +151,7 @@ public sealed class FrameWriter(string gathering)
         for (var seq = after + 1; seq <= last; seq++)
         {
             var first = seq;
-            while (seq <= last && ring.LeftOut(seq) is { } author && author != reader)
+            while (seq <= last && ring.IsLeftOut(seq, reader))
             {
                 seq++;
             }

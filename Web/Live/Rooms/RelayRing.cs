@@ -81,6 +81,11 @@ public sealed class RelayRing
     public byte[] Json(long seq, Reader reader)
     {
         ref var slot = ref At((int)(seq - First));
+        if (slot.Entry.Calls(reader.Member))
+        {
+            return EntryJson.EncodeForCalled(_retractions.Told(slot.Entry));
+        }
+
         return
             slot.Entry.IsDiscreet || seq <= reader.From || (slot.Entry.Repeats > 0 && slot.Entry.Repeats <= reader.From)
             ? EntryJson.Encode(
@@ -100,11 +105,13 @@ public sealed class RelayRing
     /// <summary>The earlier entry whose words come with this one; 0: none do.</summary>
     public long Repeats(long seq) => At((int)(seq - First)).Entry.Repeats;
 
-    /// <summary>Who wrote an entry that is not shown live; null where it is shown.</summary>
-    public string? LeftOut(long seq)
+    public Entry EntryAt(long seq) => At((int)(seq - First)).Entry;
+
+    /// <summary>Whether it is not shown live to this reader. Its author and those whom it calls always get it.</summary>
+    public bool IsLeftOut(long seq, string? reader)
     {
         ref var slot = ref At((int)(seq - First));
-        return slot.LeftOut ? slot.Entry.Author : null;
+        return slot.LeftOut && slot.Entry.Author != reader && !slot.Entry.Calls(reader);
     }
 
     public long AddedAt(long seq) => At((int)(seq - First)).AddedAt;

@@ -62,6 +62,9 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     public long Target { get; private set; }
     public bool IsClosed => _fold?.State is GatheringState.Closed or GatheringState.Signed;
     public Proceedings? Proceedings => _fold?.Proceedings;
+
+    /// <summary>What was read before this entry may hold words that have been hidden or edited since.</summary>
+    public long LastRetraction { get; private set; }
     public int RosterWatchers { get; set; }
 
     /// <summary>Messages that were not shown live (<see cref="DisplayCap"/>).</summary>
@@ -83,7 +86,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
                 _openedAt = snapshot.Charter.OpensAt;
                 _ring.Reset(snapshot.State.Head);
                 _snapshot = null;
-                Target = snapshot.State.Head;
+                LastRetraction = Target = snapshot.State.Head;
                 SetCounts(snapshot.Counts, snapshot.State.Head);
             }
 
@@ -250,7 +253,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
             LeftOut += leftOut ? 1 : 0;
             if (_ring.Add(entry, now, leftOut))
             {
-                _snapshot = null;
+                (_snapshot, LastRetraction) = (null, entry.Seq);
             }
 
             switch (entry.Kind)

@@ -164,6 +164,7 @@ public sealed record Joined : IHubAnswer
         }
 
         writer.WriteEndArray();
+        EntryJson.Numbers(writer, "called"u8, You.Called is [] ? null : You.Called);
         writer.WriteBoolean("accepted"u8, You.Accepted);
         writer.WriteStartArray("appealed"u8);
         foreach (var seq in You.Appealed)

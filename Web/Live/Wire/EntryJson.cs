@@ -14,6 +14,15 @@ public static class EntryJson
     public static byte[] Encode(Entry entry, bool hidden) =>
         HubJson.Encode((entry, hidden), static (writer, of) => Write(writer, of.entry, of.hidden));
 
+    /// <summary>For a member whom the message answers or mentions.</summary>
+    public static byte[] EncodeForCalled(Entry entry) => HubJson.Encode(entry, static (writer, message) =>
+        {
+            writer.WriteStartObject();
+            Fields(writer, message, hidden: false);
+            writer.WriteBoolean("me"u8, true);
+            writer.WriteEndObject();
+        });
+
     public static void Write(Utf8JsonWriter writer, Entry entry, bool hidden)
     {
         writer.WriteStartObject();
@@ -63,6 +72,7 @@ public static class EntryJson
         Optional(writer, "mergedInto"u8, question.MergedInto);
         writer.WriteBoolean("answered"u8, question.Answered);
         Optional(writer, "answer"u8, question.Answer);
+        Optional(writer, "answeredBy"u8, question.AnsweredBy);
         writer.WriteEndObject();
     }
 
@@ -115,6 +125,13 @@ public static class EntryJson
             writer.WriteString("name"u8, file.Name);
             writer.WriteNumber("bytes"u8, file.Bytes);
             writer.WriteEndObject();
+        }
+
+        Optional(writer, "post"u8, entry.Byline?.Post);
+        Optional(writer, "br"u8, entry.Byline?.Branch);
+        if (entry.Byline?.Leads == true)
+        {
+            writer.WriteBoolean("lead"u8, true);
         }
 
         if (entry.GoodDeed)

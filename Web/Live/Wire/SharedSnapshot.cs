@@ -53,12 +53,18 @@ public sealed record SharedSnapshot(byte[] Open, byte[] Muted, RoomState State)
             }
 
             writer.WriteStartArray("questions"u8);
-            foreach (var question in of.state.Questions)
+            var questions = QuestionBook.ForSnapshot(of.state.Questions);
+            foreach (var question in questions)
             {
                 EntryJson.Write(writer, question);
             }
 
             writer.WriteEndArray();
+            if (questions.Length < of.state.Questions.Length)
+            {
+                writer.WriteBoolean("moreQuestions"u8, true);
+            }
+
             if (of.state.Notices.Length > 0)
             {
                 writer.WriteStartArray("notices"u8);

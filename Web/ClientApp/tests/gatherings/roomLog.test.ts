@@ -190,7 +190,12 @@ describe('RoomLog', () => {
 
   it('takes an older message without text or picture as hidden', () => {
     const log = new RoomLog(ME)
-    log.seed(brief({ state: 'closed' }), [{ s: 1, k: 'message', at: 1, by: 'm-2', name: 'n', id: 'x' }], 1)
+    log.seed(brief({ state: 'closed' }), [{ s: 1, k: 'message', at: 1, by: 'm-2', name: 'n', id: 'x' }], {
+      head: 1,
+      questions: [],
+      polls: [],
+      decisions: [],
+    })
     expect(log.find(1)?.hidden).toBe(true)
   })
 

@@ -11,7 +11,8 @@ function closedRoom(log: Message[]): RoomSession {
     const url = new URL(path, 'https://hub.test')
     const after = Number(url.searchParams.get('after'))
     const entries = log.slice(after, after + Number(url.searchParams.get('count') ?? log.length))
-    const body = url.pathname.endsWith('/log') ? { entries, head: log.length } : brief({ state: 'signed' })
+    const page = { entries, head: log.length, questions: [], polls: [], decisions: [] }
+    const body = /\/(log|outline)$/.test(url.pathname) ? page : brief({ state: 'signed' })
     return new Response(JSON.stringify(body))
   })
   const connection = {

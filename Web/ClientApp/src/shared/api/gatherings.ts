@@ -2,18 +2,16 @@ import { isStudy, isTopic } from '@/shared/live/ids'
 import { del, get, link, post } from './http'
 import type { SummonRequest } from './schema'
 import { hallOf, isChat } from '@/shared/live/ids'
-import type { Message, Presence } from '@/shared/api/wire'
+import type { LogPage, Presence } from '@/shared/api/wire'
 
 export const readNow = () => get('/api/now')
 export const readGathering = (id: string) => get('/api/gatherings/{id}', { id })
-export const readLog = (id: string, after: number, count: number) =>
+export const readLog = (id: string, after: number, count: number, replyTo?: number) =>
   get(
     isChat(id) ? '/api/chats/{id}/log' : hallOf(id) ? '/api/breakouts/{id}/log' : '/api/gatherings/{id}/log',
-    { id, after, count },
-  ) as Promise<{
-    entries: Message[]
-    head: number
-  }>
+    { id, after, count, replyTo },
+  ) as Promise<LogPage>
+export const readOutline = (id: string) => get('/api/gatherings/{id}/outline', { id })
 export const readVersions = (id: string, seq: number) =>
   get('/api/gatherings/{id}/messages/{seq}/versions', { id, seq })
 export const readRoster = (id: string, only?: Presence | 'notJoined', after?: number, q?: string) =>

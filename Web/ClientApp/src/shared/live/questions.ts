@@ -11,6 +11,7 @@ export function applyQuestion(questions: Question[], entry: Entry): Question[] {
       : questions
   switch (entry.k) {
     case 'question':
+      if (questions.some((it) => it.s === entry.s)) return questions
       // The log leaves the text of a hidden question out.
       return [...questions, { ...entry, hidden: !entry.text, votes: 0, answered: false }]
     case 'hidden':
@@ -20,15 +21,15 @@ export function applyQuestion(questions: Question[], entry: Entry): Question[] {
     case 'questionMerged':
       return change(entry.to, { mergedInto: entry.v })
     case 'questionAnswered':
-      return change(entry.to, { answered: true, answer: entry.text })
-    case 'reactions':
-      return (entry.r ?? []).reduce(
-        (all, [seq, emoji, votes]) =>
-          emoji === UP_VOTE && all.some((it) => it.s === seq)
-            ? all.map((it) => (it.s === seq ? { ...it, votes } : it))
-            : all,
-        questions,
+      return change(entry.to, { answered: true, answer: entry.text, answeredBy: entry.name })
+    case 'reactions': {
+      const votes = new Map(
+        entry.r?.flatMap(([seq, emoji, count]) => (emoji === UP_VOTE ? [[seq, count]] : [])),
       )
+      return questions.some((it) => votes.has(it.s))
+        ? questions.map((it) => (votes.has(it.s) ? { ...it, votes: votes.get(it.s)! } : it))
+        : questions
+    }
     default:
       return questions
   }

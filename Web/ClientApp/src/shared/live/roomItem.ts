@@ -24,6 +24,10 @@ export interface RoomMessage {
   hiddenReason?: string
   takenBack?: NonNullable<Entry['back']>
   toAll?: NonNullable<Entry['all']>
+  post?: string
+  /** The chair wrote it. */
+  leads?: boolean
+  branch?: string
   reactions: Reaction[]
   replies: number
 }
@@ -92,6 +96,9 @@ export function toMessage(entry: Message): RoomMessage {
     hiddenReason: entry.why ?? undefined,
     takenBack: entry.back ?? undefined,
     toAll: entry.all ?? undefined,
+    post: entry.post ?? undefined,
+    leads: entry.lead ?? undefined,
+    branch: entry.br ?? undefined,
     reactions: entry.reactions ?? [],
     replies: entry.replies ?? 0,
   }

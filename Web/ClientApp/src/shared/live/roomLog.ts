@@ -1,4 +1,4 @@
-import type { Proceedings, VoteRecord } from '@/shared/api/schema'
+import type { OutlineView, Proceedings, VoteRecord } from '@/shared/api/schema'
 import {
   LIMITS,
   type Brief,
@@ -16,7 +16,7 @@ import {
 } from '@/shared/api/wire'
 import { applyFloor, EMPTY_FLOOR } from './floor'
 import { applyPoll } from './polls'
-import { applyQuestion } from './questions'
+import { applyQuestion, UP_VOTE } from './questions'
 import {
   isNote,
   toItem,
@@ -29,6 +29,9 @@ import {
 } from './roomItem'
 
 const NO_PROCEEDINGS: Proceedings = { agenda: [], current: 0, observers: [], formerChairs: [] }
+
+/** More entries than pass while a page of the log is on its way. */
+const RECENT = 500
 
 /** What to do after a frame: nothing, ask for what is missing, or start over because the history is another one. */
 export type Verdict = 'ok' | 'gap' | 'epoch'
@@ -62,6 +65,20 @@ export class RoomLog {
   rules?: PostingRules
   /** What stays on top of a chat. */
   notices: RoomMessage[] = []
+  /** The snapshot left questions out, and they have not been read since. */
+  hasMoreQuestions = false
+  /** Messages that were read for a view or a thread, and are not among the items. */
+  readonly aside = new Map<number, RoomMessage>()
+  /** The likes that were told of messages and questions which are not held. */
+  readonly likesOfUnknown = new Map<number, number>()
+  /** The messages that answer or mention me. */
+  readonly called = new Set<number>()
+  /** Rises when a snapshot takes the place of everything that was held. */
+  generation = 0
+  /** The last entries, to bring up to date what is read beside the frames. */
+  private recent: Entry[] = []
+  /** By message, the entry up to which its replies are counted. */
+  private readonly countedTo = new Map<number, number>()
   /** In a chat, the last entry that I may not know. */
   private from?: number
 
@@ -77,6 +94,7 @@ export class RoomLog {
   /** `chat`: its log goes on for years, so a short snapshot does not mean that there is nothing before. */
   joined(answer: Joined, chat = false): void {
     if (chat) this.from = answer.you.from ?? 0
+    for (const seq of answer.you.called ?? []) this.called.add(seq)
     if (!answer.recovered && answer.snapshot) return this.reset(answer.epoch, answer.snapshot)
     this.epoch = answer.epoch
     this.applyAll(answer.entries ?? [])
@@ -97,6 +115,10 @@ export class RoomLog {
     this.proceedings = snapshot.proceedings ?? NO_PROCEEDINGS
     this.rules = snapshot.rules ?? undefined
     this.questions = [...snapshot.questions]
+    this.hasMoreQuestions = !!snapshot.moreQuestions
+    for (const held of [this.aside, this.likesOfUnknown, this.countedTo]) held.clear()
+    this.recent = []
+    this.generation++
     this.items = snapshot.messages.flatMap(toItem)
     this.notices = (snapshot.notices ?? []).map(toMessage)
     // But for a chat, a snapshot that is not full holds every message there is.
@@ -108,18 +130,35 @@ export class RoomLog {
   }
 
   /** A closed room has no live snapshot to join: its end is read from the log. */
-  seed(brief: Brief, entries: Message[], head: number): void {
+  seed(brief: Brief, entries: Message[], outline: OutlineView): void {
     this.brief = brief
     this.counts = brief.counts
     this.proceedings = brief.proceedings ?? NO_PROCEEDINGS
     this.items = entries.flatMap(toItem)
-    this.decisions = entries.filter((it) => it.k === 'decision')
-    this.polls = entries.reduce(applyPoll, [] as Poll[])
-    this.questions = entries.reduce(applyQuestion, [] as Question[])
-    this.first = entries[0]?.s ?? head + 1
-    this.head = this.last = head
-    for (const it of entries)
-      if (it.k === 'hidden') this.change(it.to, (row) => ({ ...row, hiddenReason: it.text ?? undefined }))
+    this.decisions = outline.decisions as Entry[]
+    this.polls = outline.polls.map(({ eligible, ...poll }) => ({ ...poll, k: 'pollOpened', v: eligible }))
+    this.questions = outline.questions
+    this.hasMoreQuestions = false
+    this.first = entries[0]?.s ?? outline.head + 1
+    this.head = this.last = outline.head
+  }
+
+  /** Holds messages that were read as of the entry `head`, wherever in the log they lie. */
+  keep(entries: Message[], head: number): void {
+    for (const entry of entries) {
+      if (this.indexOf(entry.s) >= 0) continue
+      this.aside.set(entry.s, toMessage(entry))
+      this.countedTo.set(entry.s, head)
+    }
+    this.catchUp(head)
+  }
+
+  /** Adds those that are not held yet, as they were read at the entry `head`. */
+  keepQuestions(read: Question[], head: number): void {
+    const held = new Set(this.questions.map((it) => it.s))
+    const added = read.filter((it) => !held.has(it.s))
+    const later = this.recent.filter((it) => it.s > head && it.k !== 'question')
+    this.questions = [...this.questions, ...later.reduce(applyQuestion, added)].sort((a, b) => a.s - b.s)
   }
 
   /** What was done to a closed room after it was read. */
@@ -132,7 +171,7 @@ export class RoomLog {
     if (frame.n) this.count(frame.n)
     if (frame.voting && this.counts) this.counts = { ...this.counts, voting: frame.voting }
     this.head = Math.max(this.head, frame.h)
-    this.applyAll(frame.m ?? [], frame.x ?? [], frame.t)
+    this.applyAll(frame.m ?? [], frame.x ?? [], frame.t, frame.xr ?? [])
     return this.last < this.head ? 'gap' : 'ok'
   }
 
@@ -144,25 +183,26 @@ export class RoomLog {
   }
 
   /**
-   * A page of what lies before `first`; what it leaves out between is a gap. The log answers messages as they stand now, so
-   * nothing is folded.
+   * A page of what lies before `first`; what it leaves out between is a gap. The log answers messages as they stood at
+   * the entry `head`.
    */
-  prepend(entries: Message[]): void {
+  prepend(entries: Message[], head = this.last): void {
     const page = entries.filter((it) => it.s < this.first)
     const end = page.at(-1)
     const between: RoomItem[] =
       end && end.s + 1 < this.first ? [{ kind: 'gap', seq: end.s + 1, last: this.first - 1, at: end.at }] : []
     this.items = [...page.flatMap(toItem), ...between, ...this.items]
     this.first = page[0]?.s ?? (this.from ?? 0) + 1
+    this.paged(page, head)
   }
 
   find(seq: number): RoomMessage | undefined {
     const item = this.items[this.indexOf(seq)]
-    return item?.kind === 'message' ? item : undefined
+    return item?.kind === 'message' ? item : this.aside.get(seq)
   }
 
   /** Puts what was read of a gap in its place; what the page did not reach stays a gap. */
-  fill(gap: RoomGap, entries: Message[]): void {
+  fill(gap: RoomGap, entries: Message[], head = this.last): void {
     const index = this.items.indexOf(gap)
     const page = entries.filter((it) => it.s >= gap.seq && it.s <= gap.last)
     const reached = page.at(-1)?.s
@@ -170,12 +210,31 @@ export class RoomLog {
     const rest = reached < gap.last ? [{ ...gap, seq: reached + 1 }] : []
     const start = page[0]!.s > gap.seq ? [{ ...gap, last: page[0]!.s - 1 }] : []
     this.items.splice(index, 1, ...start, ...page.flatMap(toItem), ...rest)
+    this.paged(page, head)
   }
 
-  private applyAll(entries: Message[], leftOut: [number, number][] = [], at = 0): void {
+  private paged(page: Message[], head: number): void {
+    for (const { s } of page) {
+      this.aside.delete(s)
+      this.countedTo.set(s, head)
+    }
+    this.catchUp(head)
+  }
+
+  /** What holds these entries already ends as it was. */
+  private catchUp(head: number): void {
+    for (const entry of this.recent) if (entry.s > head) this.alter(entry)
+  }
+
+  private applyAll(
+    entries: Message[],
+    leftOut: [number, number][] = [],
+    at = 0,
+    replies: [number, number][] = [],
+  ): void {
     const runs = [...leftOut]
     const pass = () => {
-      while (runs.length && runs[0]![0] <= this.last + 1) this.leaveOut(...runs.shift()!, at)
+      while (runs.length && runs[0]![0] <= this.last + 1) this.leaveOut(...runs.shift()!, at, replies)
     }
     for (const entry of entries) {
       pass()
@@ -188,8 +247,10 @@ export class RoomLog {
     this.head = Math.max(this.head, this.last)
   }
 
-  private leaveOut(from: number, to: number, at: number): void {
+  private leaveOut(from: number, to: number, at: number, replies: [number, number][]): void {
     if (to <= this.last) return
+    for (const [s, answered] of replies)
+      if (s > this.last && s <= to) this.follow({ s, k: 'message', at, to: answered })
     const before = this.items.at(-1)
     const seq = Math.max(from, this.last + 1)
     if (before?.kind === 'gap' && before.last === this.last)
@@ -207,9 +268,31 @@ export class RoomLog {
     if (entry.k === 'message') {
       const message = toMessage(entry)
       this.items.push(message)
+      if (this.aside.delete(entry.s)) this.countedTo.delete(entry.s)
       if (message.until) this.notices = [...this.notices, message]
-      if (entry.to) this.change(entry.to, (it) => ({ ...it, replies: it.replies + 1 }))
+      if (entry.me && !message.hidden) this.called.add(entry.s)
+    } else if (isNote(entry)) {
+      this.items.push(toNote(entry.k === 'restored' ? { ...entry, text: undefined } : entry))
+      this.rule(entry)
+    }
+    if (entry.to || entry.r) this.follow(entry)
+  }
+
+  private follow(entry: Entry): void {
+    if (this.recent.push(entry) > 2 * RECENT) this.recent = this.recent.slice(-RECENT)
+    this.alter(entry)
+    for (const [seq, emoji, count] of entry.r ?? [])
+      if (emoji === UP_VOTE && !this.find(seq)) this.likesOfUnknown.set(seq, count)
+  }
+
+  /** What an entry does to an earlier message. */
+  private alter(entry: Entry): void {
+    if (entry.k === 'message') {
+      if (entry.s <= (this.countedTo.get(entry.to!) ?? 0)) return
+      this.countedTo.set(entry.to!, entry.s)
+      this.change(entry.to, (it) => ({ ...it, replies: it.replies + 1 }))
     } else if (entry.k === 'hidden') {
+      this.called.delete(entry.to!)
       const hiddenReason = entry.text ?? undefined
       const gone = {
         text: '',
@@ -221,12 +304,11 @@ export class RoomLog {
         takenBack: entry.back ?? undefined,
       }
       this.change(entry.to, (it) => ({ ...it, ...gone, hiddenReason }))
-      this.unquote(entry.to)
+      this.unquote(entry)
     } else if (entry.k === 'restored') {
       const { text, picture, clip, file, editedAt } = toMessage(entry)
       const back = { text, picture, clip, file, editedAt, hidden: false, hiddenReason: undefined }
       this.change(entry.to, (it) => ({ ...it, ...back }))
-      this.items.push(toNote({ ...entry, text: undefined }))
     } else if (entry.k === 'edited') {
       // Without text a later edit says what the message says now.
       const text = entry.text
@@ -234,9 +316,6 @@ export class RoomLog {
     } else if (entry.k === 'reactions') {
       for (const [seq, emoji, count] of entry.r ?? [])
         this.change(seq, (it) => ({ ...it, reactions: withReaction(it.reactions, emoji, count) }))
-    } else if (isNote(entry)) {
-      this.items.push(toNote(entry))
-      this.rule(entry)
     }
   }
 
@@ -262,16 +341,18 @@ export class RoomLog {
   }
 
   /** What is hidden is not quoted any more either, not even where it is restored. */
-  private unquote(seq?: number | null): void {
-    this.items.forEach((it, index) => {
-      if (it.kind === 'message' && it.quote && it.to === seq) this.items[index] = { ...it, quote: undefined }
-    })
+  private unquote(hiding: Entry): void {
+    for (const it of [...this.items, ...this.aside.values()])
+      if (it.kind === 'message' && it.quote && it.to === hiding.to && it.seq < hiding.s)
+        this.change(it.seq, (reply) => ({ ...reply, quote: undefined }))
   }
 
   private change(seq: number | null | undefined, make: (it: RoomMessage) => RoomMessage): void {
     const index = this.indexOf(seq ?? 0)
     const item = this.items[index]
     if (item?.kind === 'message') this.items[index] = make(item)
+    const aside = this.aside.get(seq ?? 0)
+    if (aside) this.aside.set(aside.seq, make(aside))
     if (this.notices.some((it) => it.seq === seq))
       this.notices = this.notices.map((it) => (it.seq === seq ? make(it) : it))
   }

@@ -1,6 +1,15 @@
 import { isTransient, refusalOf, reportBug } from '@/shared/api/refusal'
-import { readGathering, readLog } from '@/shared/api/gatherings'
-import { LIMITS, type Frame, type Joined, type Refusal, type Replayed, type Seat } from '@/shared/api/wire'
+import { readGathering, readLog, readOutline } from '@/shared/api/gatherings'
+import {
+  LIMITS,
+  type Frame,
+  type Joined,
+  type LogPage,
+  type Question,
+  type Refusal,
+  type Replayed,
+  type Seat,
+} from '@/shared/api/wire'
 import type { Arrival } from './arrival'
 import type { LiveConnection } from './connection'
 import { hallOf, isChat } from './ids'
@@ -25,6 +34,8 @@ export class RoomSession {
   loadingOlder = false
   /** Called whenever the hub has given the seat anew, also while the page is hidden and draws nothing. */
   readonly onSeated = new Set<() => void>()
+  /** My reactions, as pages of the log tell them. */
+  onReacted?: (seq: number, emoji: string) => void
   private readonly offs: (() => void)[] = []
   private timer?: ReturnType<typeof setTimeout>
   private replaying = false
@@ -118,8 +129,8 @@ export class RoomSession {
     this.loadingOlder = true
     try {
       const after = Math.max(0, this.log.first - 1 - PAGE)
-      const { entries } = await readLog(this.id, after, Math.min(PAGE, this.log.first - 1))
-      this.log.prepend(entries)
+      const { entries, head } = await this.read(after, Math.min(PAGE, this.log.first - 1))
+      this.log.prepend(entries, head)
     } finally {
       this.loadingOlder = false
       this.onChange()
@@ -130,8 +141,10 @@ export class RoomSession {
   async around(seq: number): Promise<void> {
     const { first } = this.log
     const after = Math.max(0, seq - PAGE / 2)
-    if (seq < first)
-      this.log.prepend((await readLog(this.id, after, Math.min(PAGE, first - 1 - after))).entries)
+    if (seq < first) {
+      const { entries, head } = await this.read(after, Math.min(PAGE, first - 1 - after))
+      this.log.prepend(entries, head)
+    }
     const gap = this.log.items.find((it) => it.kind === 'gap' && it.seq <= seq && it.last >= seq)
     if (gap) await this.readGap(gap as RoomGap, Math.max(gap.seq, after))
     this.onChange()
@@ -148,9 +161,32 @@ export class RoomSession {
   /** Reads what a large room was not shown live. */
   async readGap(gap: RoomGap, from = gap.seq): Promise<void> {
     const count = Math.min(LIMITS.page, gap.last - from + 1)
-    const { entries } = await readLog(this.id, from - 1, count)
-    this.log.fill(gap, entries)
+    const { entries, head } = await this.read(from - 1, count)
+    this.log.fill(gap, entries, head)
     this.onChange()
+  }
+
+  /** Holds messages that were read for a view or a thread. */
+  keep(page: LogPage, questions: Question[] = []): void {
+    this.log.keep(this.noted(page).entries, page.head)
+    if (questions.length) this.log.keepQuestions(questions, page.head)
+    this.onChange()
+  }
+
+  /** Reads the questions that the snapshot left out. */
+  async readQuestions(): Promise<void> {
+    const { head, questions } = await readOutline(this.id)
+    this.log.hasMoreQuestions = false
+    this.keep({ entries: [], head }, questions)
+  }
+
+  private async read(after: number, count: number): Promise<LogPage> {
+    return this.noted(await readLog(this.id, after, count))
+  }
+
+  private noted(page: LogPage): LogPage {
+    for (const { seq, emoji } of page.reacted ?? []) this.onReacted?.(seq, emoji)
+    return page
   }
 
   private frame(frame: Frame): void {
@@ -190,9 +226,13 @@ export class RoomSession {
       if (isChat(this.id) || hallOf(this.id)) throw new Error('not mine')
       const brief = await readGathering(this.id)
       if (brief.state === 'planned' || brief.state === 'open') throw new Error('not over')
-      const { head } = await readLog(this.id, 0, 1)
-      const { entries } = await readLog(this.id, Math.max(0, head - PAGE), PAGE)
-      this.log.seed(brief, entries, head)
+      const outline = await readOutline(this.id)
+      const { entries } = await this.read(Math.max(0, outline.head - PAGE), PAGE)
+      this.log.seed(
+        brief,
+        entries.filter((it) => it.s <= outline.head),
+        outline,
+      )
       this.become('closed')
     } catch (error) {
       const cause = refusalOf(error)

@@ -31,7 +31,7 @@ const { phase, brief, seat, meMuted, officer } = room
 const replyTo = shallowRef<RoomMessage>()
 const sheet = ref<'menu' | 'search'>()
 const conversation = ref<{ leadTo: (seq: number) => unknown }>()
-const missed = useReadMark(room)
+const { missed, see } = useReadMark(room)
 const people = computed(() => unread.of(props.id)?.people)
 const extras = ref<{ good?: boolean; until?: number }>({})
 const home = computed(() => `/branch/${brief.value?.node ?? ''}`)
@@ -103,6 +103,7 @@ function show(seq: number) {
         :at="Number(at)"
         :missed="missed"
         may-reply
+        @seen="see"
         @refused="refusal = $event"
       />
       <footer>

@@ -1,4 +1,4 @@
-import { computed, onUnmounted, shallowRef, watch, type Ref } from 'vue'
+import { computed, onUnmounted, shallowRef, watch } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import type { UnreadChat } from '@/shared/api/schema'
 import { useRead } from '@/shared/live/useRead'
@@ -7,10 +7,10 @@ import { useUnread } from '@/shared/stores/unread'
 const FOLLOW_MS = 3_000
 
 /**
- * An open chat is read, on all of the member's devices. The mark is stored on arriving and on leaving, not for each
- * message. Returns what was unread on arriving.
+ * A chat is read as far as it has been on the screen, on all of the member's devices. The mark is stored on arriving and on
+ * leaving, not for each message. `missed` is what was unread on arriving; the list tells `see` how far it has come.
  */
-export function useReadMark(room: RoomView): Ref<UnreadChat | undefined> {
+export function useReadMark(room: RoomView) {
   const unread = useUnread()
   const readInbox = useRead(room.id)
   const { log } = room.session
@@ -19,6 +19,7 @@ export function useReadMark(room: RoomView): Ref<UnreadChat | undefined> {
     log.items.filter((it) => it.kind === 'message').filter((it) => it.seq > seq)
   const last = computed(() => (void room.version.value, log.last))
   let hasArrived = false
+  let isFirstMark = true
   let isStored = true
   let shown = 0
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -30,19 +31,27 @@ export function useReadMark(room: RoomView): Ref<UnreadChat | undefined> {
     void unread.sendMark(room.id, following)
   }
 
-  function look(): void {
+  function arrive(): void {
     const chat = unread.of(room.id)
-    if (!chat || document.hidden || room.phase.value !== 'live') return
-    const isArriving = !hasArrived
+    if (hasArrived || !chat || document.hidden || room.phase.value !== 'live') return
+    hasArrived = isFirstMark = true
     const fresh = messagesAfter(Math.max(shown, chat.read))
-    hasArrived = true
-    if (isArriving && (chat.count || fresh.some((it) => it.by !== room.me))) missed.value = chat
+    if (chat.count || fresh.some((it) => it.by !== room.me)) missed.value = chat
+    else see(log.last)
+    isFirstMark = !!missed.value
+  }
+
+  function see(seq: number): void {
+    const chat = unread.of(room.id)
+    if (!hasArrived || !chat || seq <= shown) return
+    const fresh = messagesAfter(Math.max(shown, chat.read)).filter((it) => it.seq <= seq)
     if (shown && fresh.some((it) => it.toAll === 'notified' || it.until)) readInbox()
-    unread.markHere(room.id, (shown = log.last))
+    unread.markHere(room.id, (shown = seq))
     if (!fresh.length) return
-    if (isArriving) return send(false)
     isStored = false
-    timer ??= setTimeout(() => send(true), FOLLOW_MS)
+    if (isFirstMark) send(false)
+    else timer ??= setTimeout(() => send(true), FOLLOW_MS)
+    isFirstMark = false
   }
 
   function leave(): void {
@@ -50,12 +59,12 @@ export function useReadMark(room: RoomView): Ref<UnreadChat | undefined> {
     if (!isStored) send(false)
   }
 
-  const turn = () => (document.hidden ? leave() : look())
-  watch([last, room.phase, () => !!unread.of(room.id)], look, { immediate: true })
+  const turn = () => (document.hidden ? leave() : arrive())
+  watch([last, room.phase, () => !!unread.of(room.id)], arrive, { immediate: true })
   document.addEventListener('visibilitychange', turn)
   onUnmounted(() => {
     document.removeEventListener('visibilitychange', turn)
     leave()
   })
-  return missed
+  return { missed, see }
 }

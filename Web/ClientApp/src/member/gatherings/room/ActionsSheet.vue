@@ -47,6 +47,7 @@ const deleting = ref(false)
 const showsAll = ref(false)
 const officer = props.room.officer.value
 const muted = props.room.muted.value.has(props.message.by)
+const isPinned = !!props.room.proceedings.value.pins?.includes(props.message.seq)
 
 // On a phone holding a message opens this sheet and selects nothing.
 const copy = () =>
@@ -217,6 +218,25 @@ const takeBack = () =>
       {{ $t('room.suggest') }}
     </button>
     <template v-if="officer">
+      <template v-if="room.isOpen.value && !isChat(room.id) && !hallOf(room.id)">
+        <button
+          type="button"
+          class="button wide"
+          data-testid="action-pin-top"
+          @click="attempt(() => room.run('Pin', message.seq, !isPinned))"
+        >
+          {{ $t(isPinned ? 'room.unpinTop' : 'room.pinTop') }}
+        </button>
+        <button
+          v-if="!own"
+          type="button"
+          class="button wide"
+          data-testid="action-invite"
+          @click="attempt(() => room.run('InviteToSpeak', message.by))"
+        >
+          {{ $t('room.floor.give') }}
+        </button>
+      </template>
       <button
         v-if="room.isOpen.value && message.text && !isChat(room.id)"
         type="button"

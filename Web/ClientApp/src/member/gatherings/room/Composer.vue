@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, nextTick, onMounted, onUnmounted, ref, watch } from 'vue'
 import type { Attachment } from '@/member/gatherings/chat/attachment'
 import { unreachableError } from '@/shared/api/refusal'
 import { LIMITS, type Clip } from '@/shared/api/wire'
@@ -17,7 +17,7 @@ import { nameOf } from '@/shared/pages/people'
 import { Attachments, canAttach, fetchAttachments } from './lazyAttachments'
 import { callsEverybody } from './mentionPieces'
 import { PICTURE_TYPES, faultOf } from './picture'
-import { reEditing } from './recalled'
+import { composers, reEditing } from './recalled'
 import { canRecord } from './recorder'
 import { useDraft } from './useDraft'
 import { useHandedFiles } from './useHandedFiles'
@@ -68,6 +68,8 @@ watch(
   (it) => it && void nextTick(() => field.value?.focus()),
 )
 
+onMounted(() => composers.add(props.gathering))
+onUnmounted(() => composers.delete(props.gathering))
 watch(reEditing, (it) => {
   if (it?.room !== props.gathering) return
   if (!text.value.includes(it.text)) text.value += it.text

@@ -1,13 +1,16 @@
 <script setup lang="ts">
-import { defineAsyncComponent, onMounted, shallowRef, watch } from 'vue'
+import { computed, defineAsyncComponent, nextTick, onMounted, shallowRef, watch } from 'vue'
 import { refusalOf } from '@/shared/api/refusal'
 import type { UnreadChat } from '@/shared/api/schema'
 import { LIMITS, type Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import { withWords } from '@/shared/i18n'
 import { isChat } from '@/shared/live/ids'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import { nameOf } from '@/shared/pages/people'
+import type { MessageActions } from './messageActions'
 import MessageList from './MessageList.vue'
+import { reEditing } from './recalled'
 import type { RoomView } from './useRoom'
 
 const loadActions = () => import('./ActionsSheet.vue')
@@ -15,17 +18,52 @@ const loadActions = () => import('./ActionsSheet.vue')
 onMounted(() => loadActions().catch(() => undefined))
 const ActionsSheet = defineAsyncComponent(loadActions)
 const PictureView = defineAsyncComponent(() => import('./PictureView.vue'))
+const ThreadSheet = defineAsyncComponent(() => withWords(['views'], import('../views/ThreadSheet.vue')))
+const RoomViews = defineAsyncComponent({
+  loader: () => withWords(['views'], import('../views/RoomViews.vue')),
+  // Without the network the stream is still there.
+  onError(_, __, fail) {
+    view.value = 'all'
+    fail()
+  },
+})
 
 /** What is said, and the sheets that open from it: wherever a room or chat is followed. */
-const props = defineProps<{ room: RoomView; mayReply: boolean; at?: number; missed?: UnreadChat }>()
-const emit = defineEmits<{ refused: [refusal?: Refusal] }>()
+const props = defineProps<{
+  room: RoomView
+  mayReply: boolean
+  at?: number
+  missed?: UnreadChat
+  desk?: boolean
+}>()
+const emit = defineEmits<{ refused: [refusal?: Refusal]; seen: [seq: number] }>()
 const replyTo = defineModel<RoomMessage>('replyTo')
 const acting = shallowRef<RoomMessage>()
 const viewing = shallowRef<RoomMessage>()
 const appealing = shallowRef<RoomMessage>()
 const near = shallowRef<DOMRect>()
 const list = shallowRef<{ leadTo: (seq: number) => Promise<void> }>()
-defineExpose({ leadTo: (seq: number) => list.value?.leadTo(seq) })
+const thread = shallowRef<number>()
+const { view, hasViews, proceedings } = props.room
+const isSteered = computed(() => hasViews.value || !!proceedings.value.pins)
+defineExpose({ leadTo })
+
+watch(
+  () => props.at,
+  (seq) => seq && (view.value = 'all'),
+  { immediate: true },
+)
+// A refused reply goes back into the composer as a reply.
+watch(reEditing, (it) => {
+  if (it?.room === props.room.id && it.replyTo) replyTo.value = props.room.session.log.find(it.replyTo)
+})
+
+async function leadTo(seq: number) {
+  thread.value = undefined
+  view.value = 'all'
+  await nextTick()
+  await list.value?.leadTo(seq)
+}
 
 // A message that its author removes also leaves whatever was opened from it.
 watch(props.room.version, () => {
@@ -44,21 +82,32 @@ async function react(seq: number, emoji: string) {
 }
 function reply() {
   replyTo.value = acting.value
-  acting.value = undefined
+  acting.value = thread.value = undefined
+}
+const on: MessageActions = {
+  act,
+  react,
+  leadTo,
+  view: (message) => (viewing.value = message),
+  appeal: (message) => (appealing.value = message),
+  replies: (seq) => (thread.value = seq),
 }
 </script>
 
 <template>
+  <RoomViews v-if="isSteered" :room="room" :on="on" :desk="desk" @refused="emit('refused', $event)"
+    ><slot
+  /></RoomViews>
   <MessageList
+    v-if="view === 'all'"
     ref="list"
     :room="room"
     :at="at"
     :missed="missed"
-    @act="act"
-    @view="viewing = $event"
-    @react="react"
-    @appeal="appealing = $event"
+    :on="on"
+    @seen="emit('seen', $event)"
   />
+  <ThreadSheet v-if="thread" :key="thread" :room="room" :seq="thread" :on="on" @close="thread = undefined" />
   <ActionsSheet
     v-if="acting"
     :key="acting.seq"

@@ -8,6 +8,7 @@ import type { Outgoing } from '@/shared/live/outbox'
 import type { RoomItem, RoomMessage } from '@/shared/live/roomItem'
 import { useSession } from '@/shared/stores/session'
 import GapRow from './GapRow.vue'
+import { appealOf, type MessageActions } from './messageActions'
 import MessageRow from './MessageRow.vue'
 import NoteRow from './NoteRow.vue'
 import OutboxRow from './OutboxRow.vue'
@@ -23,13 +24,9 @@ const props = defineProps<{
   at?: number
   /** What was unread when a chat was opened. */
   missed?: UnreadChat
+  on: MessageActions
 }>()
-const emit = defineEmits<{
-  act: [message: RoomMessage, near?: DOMRect]
-  view: [message: RoomMessage]
-  react: [seq: number, emoji: string]
-  appeal: [message: RoomMessage]
-}>()
+const emit = defineEmits<{ seen: [seq: number] }>()
 
 const GROUP_MS = 3 * 60_000
 const box = ref<HTMLElement>()
@@ -70,12 +67,6 @@ function leads(item: RoomItem, index: number): boolean {
     !item.to
   )
 }
-/** The author of a hidden message may ask for another look, for as long as the log is there. */
-function appealOf(item: RoomMessage): 'may' | 'done' | 'denied' | undefined {
-  if (!item.hidden || item.by !== me) return undefined
-  if (session.log.items.some((it) => it.kind === 'appealDenied' && it.to === item.seq)) return 'denied'
-  return props.room.appealed.has(item.seq) ? 'done' : 'may'
-}
 /** So many entries of the log are painted as one piece. */
 const PART = 12
 const partOf = (item: RoomItem) => Math.floor(item.seq / PART)
@@ -90,12 +81,23 @@ const parts = computed(() => {
 })
 const quoted = (item: RoomMessage) => (item.to ? session.log.find(item.to) : undefined)
 
+// A reply leaves its author where they were reading, unless it was refused and waits at the end.
 watch(
-  () => pending.value.length,
+  () => pending.value.filter((it) => !it.replyTo || it.state === 'failed').length,
   (now, before) => now > before && toEnd(),
 )
 
-const { firstUnread, mention, isMentionAbove, leadTo, dropSeenMentions } = useLanding(props, box, toRow)
+const { firstUnread, mention, isMentionAbove, leadTo, dropSeenMentions, seenUpTo } = useLanding(
+  props,
+  box,
+  toRow,
+)
+function tellSeen() {
+  const seq = isChat(props.room.id) && seenUpTo(following.value)
+  if (seq) emit('seen', seq)
+}
+watch(() => following.value && version.value, tellSeen, { flush: 'post' })
+watch(() => seenUpTo(true) > 0, tellSeen, { flush: 'post' })
 const reader = useSession().me?.name
 defineExpose({ leadTo })
 </script>
@@ -111,7 +113,7 @@ defineExpose({ leadTo })
       :aria-busy="phase === 'catchingUp'"
       :aria-label="$t('room.log')"
       data-testid="room-log"
-      @scroll.passive="(scrolled(), dropSeenMentions())"
+      @scroll.passive="(scrolled(), dropSeenMentions(), tellSeen())"
     >
       <div class="rows">
         <p v-if="loadingOlder" class="edge small quiet">{{ $t('room.loadingOlder') }}</p>
@@ -141,12 +143,14 @@ defineExpose({ leadTo })
               :dated="isChat(room.id)"
               :quoted="quoted(item)"
               :reacted="room.reacted"
-              :appeal="appealOf(item)"
+              :appeal="appealOf(room, item)"
               :points="item.by === me ? points.of(room.id, item.seq) : undefined"
-              @act="emit('act', item, $event)"
-              @view="emit('view', item)"
-              @react="emit('react', item.seq, $event)"
-              @appeal="emit('appeal', item)"
+              @act="on.act(item, $event)"
+              @view="on.view(item)"
+              @react="on.react(item.seq, $event)"
+              @appeal="on.appeal(item)"
+              @replies="on.replies(item.seq)"
+              @quote="leadTo(item.to!)"
             />
             <GapRow v-else-if="item.kind === 'gap'" :item="item" :read="() => session.readGap(item)" />
             <NoteRow

@@ -30,7 +30,14 @@ const props = defineProps<{
   /** The reader's name. */
   reader?: string
 }>()
-const emit = defineEmits<{ act: [near?: DOMRect]; view: []; react: [emoji: string]; appeal: [] }>()
+const emit = defineEmits<{
+  act: [near?: DOMRect]
+  view: []
+  react: [emoji: string]
+  appeal: []
+  replies: []
+  quote: []
+}>()
 const { t, clock, dayClock } = useFormat()
 const HOLD_MS = 500
 let hold: ReturnType<typeof setTimeout> | undefined
@@ -71,6 +78,9 @@ const wordless = (it: RoomMessage) => it.file?.name ?? t(it.clip ? `room.${it.cl
     <div class="body">
       <p v-if="lead" class="who tiny quiet">
         <b>{{ own ? t('room.me') : nameOf(item) }}</b>
+        <span v-if="item.post" class="tag" data-testid="message-post">{{
+          t(`terms.role.${item.post}`)
+        }}</span>
         <time>{{ dated ? dayClock(item.at) : clock(item.at) }}</time>
       </p>
       <div class="line">
@@ -81,7 +91,13 @@ const wordless = (it: RoomMessage) => it.file?.name ?? t(it.clip ? `room.${it.cl
           @pointerup="release"
           @pointercancel="release"
         >
-          <p v-if="item.to" class="quote small">
+          <component
+            :is="quoted || item.quote ? 'button' : 'p'"
+            v-if="item.to"
+            class="quote small"
+            data-testid="message-quote"
+            @click="(quoted || item.quote) && emit('quote')"
+          >
             <template v-if="quoted?.takenBack">{{
               t(`room.back.${quoted.takenBack}`, { name: nameOf(quoted) })
             }}</template>
@@ -93,7 +109,7 @@ const wordless = (it: RoomMessage) => it.file?.name ?? t(it.clip ? `room.${it.cl
               <b>{{ item.quote.name }}</b> {{ item.quote.text || t('room.picture') }}
             </template>
             <template v-else>{{ t('room.gone') }}</template>
-          </p>
+          </component>
           <p v-if="item.hidden" class="text">
             {{ item.hiddenReason ? t('room.hiddenWhy', { reason: item.hiddenReason }) : t('room.hidden') }}
           </p>
@@ -173,7 +189,15 @@ const wordless = (it: RoomMessage) => it.file?.name ?? t(it.clip ? `room.${it.cl
         >
           {{ it.emoji }} {{ it.count }}
         </button>
-        <span v-if="item.replies" class="quiet">{{ t('room.replies', { n: item.replies }) }}</span>
+        <button
+          v-if="item.replies"
+          type="button"
+          class="link"
+          data-testid="message-replies"
+          @click="emit('replies')"
+        >
+          {{ t('room.replies', { n: item.replies }) }}
+        </button>
       </p>
     </div>
   </article>
@@ -200,6 +224,10 @@ const wordless = (it: RoomMessage) => it.file?.name ?? t(it.clip ? `room.${it.cl
   display: grid;
   gap: 3px;
   min-width: 0;
+}
+.who .tag {
+  margin-left: 6px;
+  padding-block: 0;
 }
 .who time {
   margin-left: 6px;
@@ -231,13 +259,20 @@ const wordless = (it: RoomMessage) => it.file?.name ?? t(it.clip ? `room.${it.cl
 }
 .quote {
   border-left: 3px solid var(--edge);
-  padding-left: 8px;
+  border-radius: 0;
+  padding: 0 0 0 8px;
   margin-bottom: 4px;
+  text-align: start;
   color: var(--ink-2);
   display: -webkit-box;
   -webkit-line-clamp: 2;
   -webkit-box-orient: vertical;
   overflow: hidden;
+}
+button.quote {
+  min-height: 1.5rem;
+  max-height: 3.2em;
+  line-height: 1.6;
 }
 .picture {
   display: block;

@@ -5,6 +5,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import type { Outgoing } from '@/shared/live/outbox'
 import { useLive } from '@/shared/stores/live'
 import CopyButton from './CopyButton.vue'
+import { composers, reEditing } from './recalled'
 
 /** A message of mine that the log does not show yet, and where it stands. */
 const props = defineProps<{
@@ -15,6 +16,16 @@ const props = defineProps<{
 const state = computed(() => (props.over && !props.item.seq ? 'failed' : props.item.state))
 const { t, say } = useFormat()
 const live = useLive()
+const mayReEdit = computed(
+  () => state.value === 'failed' && props.item.text && composers.has(props.item.gathering),
+)
+
+function reEdit() {
+  const { gathering, text, replyTo, clientId, picture, file } = props.item
+  reEditing.value = { room: gathering, text, replyTo }
+  // The composer takes only the words, so what else was sent stays here.
+  if (!picture && !file) live.discard(clientId)
+}
 </script>
 
 <template>
@@ -38,7 +49,13 @@ const live = useLive()
       {{ t('room.notStored') }}
     </p>
     <div v-if="state === 'failed' || (state === 'queued' && live.status !== 'live')" class="row">
-      <CopyButton v-if="item.text && (over || live.isOutboxInMemory)" :text="item.text" />
+      <button v-if="mayReEdit" type="button" class="button slim" data-testid="outbox-re-edit" @click="reEdit">
+        {{ t('room.back.reEdit') }}
+      </button>
+      <CopyButton
+        v-if="item.text && (over || live.isOutboxInMemory || (state === 'failed' && !mayReEdit))"
+        :text="item.text"
+      />
       <button
         v-if="!over && state === 'failed'"
         type="button"

@@ -19,13 +19,15 @@ const props = defineProps<{
   main?: boolean
   /** Its title folds it away. */
   folds?: boolean
+  /** Space is short, so it begins as one line. */
+  tight?: boolean
 }>()
 const PARTY = ['full', 'probationary', 'disciplined']
 const RIGHTS = { everyone: undefined, members: 'raiseMotion', voters: 'vote' } as const
 const { t, say, count } = useFormat()
 const session = useSession()
 const title = useId()
-const folded = ref(props.folds && props.poll.closed)
+const folded = ref(props.folds && (props.poll.closed || props.tight))
 const chosen = ref<number[]>([])
 const missing = ref(false)
 
@@ -65,10 +67,22 @@ const { busy, refusal, submit } = useCommand(async () => {
 </script>
 
 <template>
-  <article class="card" :class="{ main: main && !folds }" data-testid="poll-card" :aria-labelledby="title">
+  <article
+    class="card"
+    :class="{ main: main && !folds, folded }"
+    data-testid="poll-card"
+    :aria-labelledby="title"
+  >
     <h3 :id="title">
-      <button v-if="folds" type="button" :aria-expanded="!folded" @click="folded = !folded">
-        {{ form.title }}
+      <button
+        v-if="folds"
+        type="button"
+        :aria-expanded="!folded"
+        data-testid="poll-fold"
+        @click="folded = !folded"
+      >
+        <span class="title">{{ form.title }}</span>
+        <span v-if="folded && asks" class="tag ink">{{ t('room.poll.vote') }}</span>
       </button>
       <template v-else>{{ form.title }}</template>
     </h3>
@@ -141,6 +155,9 @@ const { busy, refusal, submit } = useCommand(async () => {
 .card {
   padding: 12px 14px;
 }
+.folded {
+  padding-block: 6px;
+}
 .main {
   padding: 16px;
 }
@@ -166,6 +183,9 @@ h3 button {
   padding: 0;
   font-weight: inherit;
   text-align: start;
+}
+h3 .title {
+  flex: 1;
 }
 h3 button::after {
   content: '';

@@ -6,7 +6,8 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { codePoints } from '@/shared/format/number'
 import { useFormat } from '@/shared/format/useFormat'
 import { useCommand } from '@/shared/forms/useCommand'
-import { mergedInto, standing, UP_VOTE } from '@/shared/live/questions'
+import { mergedInto, UP_VOTE } from '@/shared/live/questions'
+import { useQuestions } from './useQuestions'
 import type { RoomView } from './useRoom'
 import TooLong from '@/shared/components/TooLong.vue'
 import { useKeptText } from '@/shared/pages/useKeptText'
@@ -16,7 +17,7 @@ import { nameOf } from '@/shared/pages/people'
 const props = defineProps<{ room: RoomView; mayAsk: boolean }>()
 const { t, count } = useFormat()
 const { text } = useKeptText(`question.${props.room.id}`)
-const questions = computed(() => standing(props.room.questions.value))
+const { shown: questions, hasMore, more } = useQuestions(props.room)
 const over = computed(() => codePoints(text.value.trim()) - LIMITS.question)
 
 const {
@@ -50,6 +51,15 @@ function ask() {
               t('room.question.mergedCount', { n: mergedInto(room.questions.value, it.s) })
             }}</span>
             <span v-if="it.answered" class="tag pine">{{ t('room.question.answered') }}</span>
+            <button
+              v-else-if="it.by === room.me && room.isOpen.value"
+              type="button"
+              class="link"
+              data-testid="question-recall"
+              @click="attempt(() => room.run('TakeBack', it.s))"
+            >
+              {{ t('room.back.recall') }}
+            </button>
           </p>
           <p v-if="it.answer" class="small">{{ t('room.question.answer', { text: it.answer }) }}</p>
         </div>
@@ -66,6 +76,9 @@ function ask() {
         </button>
       </li>
     </ul>
+    <button v-if="hasMore" type="button" class="link" data-testid="question-more" @click="attempt(more)">
+      {{ t('room.question.more') }}
+    </button>
     <form v-if="mayAsk" @submit.prevent="ask">
       <textarea
         v-model="text"
@@ -94,6 +107,9 @@ function ask() {
 .body {
   flex: 1;
   min-width: 0;
+}
+.body .link {
+  margin-left: 8px;
 }
 .vote {
   flex: none;

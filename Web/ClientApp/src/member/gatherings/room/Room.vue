@@ -12,6 +12,7 @@ import { withWords } from '@/shared/i18n'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import { useRead } from '@/shared/live/useRead'
 import { useSession } from '@/shared/stores/session'
+import { tour } from '@/public/organisation/demo/lazy'
 import { ReplayLink } from '@/member/gatherings/replay/lazy'
 import { RoomVotes } from '@/member/gatherings/votes/lazy'
 import { GroupRoom, GroupsOut, RoomStage, UnsentInGroups } from '@/member/gatherings/stage/lazy'
@@ -139,7 +140,14 @@ const isTurnShown = computed(
           @refused="refusal = $event"
         />
         <div v-if="!wide && asked && isOpen" class="poll" data-testid="poll-pinned">
-          <PollCard :key="asked.s" :room="room" :poll="asked" :main="!room.holdsVotes.value" folds />
+          <PollCard
+            :key="asked.s"
+            :room="room"
+            :poll="asked"
+            :main="!room.holdsVotes.value"
+            folds
+            :tight="room.hasViews.value || !!tour"
+          />
         </div>
         <RoomVotes
           v-if="!wide && isOpen && room.holdsVotes.value"
@@ -161,6 +169,9 @@ const isTurnShown = computed(
             <b v-if="seat?.whyMuted">{{ $t('room.whyMuted', { reason: seat.whyMuted }) }}</b>
           </p>
           <p v-else-if="!mayWrite" class="notice">{{ $t('room.mayNot') }}</p>
+          <p v-else-if="room.isPaused.value" class="notice small" role="status" data-testid="room-paused">
+            {{ $t('room.paused') }}
+          </p>
           <SlowLine v-else-if="room.slowSeconds.value" :room="room" />
           <div v-if="isOpen && !meMuted" class="write">
             <RulesGate v-if="mayWrite && room.mustAccept.value" :room="room" />
@@ -224,11 +235,16 @@ const isTurnShown = computed(
   max-height: 60%;
   border-top: 1px solid var(--line);
 }
+/* Its figures need less than its ballot. */
+.poll:not(:has(form)) {
+  max-height: 36%;
+}
 /* A phone has room for one card, and a vote comes before a poll. */
 .middle:has(.votes.open) > .poll {
   display: none;
 }
 footer {
+  margin-top: auto;
   padding: 8px 8px calc(8px + env(safe-area-inset-bottom));
   border-top: 1px solid var(--line);
 }

@@ -7,7 +7,9 @@ const RE_EDIT_MS = 5 * 60_000
 /** The hub erases a recalled text, so 重新编辑 has it only in this tab's memory. */
 const texts = shallowReactive(new Map<string, string>())
 /** Hands a text to the composer of a room. */
-export const reEditing = shallowRef<{ room: string; text: string }>()
+export const reEditing = shallowRef<{ room: string; text: string; replyTo?: number }>()
+/** The places whose composer is on the screen. */
+export const composers = shallowReactive(new Set<string>())
 
 export const recalledText = (room: string, seq: number) => texts.get(`${room}/${seq}`)
 

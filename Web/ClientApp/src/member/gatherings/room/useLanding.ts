@@ -1,4 +1,4 @@
-import { computed, ref, watch, type Ref } from 'vue'
+import { computed, ref, shallowRef, watch, type Ref } from 'vue'
 import type { UnreadChat } from '@/shared/api/schema'
 import type { RoomView } from './useRoom'
 
@@ -17,6 +17,7 @@ export function useLanding(
     mentions.value.find((seq) => (void version.value, !session.log.find(seq)?.hidden)),
   )
   const isMentionAbove = ref(false)
+  const landedAt = shallowRef<UnreadChat>()
 
   async function fetchAround(seq: number): Promise<void> {
     await session.around(seq).catch(() => undefined)
@@ -30,24 +31,36 @@ export function useLanding(
     dropSeenMentions()
   }
 
-  function dropSeenMentions(): void {
-    if (!mentions.value.length || !list.value) return
+  function inSight(): number[] {
+    if (!list.value) return []
     const frame = list.value.getBoundingClientRect()
-    const visible = [...list.value.querySelectorAll<HTMLElement>('[data-seq]')]
+    return [...list.value.querySelectorAll<HTMLElement>('[data-seq]')]
       .filter((row) => {
         const { top, height } = row.getBoundingClientRect()
         return top + height / 2 > frame.top && top + height / 2 < frame.bottom
       })
       .map((row) => Number(row.dataset.seq))
+  }
+
+  /** The last entry that has been on the screen. None until the list stands at what was missed. */
+  function seenUpTo(isAtEnd: boolean): number {
+    if (landedAt.value !== props.missed) return 0
+    return isAtEnd ? session.log.last : (inSight().at(-1) ?? 0)
+  }
+
+  function dropSeenMentions(): void {
+    if (!mentions.value.length) return
+    const visible = inSight()
     mentions.value = mentions.value.filter((seq) => !visible.includes(seq))
     isMentionAbove.value = (mention.value ?? 0) < (visible[0] ?? 0)
   }
 
   let led = 0
+  let leading: Promise<void> | undefined
   watch(
     [() => props.at, phase],
     ([seq, now]) => {
-      if (seq && seq !== led && (now === 'live' || now === 'closed')) void leadTo((led = seq))
+      if (seq && seq !== led && (now === 'live' || now === 'closed')) leading = leadTo((led = seq))
     },
     { immediate: true, flush: 'post' },
   )
@@ -64,9 +77,11 @@ export function useLanding(
       if (firstUnread.value && !props.at) await toRow(firstUnread.value, 'top')
       mentions.value = missed.mentions.filter((seq) => seq !== props.at)
       dropSeenMentions()
+      await leading
+      landedAt.value = missed
     },
     { immediate: true, flush: 'post' },
   )
 
-  return { firstUnread, mention, isMentionAbove, leadTo, dropSeenMentions }
+  return { firstUnread, mention, isMentionAbove, leadTo, dropSeenMentions, seenUpTo }
 }

@@ -13,6 +13,7 @@ import { useSession } from '@/shared/stores/session'
 import { deliver } from '../votes/deliver'
 import { call } from './call'
 import { useScreenOn } from './useScreenOn'
+import { useViews } from './useViews'
 
 export const VOTING_KINDS = ['branchMeeting', 'branchCommittee', 'partyCommittee']
 
@@ -82,6 +83,7 @@ function openRoom(id: string, watching: boolean) {
     watching,
     arrival,
   )
+  session.onReacted = (seq, emoji) => reacted.add(seq + emoji)
   const read = <T>(make: () => T) => computed(() => (void version.value, make()))
   const phase = read(() => session.phase)
   const brief = read(() => session.log.brief)
@@ -190,6 +192,12 @@ function openRoom(id: string, watching: boolean) {
     place: computed(() => queue.value.findIndex((it) => it.member === me) + 1),
     speaking: computed(() => floor.value.speaker?.member === me),
     questions: read(() => session.log.questions),
+    hasMoreQuestions: read(() => session.log.hasMoreQuestions),
+    /** Only officers and the lecturer write now, and I am neither. */
+    isPaused: computed(
+      () => !!proceedings.value.paused && !seat.value?.officer && proceedings.value.lecturer?.member !== me,
+    ),
+    ...useViews(id, session.log, version),
     slowSeconds: read(() => session.log.slowSeconds),
     slowUntil: read(slowUntil),
     meMuted: read(() => session.log.meMuted),

@@ -1,12 +1,14 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
+import { post } from '@/shared/api/http'
 import { LIMITS, type Question } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useCommand } from '@/shared/forms/useCommand'
-import { mergedInto, standing } from '@/shared/live/questions'
+import { useCommand, useCommands } from '@/shared/forms/useCommand'
+import { mergedInto } from '@/shared/live/questions'
+import { useQuestions } from '@/member/gatherings/room/useQuestions'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import { nameOf } from '@/shared/pages/people'
 import AnswerSheet from './AnswerSheet.vue'
@@ -17,8 +19,26 @@ const { t, count } = useFormat()
 const answering = ref<Question>()
 const merging = ref<Question>()
 const hiding = ref<Question>()
-const questions = computed(() => standing(props.room.questions.value))
-const others = computed(() => questions.value.filter((it) => it.s !== merging.value?.s))
+const { all, shown: questions, hasMore, more } = useQuestions(props.room)
+const MERGE_OFFERS = 30
+const sought = ref('')
+const others = computed(() =>
+  all.value
+    .filter((it) => it.s !== merging.value?.s && it.text?.includes(sought.value.trim()))
+    .slice(0, MERGE_OFFERS),
+)
+const { act, fault } = useCommands()
+// Officers work on all of them, also on those that a snapshot leaves out.
+watch(props.room.hasMoreQuestions, (has) => has && act(() => props.room.session.readQuestions()), {
+  immediate: true,
+})
+
+/** The question that this page has put on the hall's screen. */
+const onScreen = ref<number>()
+async function show(seq?: number) {
+  await post('/api/gatherings/{id}/pin', { seq }, { id: props.room.id })
+  onScreen.value = seq
+}
 
 const { refusal, submit: merge } = useCommand(async (into: Question) => {
   await props.room.run('MergeQuestion', merging.value!.s, into.s)
@@ -30,6 +50,7 @@ const { refusal, submit: merge } = useCommand(async (into: Question) => {
   <section class="card stack" data-testid="console-questions">
     <h2>{{ t('room.question.title') }}</h2>
     <p v-if="!questions.length" class="quiet">{{ t('room.question.none') }}</p>
+    <RefusalNote :refusal="fault" />
     <ul class="list">
       <li v-for="it in questions" :key="it.s" class="stack" data-testid="console-question">
         <p>{{ it.text }}</p>
@@ -41,7 +62,7 @@ const { refusal, submit: merge } = useCommand(async (into: Question) => {
           <span v-if="it.answered" class="tag pine">{{ t('room.question.answered') }}</span>
         </p>
         <p v-if="it.answer" class="small">{{ t('room.question.answer', { text: it.answer }) }}</p>
-        <div v-if="live" class="row">
+        <div v-if="live" class="row tools">
           <button
             v-if="!it.answered"
             type="button"
@@ -60,13 +81,33 @@ const { refusal, submit: merge } = useCommand(async (into: Question) => {
           >
             {{ t('room.question.merge') }}
           </button>
+          <button
+            type="button"
+            class="button slim"
+            :aria-pressed="onScreen === it.s"
+            data-testid="question-screen"
+            @click="act(() => show(onScreen === it.s ? undefined : it.s))"
+          >
+            {{ t(onScreen === it.s ? 'hall.tools.unpin' : 'room.pin') }}
+          </button>
           <button type="button" class="button slim" @click="hiding = it">{{ t('act.hide') }}</button>
         </div>
       </li>
     </ul>
+    <button v-if="hasMore" type="button" class="link" @click="act(more)">
+      {{ t('room.question.more') }}
+    </button>
     <AnswerSheet v-if="answering" :room="room" :question="answering" @close="answering = undefined" />
     <Sheet v-if="merging" :title="t('room.question.mergeTo')" @close="merging = undefined">
       <p class="quiet">{{ merging.text }}</p>
+      <input
+        v-if="all.length > MERGE_OFFERS"
+        v-model="sought"
+        type="search"
+        class="input"
+        :placeholder="t('room.question.find')"
+        :aria-label="t('room.question.find')"
+      />
       <RefusalNote :refusal="refusal" />
       <button
         v-for="it in others"
@@ -91,3 +132,9 @@ const { refusal, submit: merge } = useCommand(async (into: Question) => {
     />
   </section>
 </template>
+
+<style scoped>
+.tools {
+  flex-wrap: wrap;
+}
+</style>

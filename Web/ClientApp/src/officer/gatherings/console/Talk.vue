@@ -1,10 +1,11 @@
 <script setup lang="ts">
-import { ref, shallowRef } from 'vue'
+import { defineAsyncComponent, ref, shallowRef } from 'vue'
 import { LIMITS } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useCommand } from '@/shared/forms/useCommand'
+import { withWords } from '@/shared/i18n'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import Composer from '@/member/gatherings/room/Composer.vue'
 import Conversation from '@/member/gatherings/room/Conversation.vue'
@@ -14,8 +15,11 @@ import Flags from './Flags.vue'
 
 /** The conversation as officers follow it: what was flagged first, and what keeps it in order. */
 const props = defineProps<{ room: RoomView }>()
+const PauseButton = defineAsyncComponent(() =>
+  withWords(['views'], import('@/member/gatherings/views/PauseButton.vue')),
+)
 const SLOW = [0, 5, 10, 30, 60]
-const { brief, isOpen, slowSeconds, seat } = props.room
+const { brief, isOpen, slowSeconds, seat, hasViews } = props.room
 const replyTo = shallowRef<RoomMessage>()
 const asking = ref<'slow' | 'rules'>()
 
@@ -27,16 +31,9 @@ const { refusal, submit: slowDown } = useCommand(async (seconds: number) => {
 
 <template>
   <section class="talk" :aria-label="$t('console.stream')">
-    <div class="head">
+    <div v-if="!hasViews" class="head">
       <h2>{{ $t('console.stream') }}</h2>
-      <template v-if="isOpen">
-        <button type="button" class="button bare slim" data-testid="console-slow" @click="asking = 'slow'">
-          {{ slowSeconds ? $t('console.slowNow', { n: slowSeconds }) : $t('console.slow') }}
-        </button>
-        <button type="button" class="button bare slim" data-testid="console-rules" @click="asking = 'rules'">
-          {{ $t('room.rules.title') }}
-        </button>
-      </template>
+      <PauseButton v-if="isOpen" :room="room" @refused="refusal = $event" />
     </div>
     <!-- With many of them it scrolls, also by key. -->
     <Flags class="flags" :room="room" tabindex="0" />
@@ -46,9 +43,19 @@ const { refusal, submit: slowDown } = useCommand(async (seconds: number) => {
       v-model:reply-to="replyTo"
       :room="room"
       :may-reply="isOpen && !!seat?.maySpeak"
+      desk
       @refused="refusal = $event"
-    />
+      ><PauseButton v-if="isOpen" :room="room" @refused="refusal = $event"
+    /></Conversation>
     <div v-if="isOpen" class="say">
+      <div class="order">
+        <button type="button" class="button bare slim" data-testid="console-slow" @click="asking = 'slow'">
+          {{ slowSeconds ? $t('console.slowNow', { n: slowSeconds }) : $t('console.slow') }}
+        </button>
+        <button type="button" class="button bare slim" data-testid="console-rules" @click="asking = 'rules'">
+          {{ $t('room.rules.title') }}
+        </button>
+      </div>
       <!-- Who looks in from above has no seat here. -->
       <RouterLink v-if="seat && !seat.maySpeak" class="button wide" :to="`/room/${room.id}`">{{
         $t('console.enterToSpeak')
@@ -101,7 +108,7 @@ const { refusal, submit: slowDown } = useCommand(async (seconds: number) => {
   display: flex;
   flex-wrap: wrap;
   align-items: center;
-  padding: 8px 10px 4px 20px;
+  padding: 8px 20px 4px;
 }
 h2 {
   flex: 1;
@@ -118,15 +125,21 @@ h2 {
   margin: 4px 12px;
   overflow-y: auto;
 }
+.order {
+  display: flex;
+  flex-wrap: wrap;
+  justify-content: flex-end;
+}
 .say {
-  padding: 8px 12px 12px;
+  margin-top: auto;
+  padding: 0 12px 12px;
 }
 @media (max-width: 767px) {
   .head {
     padding-block: 0;
   }
   .say {
-    padding: 8px;
+    padding: 0 8px 8px;
   }
 }
 @media (min-width: 768px) {

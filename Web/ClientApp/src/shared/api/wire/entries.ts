@@ -26,6 +26,14 @@ export interface Entry {
   /** Only in chats: a file, and that a good deed is told. Of a message `v` is then until when it stays on top. */
   file?: SentFile | null
   good?: boolean | null
+  /** The author's post, as a key of `terms.role`. */
+  post?: string | null
+  /** The chair or the lecturer wrote it, or an officer to everybody. */
+  lead?: boolean | null
+  /** The end of the id of the author's branch, where several meet. */
+  br?: string | null
+  /** It answers or mentions the reader. Told in frames and replays. */
+  me?: boolean | null
   /** When the text was last changed. */
   ed?: number | null
   poll?: PollForm | null
@@ -69,6 +77,7 @@ export interface Question extends Entry {
   mergedInto?: number | null
   answered: boolean
   answer?: string | null
+  answeredBy?: string | null
 }
 export interface PostingRules {
   version: number
@@ -85,5 +94,11 @@ export interface Message extends Entry {
   why?: string | null
   reactions?: Reaction[]
   replies?: number
+}
+/** Messages as they stood at the entry `head`, and what the reader has put under them. */
+export interface LogPage {
+  entries: Message[]
+  head: number
+  reacted?: { seq: number; emoji: string }[]
 }
 export const EMOJI = ['👍', '❤️', '👏', '🙏', '😄', '❓'] as const

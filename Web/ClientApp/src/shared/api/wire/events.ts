@@ -24,6 +24,8 @@ export interface Frame {
   m?: Entry[] | null
   /** Runs [first, last] of messages that are not shown live: they are read by page. */
   x?: [number, number][] | null
+  /** The replies among those, each with what it answers. */
+  xr?: [number, number][] | null
   t: number
 }
 export interface RosterDelta {

@@ -19,6 +19,8 @@ export interface Snapshot {
   /** The posting rules that hold here. */
   rules?: PostingRules | null
   questions: Question[]
+  /** There are more than a snapshot carries. */
+  moreQuestions?: boolean
   /** What stays on top of a chat. */
   notices?: Message[] | null
   head: number
@@ -43,8 +45,10 @@ export interface Seat {
   accepted?: boolean | null
   /** Hidden messages for which this member has appealed. */
   appealed?: number[] | null
-  /** What this member has reacted with among the messages sent along. */
+  /** What this member has reacted with lately. */
   reacted?: [number, string][] | null
+  /** The latest messages that answer or mention this member. */
+  called?: number[] | null
 }
 export interface Joined {
   ok: boolean
@@ -70,6 +74,15 @@ export interface Ack {
   worth?: Worth | null
   /** The client id was known, and what is stored under it is not known to be this. */
   repeat?: 'changed' | 'unknown'
+}
+export interface Highlights {
+  head: number
+  messages: Message[]
+  questions: Question[]
+  /** How many messages there are up to `head`. */
+  said: number
+  /** Names by the `br` of a message. */
+  branches: Record<string, string>
 }
 export interface Replayed {
   entries: Entry[]

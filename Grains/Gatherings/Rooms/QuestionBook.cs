@@ -1,0 +1,89 @@
+namespace Grains.Gatherings;
+
+/// <summary>The questions of a room, folded from its log. An entry costs the same however many there are.</summary>
+public sealed class QuestionBook
+{
+    private readonly List<QuestionState> _questions = [];
+    private readonly Dictionary<long, int> _places = [];
+    private QuestionState[]? _all;
+
+    public QuestionBook(IEnumerable<QuestionState> questions)
+    {
+        foreach (var question in questions)
+        {
+            Add(question);
+        }
+    }
+
+    /// <summary>In the order in which they were asked.</summary>
+    public QuestionState[] All => _all ??= [.. _questions];
+
+    /// <summary>How many wait for an answer.</summary>
+    public int Open { get; private set; }
+
+    /// <summary>
+    /// What a snapshot carries: all of them while they are few, and then the most wanted and the newest of those that
+    /// stand.
+    /// </summary>
+    public static QuestionState[] ForSnapshot(QuestionState[] all)
+    {
+        if (all.Length <= RoomLimits.SnapshotQuestions)
+        {
+            return all;
+        }
+
+        var standing = Array.FindAll(all, static it => it.Stands);
+        var newest = standing.TakeLast(RoomLimits.SnapshotQuestions / 4).ToArray();
+        var wanted = MostWanted(standing[..^newest.Length], RoomLimits.SnapshotQuestions - newest.Length);
+        return [.. wanted.OrderBy(static it => it.Entry.Seq), .. newest];
+    }
+
+    public static IEnumerable<QuestionState> MostWanted(QuestionState[] all, int count) =>
+        all.Where(static it => it.Stands).OrderByDescending(static it => it.Votes).Take(count);
+
+    public QuestionState? Find(long seq) => _places.TryGetValue(seq, out var place) ? _questions[place] : null;
+
+    public void Apply(Entry entry)
+    {
+        if (entry.Kind == EntryKind.Question)
+        {
+            Add(new QuestionState(entry));
+        }
+        else if (entry.Target is { } target && Find(target) is { } question)
+        {
+            Put(question.After(entry));
+        }
+
+        foreach (var counter in entry.Counters ?? [])
+        {
+            if (counter.Emoji == QuestionState.UpVote)
+            {
+                Count(counter.Seq, counter.Count);
+            }
+        }
+    }
+
+    public void Count(long seq, int votes)
+    {
+        if (Find(seq) is { } question)
+        {
+            Put(question with { Votes = votes });
+        }
+    }
+
+    private static int OpenCount(QuestionState question) => question is { Stands: true, Answered: false } ? 1 : 0;
+
+    private void Add(QuestionState question)
+    {
+        _places[question.Entry.Seq] = _questions.Count;
+        _questions.Add(question);
+        (Open, _all) = (Open + OpenCount(question), null);
+    }
+
+    private void Put(QuestionState changed)
+    {
+        var place = _places[changed.Entry.Seq];
+        Open += OpenCount(changed) - OpenCount(_questions[place]);
+        (_questions[place], _all) = (changed, null);
+    }
+}

@@ -1,0 +1,58 @@
+using System.Text.Json;
+using Grains.Organisation;
+
+namespace Grains.Gatherings;
+
+/// <summary>Who the author of a message was in the meeting when they wrote it.</summary>
+/// <param name="Post">Their <see cref="Role"/> in the organisation that meets or above it, in camelCase.</param>
+/// <param name="Leads">The chair or the lecturer wrote it, or an officer to everybody.</param>
+/// <param name="Branch">The <see cref="Tag"/> of their branch, where several branches meet.</param>
+[GenerateSerializer, Immutable, Alias("byline")]
+public sealed record Byline(
+    [property: Id(0)] string? Post,
+    [property: Id(1)] bool? Leads,
+    [property: Id(2)] string? Branch
+)
+{
+    private const int TagLength = 6;
+
+    /// <summary>The end of a branch's random id. Every message carries it to every phone, so it is short.</summary>
+    public static string Tag(string branch) => branch[^Math.Min(TagLength, branch.Length)..];
+
+    /// <summary>A virtual branch or life group is not told where its people are at home.</summary>
+    public static bool NamesBranches(GatheringCharter meeting) =>
+        (meeting.Subtree || meeting.Type.SpansUnits()) && !OutsideTree.IsOutside(meeting.NodePath);
+
+    /// <summary>Null if there is nothing to say.</summary>
+    internal static Byline? Of(GatheringCharter meeting, Actor author, bool leads)
+    {
+        var (post, branch) = (PostOf(meeting, author), BranchOf(meeting, author));
+        return post is null && branch is null && !leads ? null : new Byline(post, leads ? true : null, branch);
+    }
+
+    private static string? PostOf(GatheringCharter meeting, Actor author)
+    {
+        if (author.Offices.Length == 0)
+        {
+            return null;
+        }
+
+        var isOutside = OutsideTree.IsOutside(meeting.NodePath);
+        var nearest = author
+            .Offices.Where(it =>
+                it.Node == meeting.Node
+                || (!isOutside && meeting.NodePath.StartsWith(it.Path, StringComparison.Ordinal))
+            )
+            .MinBy(static it => (-it.Path.Length, it.Role));
+        return nearest is null ? null : JsonNamingPolicy.CamelCase.ConvertName(nearest.Role.ToString());
+    }
+
+    private static string? BranchOf(GatheringCharter meeting, Actor author) =>
+        NamesBranches(meeting)
+        && !Guests.IsGuest(author.Member)
+        && (meeting.Type.SpansUnits() || author.Path.StartsWith(meeting.NodePath, StringComparison.Ordinal))
+        && author.Branch.Id is var branch
+        && branch != meeting.Node
+            ? Tag(branch)
+            : null;
+}

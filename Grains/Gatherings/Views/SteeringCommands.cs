@@ -1,0 +1,48 @@
+namespace Grains.Gatherings;
+
+/// <summary>Pins a message for everybody in the room, or takes the pin away.</summary>
+[GenerateSerializer, Immutable, Alias("pin-message")]
+public sealed record PinMessage(Actor By, [property: Id(0)] long Seq, [property: Id(1)] bool On)
+    : RoomCommand(By),
+        IOrder
+{
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Steering.DecidePin(this, draft);
+}
+
+/// <summary>暂停发言: only officers and the lecturer write until it is lifted.</summary>
+[GenerateSerializer, Immutable, Alias("pause-writing")]
+public sealed record PauseWriting(Actor By, [property: Id(0)] bool On) : RoomCommand(By), IOrder
+{
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Steering.DecidePause(this, draft);
+}
+
+public static class SteeringRefusals
+{
+    public static readonly Refusal PinTarget = new(
+        "pin.target",
+        "这条消息不存在，或者已被隐藏、撤回，不能置顶。",
+        "This message does not exist, or was hidden or recalled, so it cannot be pinned.",
+        400
+    );
+
+    public static readonly Refusal TooManyPins = new(
+        "pin.too-many",
+        "最多置顶 3 条，请先取消一条。",
+        "At most 3 messages can be pinned. Please unpin one first."
+    );
+
+    public static readonly Refusal Paused = new(
+        "post.paused",
+        "主持人暂停了发言，请等恢复后再发。",
+        "The chair has paused writing. Please send it once writing resumes."
+    );
+}
+
+/// <summary>Names in the audit. They are stored; never rename one.</summary>
+public static class SteeringActions
+{
+    public const string Pin = "message.pin";
+    public const string Unpin = "message.unpin";
+    public const string Pause = "room.pause-writing";
+    public const string Resume = "room.resume-writing";
+}

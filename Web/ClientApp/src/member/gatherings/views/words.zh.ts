@@ -1,0 +1,21 @@
+export default {
+  title: '怎样看',
+  tab: { top: '重点', mine: '与我有关', branch: '我的支部', all: '全部' },
+  fresh: '{n} 条新的',
+  why: { pin: '置顶', fresh: '刚刚' },
+  alsoAsk: '{n} 人也想问',
+  answer: '{name}：{text}',
+  seeAll: '看全部 {n} 条发言',
+  none: {
+    top: '置顶、主持人的话、大家在问的和点赞最多的发言，会出现在这里。',
+    mine: '你的发言、对它的回复和提到你的消息，会出现在这里。',
+    branch: '你的支部还没有人发言。',
+  },
+  sent: '已发出',
+  seeSent: '去看看',
+  newer: '看看有没有新的',
+  moreReplies: '更多回复',
+  inStream: '看前后的发言',
+  pause: '暂停发言',
+  resume: '恢复发言',
+}

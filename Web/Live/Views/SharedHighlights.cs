@@ -1,0 +1,59 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using Web.Core;
+using Web.Gatherings;
+
+namespace Web.Live;
+
+/// <summary>The answer to Highlights.</summary>
+public sealed record Highlighted(byte[] Json) : IHubAnswer
+{
+    public Refusal? Refusal => null;
+
+    public static Highlighted Of(HighlightsView view) =>
+        new(JsonSerializer.SerializeToUtf8Bytes(view, ApiJson.Options));
+
+    public void WriteTo(Utf8JsonWriter writer)
+    {
+        writer.WriteBoolean("ok"u8, true);
+        writer.WritePropertyName("highlights"u8);
+        writer.WriteRawValue(Json, skipInputValidation: true);
+    }
+}
+
+/// <summary>One reading of a room's 重点 serves everybody on this node who asks at about the same time.</summary>
+public sealed class SharedHighlights(HighlightsReader reader, TimeProvider time) : IFeature
+{
+    private const long KeptMilliseconds = 2_000;
+
+    private readonly Lock _gate = new();
+    private readonly ConditionalWeakTable<RelayRoom, Reading> _readings = [];
+
+    public Task<Highlighted> Of(RelayRoom room)
+    {
+        lock (_gate)
+        {
+            if (!_readings.TryGetValue(room, out var reading) || !Holds(reading, room))
+            {
+                var state = room.State();
+                var pins = state.Proceedings.Pins ?? [];
+                var answer = Task.Run(async () =>
+                    Highlighted.Of(await reader.Read(room.Charter!, state.Head, pins, state.Questions, default))
+                );
+                reading = new Reading(state.Head, pins, time.Milliseconds(), answer);
+                _readings.AddOrUpdate(room, reading);
+            }
+
+            return reading.Answer;
+        }
+    }
+
+    // Counts may be a moment old. What was hidden, edited or pinned may not.
+    private bool Holds(Reading reading, RelayRoom room) =>
+        !reading.Answer.IsFaulted
+        && reading.Head >= room.LastRetraction
+        && reading.Pins.AsSpan().SequenceEqual(room.Proceedings?.Pins)
+        && (reading.Head == room.Head || time.Milliseconds() - reading.At < KeptMilliseconds);
+
+    private sealed record Reading(long Head, long[] Pins, long At, Task<Highlighted> Answer);
+}
