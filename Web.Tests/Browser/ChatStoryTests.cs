@@ -74,11 +74,13 @@ public sealed class ChatStoryTests(SmallHub hub) : IClassFixture<SmallHub>
 
         await Expect(far.At("room-first-unread")).ToBeInViewportAsync();
         await Expect(far.MessageWith("第 1 条")).ToBeInViewportAsync();
-        await Expect(otherDevice.At("nav-branch-count")).ToHaveCountAsync(0);
+        // Only what fits on the screen has been read.
+        await Expect(otherDevice.At("nav-branch-count")).ToContainTextAsync("5");
         await far.ShootAsync("chat-first-unread");
         await far.TapAsync("room-to-mention");
         await Expect(far.MessageWith("请带上材料").Locator(".mention")).ToBeInViewportAsync();
         await Expect(far.At("room-to-mention")).ToHaveCountAsync(0);
+        await Expect(otherDevice.At("nav-branch-count")).ToHaveCountAsync(0);
     }
 
     private async Task MuteAsync(Visitor secretary, Visitor near)

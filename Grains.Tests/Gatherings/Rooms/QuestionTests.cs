@@ -1,3 +1,4 @@
+using Grains.Core;
 using Grains.Gatherings;
 
 namespace Grains.Tests.Gatherings;

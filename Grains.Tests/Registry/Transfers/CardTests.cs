@@ -5,6 +5,7 @@ using Grains.Registry;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 using Storage.Journal;
+using Card = Grains.Registry.Card;
 
 namespace Grains.Tests.Registry;
 

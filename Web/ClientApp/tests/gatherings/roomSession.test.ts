@@ -57,7 +57,8 @@ describe('RoomSession', () => {
   it('asks again for a seat while the hub is busy, and shows no refusal', async () => {
     vi.useFakeTimers()
     const server = new ServerRoom()
-    const seated = { ok: true, epoch: server.epoch, head: server.head, snapshot: server.snapshot('m-1') }
+    const you = { officer: false, maySpeak: true, expected: true }
+    const seated = { ok: true, you, epoch: server.epoch, head: server.head, snapshot: server.snapshot('m-1') }
     const busy = { ok: false, refusal: { rule: 'hub.busy', zh: '', en: '' } }
     const invoke = vi.fn().mockResolvedValueOnce(busy).mockResolvedValueOnce(busy).mockResolvedValue(seated)
     const ignore = () => undefined

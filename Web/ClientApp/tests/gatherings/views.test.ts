@@ -47,11 +47,10 @@ describe('which rooms have views', () => {
     )
   })
 
-  it('takes a busy room, and a large one before its people have come', () => {
+  it('takes a busy room, and a large one once its people have come', () => {
     expect(isLargeOrBusy({ counts, items: stream(60) })).toBe(true)
-    expect(isLargeOrBusy({ counts: { ...counts, expected: 300, present: 1, inside: 1 }, items: [] })).toBe(
-      true,
-    )
+    expect(isLargeOrBusy({ counts: { ...counts, expected: 2_000 }, items: [] })).toBe(false)
+    expect(isLargeOrBusy({ counts: { ...counts, expected: 2_000, present: 100 }, items: [] })).toBe(true)
   })
 })
 

@@ -275,7 +275,7 @@ export class RoomLog {
       this.items.push(toNote(entry.k === 'restored' ? { ...entry, text: undefined } : entry))
       this.rule(entry)
     }
-    if (entry.to || entry.r) this.follow(entry)
+    if (entry.k !== 'message' || entry.to) this.follow(entry)
   }
 
   private follow(entry: Entry): void {

@@ -5,14 +5,14 @@ import type { RoomLog } from '@/shared/live/roomLog'
 /** 重点, 与我有关, 我的支部 and 全部. */
 export type View = 'top' | 'mine' | 'branch' | 'all'
 
-const LARGE = { expected: 200, present: 100 }
+/** By those who have come: a few people in a room that expects thousands read each other in one stream. */
+const LARGE = 100
 /** Two people in a quick exchange make no busy room. */
 const BUSY = { messages: 30, authors: 10, withinMs: 60_000 }
 
 export function isLargeOrBusy({ counts, items }: Pick<RoomLog, 'counts' | 'items'>): boolean {
   if (!counts) return false
-  if (counts.expected >= LARGE.expected || Math.max(counts.present, counts.inside) >= LARGE.present)
-    return true
+  if (Math.max(counts.present, counts.inside) >= LARGE) return true
   const last = items
     .slice(-2 * BUSY.messages)
     .filter((it) => it.kind === 'message')
@@ -23,6 +23,10 @@ export function isLargeOrBusy({ counts, items }: Pick<RoomLog, 'counts' | 'items
     new Set(last.map((it) => it.by)).size >= BUSY.authors
   )
 }
+
+/** As the first of a crowd do: there is nothing to read yet, and they are not typing. */
+const isWaiting = (log: RoomLog) =>
+  !log.items.some((it) => it.kind === 'message') && !document.activeElement?.matches('textarea, input')
 
 /** A large or busy meeting opens on 重点. One that grows busy gets its tabs and keeps them, and leaves its readers where they are. */
 export function useViews(id: string, log: RoomLog, version: Ref<number>) {
@@ -35,7 +39,7 @@ export function useViews(id: string, log: RoomLog, version: Ref<number>) {
       () => {
         if (!log.brief || hasViews.value) return
         hasViews.value = isLargeOrBusy(log)
-        if (hasViews.value && !isShown) view.value = 'top'
+        if (hasViews.value && (!isShown || isWaiting(log))) view.value = 'top'
         isShown = true
       },
       { flush: 'sync' },

@@ -25,7 +25,10 @@ const isPinned = computed(() => !!props.room.proceedings.value.pins?.includes(pr
 const byline = computed(() => {
   const { why, branch, message } = props
   const mark = why === 'pin' || why === 'fresh' ? t(`views.why.${why}`) : undefined
-  return [mark, branch, own.value ? t('room.me') : nameOf(message)].filter(Boolean).join(' · ')
+  // Beside a branch's name, a post would read as one in that branch.
+  return [mark, !message.post && branch, own.value ? t('room.me') : nameOf(message)]
+    .filter(Boolean)
+    .join(' · ')
 })
 const attachment = computed(() => {
   const { file, clip, picture } = props.message
