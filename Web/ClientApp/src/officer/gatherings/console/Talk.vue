@@ -1,23 +1,20 @@
 <script setup lang="ts">
-import { defineAsyncComponent, ref, shallowRef } from 'vue'
+import { ref, shallowRef } from 'vue'
 import { LIMITS } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useCommand } from '@/shared/forms/useCommand'
-import { withWords } from '@/shared/i18n'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import Composer from '@/member/gatherings/room/Composer.vue'
 import Conversation from '@/member/gatherings/room/Conversation.vue'
 import RulesGate from '@/member/gatherings/room/RulesGate.vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
+import PauseButton from '@/member/gatherings/views/PauseButton.vue'
 import Flags from './Flags.vue'
 
 /** The conversation as officers follow it: what was flagged first, and what keeps it in order. */
 const props = defineProps<{ room: RoomView }>()
-const PauseButton = defineAsyncComponent(() =>
-  withWords(['views'], import('@/member/gatherings/views/PauseButton.vue')),
-)
 const SLOW = [0, 5, 10, 30, 60]
 const { brief, isOpen, slowSeconds, seat, hasViews } = props.room
 const replyTo = shallowRef<RoomMessage>()

@@ -19,7 +19,19 @@ export default [
     },
     meta: {
       full: true,
-      words: ['minutes', 'hall', 'branch', 'agenda', 'summon', 'votes', 'voice', 'stage', 'groups', 'plans'],
+      words: [
+        'minutes',
+        'hall',
+        'branch',
+        'agenda',
+        'summon',
+        'votes',
+        'voice',
+        'stage',
+        'groups',
+        'plans',
+        'views',
+      ],
     },
   },
 ] satisfies RouteRecordRaw[]
