@@ -16,7 +16,10 @@ public sealed class MinutesTalk(HubDatabase database, LogQueries log, MeetingLog
     public async Task<Talk> Of(GatheringCharter meeting, MinutesBody body, string reader, bool isOfficer)
     {
         var (messages, speakers) = await database.First<(int, int)>(
-            $"select count(*), count(distinct author) from message where gathering = {meeting.Id} and kind = 'Message'"
+            $"""
+            select count(*), count(distinct m.author) from message m
+            where m.gathering = {meeting.Id} and m.kind = 'Message' and not {LogQueries.IsRecalled}
+            """
         );
         var mayRead = body.TopPosts is null
             ? isOfficer && !meeting.Type.IsLife()

@@ -11,7 +11,8 @@ function closedRoom(log: Message[]): RoomSession {
     const url = new URL(path, 'https://hub.test')
     const after = Number(url.searchParams.get('after'))
     const entries = log.slice(after, after + Number(url.searchParams.get('count') ?? log.length))
-    const body = url.pathname.endsWith('/log') ? { entries, head: log.length } : brief({ state: 'signed' })
+    const page = { entries, head: log.length, questions: [], polls: [], decisions: [] }
+    const body = /\/(log|outline)$/.test(url.pathname) ? page : brief({ state: 'signed' })
     return new Response(JSON.stringify(body))
   })
   const connection = {
@@ -56,7 +57,8 @@ describe('RoomSession', () => {
   it('asks again for a seat while the hub is busy, and shows no refusal', async () => {
     vi.useFakeTimers()
     const server = new ServerRoom()
-    const seated = { ok: true, epoch: server.epoch, head: server.head, snapshot: server.snapshot('m-1') }
+    const you = { officer: false, maySpeak: true, expected: true }
+    const seated = { ok: true, you, epoch: server.epoch, head: server.head, snapshot: server.snapshot('m-1') }
     const busy = { ok: false, refusal: { rule: 'hub.busy', zh: '', en: '' } }
     const invoke = vi.fn().mockResolvedValueOnce(busy).mockResolvedValueOnce(busy).mockResolvedValue(seated)
     const ignore = () => undefined

@@ -1,16 +1,31 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { get } from '@/shared/api/http'
 import { LIMITS } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
 import { usePaged } from '@/shared/reading/usePaged'
 
-/** The signer of a 闪聚 picks a few messages for its minutes. */
+/** The signer of a 闪聚 picks a few messages for its minutes. The most liked come first, and then the whole log. */
 const props = defineProps<{ gathering: string }>()
 const picked = defineModel<number[]>({ required: true })
 const MAX_PICKED = 5
+const MOST_LIKED = 20
 const { t } = useFormat()
-const { items, next, more } = usePaged(
+const {
+  items: read,
+  next,
+  more,
+} = usePaged(
   async (_, from) => {
+    const liked = from
+      ? []
+      : (
+          await get('/api/gatherings/{id}/messages', {
+            id: props.gathering,
+            view: 'liked',
+            count: MOST_LIKED,
+          })
+        ).entries
     const { entries, head } = await get('/api/gatherings/{id}/log', {
       id: props.gathering,
       after: Number(from ?? 0),
@@ -18,16 +33,17 @@ const { items, next, more } = usePaged(
     })
     const last = entries.at(-1)?.s ?? head
     return {
-      items: entries.filter((it) => it.k === 'message' && it.text),
+      items: [...liked, ...entries].filter((it) => it.k === 'message' && it.text),
       next: last < head ? `${last}` : undefined,
     }
   },
   { key: () => props.gathering },
 )
+const items = computed(() => [...new Map(read.value?.map((it) => [it.s, it])).values()])
 </script>
 
 <template>
-  <details v-if="items?.length || next" class="fold" data-testid="minutes-pick">
+  <details v-if="items.length || next" class="fold" data-testid="minutes-pick">
     <summary>{{ t('minutes.edit.pick', { n: picked.length, max: MAX_PICKED }) }}</summary>
     <div class="messages">
       <label v-for="it in items" :key="it.s" class="small"

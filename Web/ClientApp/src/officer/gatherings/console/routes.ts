@@ -31,6 +31,7 @@ export default [
         'groups',
         'plans',
         'rounds',
+        'views',
       ],
     },
   },
