@@ -28,6 +28,10 @@ internal static class PicturesCommand
         {
             Description = "what the secretary of a new hub with 30 people is offered, instead of the demo",
         };
+        var round = new Option<bool>("--round")
+        {
+            Description = "only the demo's rounds of opinions, as in the README",
+        };
         var language = new Option<string>("--language")
         {
             Description = "zh or en",
@@ -42,6 +46,7 @@ internal static class PicturesCommand
             dark,
             language,
             newHub,
+            round,
         };
         command.SetAction(
             (parsed, _) =>
@@ -50,13 +55,21 @@ internal static class PicturesCommand
                     parsed.GetValue(widths) is { Length: > 0 } asked ? asked : Widths,
                     parsed.GetValue(dark),
                     parsed.GetValue(language) == "en",
-                    parsed.GetValue(newHub)
+                    parsed.GetValue(newHub),
+                    parsed.GetValue(round)
                 )
         );
         return command;
     }
 
-    private static async Task<int> TakeAsync(DirectoryInfo folder, int[] widths, bool dark, bool english, bool isNew)
+    private static async Task<int> TakeAsync(
+        DirectoryInfo folder,
+        int[] widths,
+        bool dark,
+        bool english,
+        bool isNew,
+        bool onlyRound
+    )
     {
         var data = Directory.CreateTempSubdirectory("hub-pictures-").FullName;
         var first = isNew ? await NewHub.CreateAsync(data) : null;
@@ -103,13 +116,20 @@ internal static class PicturesCommand
                     }
                 }
 
-                foreach (var (who, screens) in isNew ? [] : Screens.OfDemo)
+                foreach (var (who, screens) in isNew || onlyRound ? [] : Screens.OfDemo)
                 {
                     var ids = await page.EvaluateAsync<JsonElement>(SignIn, people[who]);
                     foreach (var screen in screens)
                     {
                         await ShootAsync(screen, ids);
                     }
+                }
+
+                if (!isNew)
+                {
+                    await (
+                        width < Phone ? DemoRound.TakePartAsync(page, SaveAsync) : DemoRound.ChairAsync(page, SaveAsync)
+                    );
                 }
 
                 async Task ShootAsync(string screen, JsonElement ids = default)
@@ -121,14 +141,19 @@ internal static class PicturesCommand
                             : screen
                     );
                     await page.Locator("h1").First.WaitForAsync();
-                    // What comes over the live socket has no end to wait for.
-                    await Task.Delay(Settled);
                     var name =
                         screen == "/"
                             ? "today"
                             : (last is "LIVE" or "BRANCH" or "CHAT" ? screen[..^(last.Length + 1)] : screen)[1..]
                                 .Replace('/', '-')
                                 .ToLowerInvariant();
+                    await SaveAsync(name);
+                }
+
+                async Task SaveAsync(string name)
+                {
+                    // What comes over the live socket has no end to wait for.
+                    await Task.Delay(Settled);
                     var file = Path.Combine(folder.FullName, $"{name}-{width}.png");
                     await page.ScreenshotAsync(new PageScreenshotOptions { Path = file });
                     AnsiConsole.WriteLine(file);
@@ -154,7 +179,7 @@ internal static class PicturesCommand
           });
           const now = await (await fetch('/api/now')).json();
           const { chats } = await (await fetch('/api/chats')).json();
-          return { CHAT: chats[0]?.id, LIVE: now.live.find(it => it.type === 'flash')?.id, OVER: now.recent[0]?.id, BRANCH: now.branch?.id };
+          return { CHAT: chats[0]?.id, LIVE: now.live.find(it => it.type === 'flash' && it.topic.includes('先办哪件实事'))?.id, OVER: now.recent[0]?.id, BRANCH: now.branch?.id };
         }
         """;
 }

@@ -6,7 +6,7 @@ using Web.Organisation;
 
 namespace Demo.Seed;
 
-/// <param name="Gathering">Where the branch is taking its seats; null with <c>--quiet</c>.</param>
+/// <param name="Gathering">Where people are taking their seats; null with <c>--quiet</c>.</param>
 internal sealed record DemoEntrance(string? Gathering);
 
 /// <summary>
@@ -54,6 +54,6 @@ internal sealed class DemoDoor(IReadOnlyList<DemoSignIn> signIns, DemoMeetings? 
             );
         return outcome.Refusal is { } refusal
             ? new Refused(refusal, outcome.RetryAfter, fields: null)
-            : new DemoEntrance(meetings is null ? null : await meetings.ReceiveAsync());
+            : new DemoEntrance(meetings is null ? null : await meetings.ReceiveAsync(signIn.Role));
     }
 }

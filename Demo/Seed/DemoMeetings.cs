@@ -211,8 +211,8 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
     }
 
     /// <summary>The gathering to show to a visitor who comes now; null if the demo's people could not be played.</summary>
-    public async Task<string?> ReceiveAsync() =>
-        await _programme.Task is { } programme ? await programme.ReceiveAsync() : null;
+    public async Task<string?> ReceiveAsync(string role) =>
+        await _programme.Task is { } programme ? await programme.ReceiveAsync(role) : null;
 
     /// <summary>Those who are there ask what they have to ask, and go on talking for a while.</summary>
     private async Task AskAndTalkAsync(string id, IServiceProvider services, CancellationToken stopping)
@@ -259,6 +259,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             services,
             actors[officers[0]],
             actors[lecturer],
+            await MemberAsync(DemoTenant.RegisteredMember),
             await MemberAsync(DemoTenant.HeadquartersSecretary),
             newcomers,
             stopping

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using Storage;
@@ -9,12 +10,41 @@ namespace Web.Tests.Browser;
 [Trait("Category", "Browser")]
 public sealed class DemoVisitTests(MeetingDemoHub hub) : IClassFixture<MeetingDemoHub>
 {
+    private const string BranchTopic = "先办哪件实事";
+
     [Theory]
     [InlineData("member", true)]
     [InlineData("secretary", false)]
-    [InlineData("headquarters", false)]
-    public Task Each_button_leads_to_a_flash_gathering_a_point_and_seats_that_fill(string role, bool phone) =>
+    public Task The_branchs_buttons_lead_to_a_flash_gathering_a_point_and_seats_that_fill(string role, bool phone) =>
         TourAsync(role, phone);
+
+    [Fact]
+    public async Task Headquarters_chairs_a_round_of_2000_people_who_also_come_to_the_next_one()
+    {
+        await using var chair = await EnterAsync("headquarters", phone: false);
+        await chair.Page.GetByText(new Regex(@"\b1,?9\d\d\b")).First.WaitForAsync();
+        await chair.ShootAsync("demo-assembly");
+        await chair.Page.ReloadAsync();
+        await chair.At("round-publish").WaitForAsync();
+        await Expect(chair.At("demo-guide")).ToHaveAttributeAsync("data-step", "closed");
+        await chair.ShootAsync("demo-result");
+        await chair.TapAsync("opinion-merge", "merge-choice", "merge-send");
+        await chair.At("opinion-merged").First.WaitForAsync();
+        await chair.TapAsync("round-publish");
+        await Expect(chair.At("demo-next")).ToHaveTextAsync(chair.Says("去听党课", "Next: a lecture"));
+
+        await using var second = await EnterAsync("headquarters", phone: false);
+        await second.At("opinion-merged").First.WaitForAsync();
+        await second.TapAsync("round-open");
+        await second.At("round-question").FillAsync("还有呢？");
+        await second.TapAsync("round-open-send");
+        await Expect(second.At("round-standing")).ToContainTextAsync(new Regex(@"1,\d{3}"));
+        Assert.Empty(await SeatedTwiceAsync());
+
+        // Or they would go on judging beside the other tests.
+        await second.TapAsync("round-end-writing", "round-end-writing-send", "round-close", "round-close-send");
+        await second.At("round-publish").WaitForAsync();
+    }
 
     [Fact]
     public async Task So_it_does_after_a_restart_and_hours_later()
@@ -68,10 +98,15 @@ public sealed class DemoVisitTests(MeetingDemoHub hub) : IClassFixture<MeetingDe
         await using var visitor = await EnterAsync(role, phone);
         await visitor.At("demo-guide").WaitForAsync();
         var first = await visitor.Page.EvaluateAsync<int>(
-            "async () => (await (await fetch('/api/now')).json()).live.find((it) => it.type === 'flash').counts.inside"
+            "async (topic) => (await (await fetch('/api/now')).json()).live.find((it) => it.topic.includes(topic)).counts.inside",
+            BranchTopic
         );
         await visitor.ShootAsync("demo-first");
-        await (role == "secretary" ? visitor.At("demo-next") : CardOf(visitor, "先办哪件实事")).ClickAsync();
+        await (role == "secretary" ? visitor.At("demo-next") : CardOf(visitor, BranchTopic)).ClickAsync();
+        if (role == "member")
+        {
+            await TakePartAsync(visitor);
+        }
 
         var said = $"到了 {Guid.NewGuid():N}"[..12];
         await visitor.SayAsync(said);
@@ -86,6 +121,28 @@ public sealed class DemoVisitTests(MeetingDemoHub hub) : IClassFixture<MeetingDe
         await visitor.Page.Locator(".roll .hall .here").Nth(first + 2).WaitForAsync();
         await visitor.ShootAsync("demo-console");
         Assert.Empty(await SeatedTwiceAsync());
+    }
+
+    private static async Task TakePartAsync(Visitor member)
+    {
+        // Once one is dealt, the others have written.
+        await member.TapAsync("opinion-none");
+        await member.At("opinion-dealt").WaitForAsync();
+        await member.TapAsync("opinion-write");
+        await member.At("opinion-text").FillAsync("末班车能不能推迟半小时");
+        await member.At("opinion-alike").First.WaitForAsync();
+        await member.ShootAsync("demo-write");
+        await member.TapAsync("opinion-give");
+        for (var n = 1; n <= 10; n++)
+        {
+            await Expect(member.At("round-progress")).ToContainTextAsync(member.Says($"第 {n} 条", $"{n} of"));
+            await (n == 4 ? member.ShootAsync("demo-judge") : Task.CompletedTask);
+            await member.TapAsync("opinion-agree");
+        }
+
+        await Expect(member.At("opinion").First.GetByTestId("opinion-reply")).ToBeVisibleAsync();
+        await member.ShootAsync("demo-replies");
+        await member.TapAsync("round-back");
     }
 
     private static async Task HearLectureAsync(DemoHub demo, int printed)

@@ -5,7 +5,7 @@ using static Demo.Seed.DemoMeetings;
 
 namespace Demo.Seed;
 
-/// <summary>The demo's people come when they are summoned, and talk when they are sent into groups. They cast no ballots.</summary>
+/// <summary>The demo's people come when they are summoned, take part in rounds, and talk in groups. They cast no ballots.</summary>
 /// <param name="newcomers">The members who can sign in. Their seats are left to them.</param>
 internal sealed class DemoCrowd(IServiceProvider services, IReadOnlyList<string> newcomers, DemoSeats? seats = null)
 {
@@ -32,7 +32,7 @@ internal sealed class DemoCrowd(IServiceProvider services, IReadOnlyList<string>
     private readonly IGrainFactory _grains = services.GetRequiredService<IGrainFactory>();
     private readonly HubDatabase _database = services.GetRequiredService<HubDatabase>();
 
-    /// <summary>Attends every gathering that a newcomer summons, until the hub stops.</summary>
+    /// <summary>Attends every gathering that a newcomer summons, until the hub stops. The assembly seats its own people.</summary>
     /// <param name="told">The gathering whose people are there already.</param>
     public async Task AnswerSummonsesAsync(string told, CancellationToken stopping)
     {
@@ -40,7 +40,7 @@ internal sealed class DemoCrowd(IServiceProvider services, IReadOnlyList<string>
         while (true)
         {
             var open = await _database.Query<string>(
-                $"select id from gathering where state = 'Open' and summoner in {newcomers}",
+                $"select id from gathering where state = 'Open' and summoner in {newcomers} and topic <> {DemoAssembly.Topic}",
                 stopping
             );
             foreach (var id in open.Where(id => attended.GetValueOrDefault(id) is null or { IsFaulted: true }))
@@ -87,11 +87,13 @@ internal sealed class DemoCrowd(IServiceProvider services, IReadOnlyList<string>
         await FollowAsync(id, people, stopping);
     }
 
-    /// <summary>Those who have a seat go into their groups at each split. Ends with the gathering.</summary>
+    /// <summary>Those who have a seat take part in each round, and go into their groups at each split. Ends with the gathering.</summary>
     public async Task FollowAsync(string id, Actor[] people, CancellationToken stopping)
     {
+        var rounds = new DemoRounds(_grains.GetGrain<IGatheringGrain>(id), people);
         for (long? round = null; await LookAsync(id, stopping) is { } proceedings; round = proceedings.Split?.Round)
         {
+            await rounds.StepAsync(proceedings.Round);
             if (proceedings.Split is { } split && split.Round != round)
             {
                 var found = await _grains

@@ -6,16 +6,18 @@ namespace Demo.Seed;
 
 /// <summary>
 /// What is on in the demo, whenever a visitor comes: a flash gathering in the visitors' branch, and a lecture in the branch
-/// beside it. Each is called anew when its time is up.
+/// beside it. Each is called anew when its time is up. The headquarters' assembly is only called for a visitor.
 /// </summary>
 /// <param name="chair">Calls the flash gatherings. Nobody signs in as this officer, nor as the lecturer.</param>
-/// <param name="guest">Has a button but belongs to another branch, and so is invited to the flash gatherings.</param>
+/// <param name="member">Has a button, and gets a round to take part in.</param>
+/// <param name="host">Has a button and chairs the assembly. Of another branch, and so a guest at the flash gatherings.</param>
 /// <param name="newcomers">The members who can sign in.</param>
 internal sealed class DemoProgramme(
     IServiceProvider services,
     Actor chair,
     Actor lecturer,
-    string guest,
+    string member,
+    string host,
     IReadOnlyList<string> newcomers,
     CancellationToken stopping
 )
@@ -28,6 +30,8 @@ internal sealed class DemoProgramme(
     private readonly DemoTurns _turns = new();
     private readonly List<Task> _playing = [];
     private DemoFlash _flash = null!;
+    private DemoChair _roundChair = null!;
+    private DemoAssembly _assembly = null!;
     private string _lecture = "";
 
     private DateTimeOffset Now => services.GetRequiredService<TimeProvider>().Now();
@@ -35,6 +39,13 @@ internal sealed class DemoProgramme(
     /// <param name="running">The flash gathering that is going on when the hub starts.</param>
     public async Task OpenAsync(string running)
     {
+        _roundChair = new DemoChair(services, _seats, member);
+        _assembly = new DemoAssembly(services, _seats, host, busy: [chair, lecturer], newcomers);
+        if (await _assembly.LatestAsync() is { } assembly)
+        {
+            _playing.Add(_assembly.RunAsync(assembly, stopping));
+        }
+
         await FollowFlashAsync(running);
         await OpenLectureAsync();
         _playing.Add(new DemoCrowd(services, newcomers, _seats).AnswerSummonsesAsync(running, stopping));
@@ -57,8 +68,8 @@ internal sealed class DemoProgramme(
         }
     }
 
-    /// <summary>A visitor has pressed a button. Answers the gathering in which the branch is taking its seats.</summary>
-    public async Task<string> ReceiveAsync()
+    /// <summary>A visitor has pressed a button. Answers the gathering in which people are taking their seats.</summary>
+    public async Task<string> ReceiveAsync(string role)
     {
         var shown = "";
         await _turns.TakeAsync(async () =>
@@ -68,7 +79,9 @@ internal sealed class DemoProgramme(
                 await OpenLectureAsync();
             }
 
-            shown = await HeldByVisitorAsync() ?? await PrepareFlashAsync();
+            var assembly = role == DemoTenant.HeadquartersSecretary ? await PrepareAssemblyAsync() : null;
+            shown = assembly ?? await HeldByVisitorAsync() ?? await PrepareFlashAsync();
+            _roundChair.ExpectsMember |= role == DemoTenant.RegisteredMember;
         });
         return shown;
     }
@@ -82,12 +95,13 @@ internal sealed class DemoProgramme(
             await OpenLectureAsync();
         }
 
-        var flash = await TermsAsync(_flash.Id);
-        if (flash.State == GatheringState.Open)
+        var flash = await SummaryAsync(_flash.Id);
+        if (flash.Terms.State == GatheringState.Open)
         {
             await _flash.StepAsync();
+            await _roundChair.StepAsync(flash);
         }
-        else if (flash.ClosesAt <= Now)
+        else if (flash.Terms.ClosesAt <= Now)
         {
             await CallFlashAsync();
         }
@@ -99,10 +113,37 @@ internal sealed class DemoProgramme(
         }
     }
 
+    /// <summary>A visitor joins the one that another is in, or that has not got to its round. Otherwise it begins anew.</summary>
+    private async Task<string?> PrepareAssemblyAsync()
+    {
+        var by = (await _seats.ActorsAsync([host]))[0];
+        if (await _assembly.LatestAsync() is { } latest)
+        {
+            if (
+                await KeepOpenAsync(latest, by)
+                && (await RoundAsync(latest) is null || await _seats.NewcomersInAsync(latest) is not [])
+            )
+            {
+                return latest;
+            }
+
+            await FinishAsync(latest, by);
+        }
+
+        var id = await _assembly.CallAsync(by);
+        if (id is not null)
+        {
+            _playing.Add(_assembly.RunAsync(id, stopping));
+        }
+
+        return id;
+    }
+
     private async Task<string> PrepareFlashAsync()
     {
         var isOpen = await KeepOpenAsync(_flash.Id, chair);
-        if (!isOpen || (!_flash.IsFilling && await _seats.NewcomersInAsync(_flash.Id) is []))
+        var isMissed = !_flash.IsFilling || await RoundAsync(_flash.Id) is { Stage: < RoundStage.Closed };
+        if (!isOpen || (isMissed && await _seats.NewcomersInAsync(_flash.Id) is []))
         {
             await _seats.LeaveAsync(_flash.People, but: _flash.Id);
             await CallFlashAsync();
@@ -131,7 +172,7 @@ internal sealed class DemoProgramme(
         var talk = DemoTalk.Today;
         var plan = Proceedings.None with { Agenda = [.. talk.Agenda.Select(static it => new AgendaItem(it.Title))] };
         await FollowFlashAsync(
-            await DemoSummons.CallAsync(services, chair, GatheringType.Flash, talk.Topic, FlashLength, plan, [guest])
+            await DemoSummons.CallAsync(services, chair, GatheringType.Flash, talk.Topic, FlashLength, plan, [host])
         );
         await _flash.BeginAsync(chair);
     }
@@ -175,8 +216,12 @@ internal sealed class DemoProgramme(
         await Hall(id).Sign(by, version: 1, remarks: "", reason: null);
     }
 
-    private async Task<GatheringTerms> TermsAsync(string id) =>
-        (await services.GetRequiredService<GatheringQueries>().One(id, stopping))!.Terms;
+    private async Task<RoundNotice?> RoundAsync(string id) => (await TermsAsync(id)).Proceedings.Round;
+
+    private async Task<GatheringTerms> TermsAsync(string id) => (await SummaryAsync(id)).Terms;
+
+    private async Task<GatheringSummary> SummaryAsync(string id) =>
+        (await services.GetRequiredService<GatheringQueries>().One(id, stopping))!;
 
     private IGatheringGrain Hall(string id) =>
         services.GetRequiredService<IGrainFactory>().GetGrain<IGatheringGrain>(id);

@@ -9,6 +9,7 @@ namespace Demo.Seed;
 internal static class DemoSummons
 {
     /// <summary>Answers the gathering's id.</summary>
+    /// <param name="committee">Called with all its branches, instead of the officer's own.</param>
     public static async Task<string> CallAsync(
         IServiceProvider services,
         Actor by,
@@ -16,17 +17,23 @@ internal static class DemoSummons
         string topic,
         TimeSpan length,
         Proceedings plan,
-        IReadOnlyList<string> guests
+        IReadOnlyList<string> guests,
+        string? committee = null
     )
     {
-        var node = await services.GetRequiredService<IOrganisationStore>().Node(by.Node, default);
+        var node = await services.GetRequiredService<IOrganisationStore>().Node(committee ?? by.Node, default);
         var charter = services.GetRequiredService<Summoning>().Charter(by, node!, type) with
         {
             Id = NewId("g"),
             Topic = topic,
             Guests = true,
+            Subtree = committee is not null,
         };
-        await WelcomeAsync(services.GetRequiredService<IJournal>(), charter.Id, by.Node, guests);
+        if (guests.Count > 0)
+        {
+            await WelcomeAsync(services.GetRequiredService<IJournal>(), charter.Id, by.Node, guests);
+        }
+
         var hall = services.GetRequiredService<IGrainFactory>().GetGrain<IGatheringGrain>(charter.Id);
         return (await hall.Summon(by, charter, length, plan)).Refusal is { } refusal
             ? throw new InvalidOperationException($"The demo's summons was refused: {refusal.Rule}.")

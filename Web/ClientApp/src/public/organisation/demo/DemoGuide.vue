@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { computed, shallowRef, watch } from 'vue'
+import { computed, defineAsyncComponent, shallowRef, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import { readPoints } from '@/shared/api/points'
+import type { RoundNotice } from '@/shared/api/schema'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useCommand } from '@/shared/forms/useCommand'
@@ -11,12 +12,14 @@ import { useLive } from '@/shared/stores/live'
 import { useNowStore } from '@/shared/stores/now'
 import { usePoints } from '@/shared/stores/points'
 import { useSession } from '@/shared/stores/session'
-import { enterAs } from './enter'
+import { enterAs, TOUR_ROLE } from './enter'
 import { TOUR, tour } from './lazy'
 import { texts } from './texts'
 
-/** One line that leads through the demo's first minute: the seat, a point, the console. */
+/** One line that leads through the demo's first minute: the seat, a round, a point, the console. */
 const props = defineProps<{ gathering: string }>()
+const RoundWatch = defineAsyncComponent(() => import('./RoundWatch.vue'))
+const chairs = tabStorage.getItem(TOUR_ROLE) === 'headquarters'
 const route = useRoute()
 const { connection } = useLive()
 const [session, points, now] = [useSession(), usePoints(), useNowStore()]
@@ -34,9 +37,14 @@ const earned = computed(
 )
 const lecture = computed(() => now.view?.live.find((it) => it.type === 'lesson'))
 if (route.path !== '/') void now.load()
+const isAtConsole = computed(() => route.path === `/console/${props.gathering}`)
+const isInRoom = computed(() => route.path === `/room/${props.gathering}`)
+const stage = shallowRef<RoundNotice['stage']>()
 const step = computed(() => {
-  if (route.path === `/console/${props.gathering}`) return 'console'
-  if (route.path === `/room/${props.gathering}`) return earned.value ? 'earned' : 'speak'
+  if (isAtConsole.value && !chairs) return 'console'
+  if (isAtConsole.value) return stage.value === 'empty' ? 'published' : (stage.value ?? 'seating')
+  if (isInRoom.value && (stage.value === 'writing' || stage.value === 'judging')) return 'takePart'
+  if (isInRoom.value) return earned.value ? 'earned' : 'speak'
   return route.path === '/' && now.view?.live.some((it) => it.id === props.gathering) ? 'called' : undefined
 })
 const {
@@ -56,6 +64,13 @@ function close() {
 </script>
 
 <template>
+  <RoundWatch
+    v-if="isInRoom || (isAtConsole && chairs)"
+    :key="route.path"
+    :gathering="gathering"
+    :watching="isAtConsole"
+    @stage="stage = $event"
+  />
   <aside v-if="step" class="guide small" :aria-label="texts.guide" :data-step="step" data-testid="demo-guide">
     <div role="status">
       <b v-if="step === 'earned'" data-testid="demo-point">{{ $t('points.earned', { n: earned }) }}</b>
@@ -65,15 +80,25 @@ function close() {
       >
       <RefusalNote :refusal="refusal" />
     </div>
-    <RouterLink v-if="step === 'called'" class="button slim" :to="`/room/${gathering}`">{{
-      texts.toSeat
-    }}</RouterLink>
+    <RouterLink
+      v-if="step === 'called'"
+      class="button slim"
+      :to="`/${chairs ? 'console' : 'room'}/${gathering}`"
+      >{{ texts.toSeat }}</RouterLink
+    >
     <RouterLink
       v-else-if="step === 'console' && (!earned || lecture)"
       class="button slim"
       :to="`/room/${earned ? lecture?.id : gathering}`"
       data-testid="demo-next"
       >{{ earned ? texts.toLecture : texts.toRoom }}</RouterLink
+    >
+    <RouterLink
+      v-else-if="step === 'published' && lecture"
+      class="button slim"
+      :to="`/room/${lecture.id}`"
+      data-testid="demo-next"
+      >{{ texts.toLecture }}</RouterLink
     >
     <template v-else-if="step === 'earned'">
       <RouterLink

@@ -1,0 +1,57 @@
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
+
+namespace Bench.Pictures;
+
+/// <summary>The demo's rounds of opinions, as the buttons of its sign-in page lead to them.</summary>
+internal static class DemoRound
+{
+    /// <summary>The headquarters' round ends by the clock, over a minute after the button.</summary>
+    private const float RoundMilliseconds = 2 * Chromium.Patience;
+
+    /// <summary>The member writes, judges and reads the replies.</summary>
+    public static async Task TakePartAsync(IPage page, Func<string, Task> shoot)
+    {
+        await EnterAsync(page, "member");
+        await page.GetByTestId("demo-guide").GetByRole(AriaRole.Link).ClickAsync();
+        // Once one is dealt, the others have written.
+        await page.GetByTestId("opinion-none").ClickAsync();
+        await page.GetByTestId("opinion-dealt").WaitForAsync();
+        await page.GetByTestId("opinion-write").ClickAsync();
+        await page.GetByTestId("opinion-text").FillAsync("末班车能不能推迟半小时");
+        await CloseGuideAsync(page);
+        await page.GetByTestId("opinion-alike").First.WaitForAsync();
+        await shoot("round-write");
+        await page.GetByTestId("opinion-give").ClickAsync();
+        for (var n = 1; n <= 10; n++)
+        {
+            await page.GetByTestId("round-progress")
+                .Filter(new() { HasTextRegex = new Regex($"第 {n} 条|{n} of") })
+                .WaitForAsync();
+            await (n == 4 ? shoot("round-judge") : Task.CompletedTask);
+            await page.GetByTestId("opinion-agree").ClickAsync();
+        }
+
+        await page.GetByTestId("opinion-reply").First.WaitForAsync();
+        await shoot("round-result");
+    }
+
+    /// <summary>The headquarters' console with the result.</summary>
+    public static async Task ChairAsync(IPage page, Func<string, Task> shoot)
+    {
+        await EnterAsync(page, "headquarters");
+        await CloseGuideAsync(page);
+        await page.GetByTestId("round-publish").WaitForAsync(new() { Timeout = RoundMilliseconds });
+        await shoot("round-console");
+    }
+
+    private static async Task EnterAsync(IPage page, string role)
+    {
+        page.SetDefaultTimeout(Chromium.Patience);
+        await page.Context.ClearCookiesAsync();
+        await page.GotoAsync("/sign-in");
+        await page.GetByTestId($"demo-{role}").ClickAsync();
+    }
+
+    private static Task CloseGuideAsync(IPage page) => page.GetByTestId("demo-guide").Locator(".close").ClickAsync();
+}
