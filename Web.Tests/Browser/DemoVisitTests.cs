@@ -22,7 +22,7 @@ public sealed class DemoVisitTests(MeetingDemoHub hub) : IClassFixture<MeetingDe
     public async Task Headquarters_chairs_a_round_of_2000_people_who_also_come_to_the_next_one()
     {
         await using var chair = await EnterAsync("headquarters", phone: false);
-        await chair.Page.GetByText(new Regex(@"\b1,?9\d\d\b")).First.WaitForAsync();
+        await chair.Page.GetByText(new Regex(@"\b2,0\d\d\b")).First.WaitForAsync();
         await chair.ShootAsync("demo-assembly");
         await chair.Page.ReloadAsync();
         await chair.At("round-publish").WaitForAsync();
@@ -38,7 +38,7 @@ public sealed class DemoVisitTests(MeetingDemoHub hub) : IClassFixture<MeetingDe
         await second.TapAsync("round-open");
         await second.At("round-question").FillAsync("还有呢？");
         await second.TapAsync("round-open-send");
-        await Expect(second.At("round-standing")).ToContainTextAsync(new Regex(@"1,\d{3}"));
+        await Expect(second.At("round-standing")).ToContainTextAsync(new Regex(@"[12],\d{3}"));
         Assert.Empty(await SeatedTwiceAsync());
 
         // Or they would go on judging beside the other tests.

@@ -28,7 +28,7 @@ const { data: ledger, load } = useReader(() => readPoints(), { isLive: true })
 /** The ledger's last entry when this visit began: earlier visitors have used the same account. */
 const before = shallowRef<number>()
 watch(ledger, (it) => (before.value ??= it?.entries[0]?.seq ?? 0))
-watch(() => points.today, load)
+watch(() => points.seen, load)
 const earned = computed(
   () =>
     ledger.value?.entries
@@ -36,7 +36,12 @@ const earned = computed(
       .reduce((sum, it) => sum + it.points, 0) ?? 0,
 )
 const lecture = computed(() => now.view?.live.find((it) => it.type === 'lesson'))
-if (route.path !== '/') void now.load()
+// 今天 reads it itself. The path is also '/' until the first page has loaded.
+watch(
+  () => route.path !== '/',
+  (isElsewhere) => isElsewhere && now.load(),
+  { immediate: true },
+)
 const isAtConsole = computed(() => route.path === `/console/${props.gathering}`)
 const isInRoom = computed(() => route.path === `/room/${props.gathering}`)
 const stage = shallowRef<RoundNotice['stage']>()
