@@ -107,7 +107,10 @@ public sealed class RoundPlayTests
         Assert.Equal("opinion.text", Refused(Opinion(5, new string('长', 141))));
         Assert.Equal("opinion.key", Refused(new GiveOpinion(Person(5), 1, "c-1", "太短的 key")));
 
-        Assert.Equal(bus, Assert.Single(Do(new LookAtRound(Person(5), 1, "末班车能不能推迟")).Alike!).Id);
+        Assert.All(["末班车能不能推迟", "末班车", "加开夜里的末班车，上晚班的同事回不了家"], (string typed) =>
+            Assert.Equal(bus, Assert.Single(Do(new LookAtRound(Person(5), 1, typed)).Alike!).Id)
+        );
+        Assert.Empty(Do(new LookAtRound(Person(5), 1, "晚班没有热饭")).Alike!);
         Assert.True(Do(new JoinOpinion(Person(5), 1, bus)).Own!.Joined);
         Assert.DoesNotContain(bus, JudgeAll(5));
 

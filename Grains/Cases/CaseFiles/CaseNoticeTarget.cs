@@ -15,10 +15,12 @@ public sealed class CaseNoticeTarget : IFeature, INoticeTarget, IWaitingPlace
     public Sql Title(string member, DateTimeOffset now) =>
         $"select '' from case_file c where c.id = i.place and {CaseKinds.IsOn}";
 
-    /// <summary>Its kind, and for the member who filed it also its state.</summary>
+    /// <summary>Its kind, and for the member who filed it also its state. The owner of a promise is told that it is one.</summary>
     public Sql Variant(string member) =>
         $"""
-            select c.kind || case when c.filer = {member} then '.' || c.state else '' end
+            select c.kind || case when c.filer = {member} then '.' || c.state
+                when c.closed_at is null and exists (select 1 from opinion_reply r where r.file = c.id and r.owner = {member})
+                then '.Promised' else '' end
             from case_file c where c.id = i.place
             """;
 

@@ -28,6 +28,9 @@ public sealed class PairSet
     /// <summary>The share of its pairs that stand in <paramref name="source"/> too.</summary>
     public double From(PairSet source) => _pairs.Length == 0 ? 0 : (double)Common(source) / _pairs.Length;
 
+    /// <summary>How many pairs stand in both.</summary>
+    public int Shared(PairSet other) => Common(other);
+
     /// <summary>What both have, of all that either has: 1 for equal texts.</summary>
     public double Like(PairSet other)
     {

@@ -31,6 +31,10 @@ public static class RoundLimits
     /// <summary>Fewer judgments show no counts, and opinions come out at least so many at a time.</summary>
     public const int Crowd = RoomLimits.BallotsLeast;
 
-    /// <summary>From this share of common pairs of characters, an opinion is proposed as alike.</summary>
-    public const double Likeness = 0.15;
+    /// <summary>Pairs of characters in common from which a writer is offered an opinion: 末班车 has two.</summary>
+    public const int PairsToOffer = 2;
+
+    /// <summary>The chair is shown all that are alike, not the best three, so it takes more, and this share of all pairs.</summary>
+    public const int PairsToMerge = 3;
+    public const double LikenessToMerge = 0.05;
 }

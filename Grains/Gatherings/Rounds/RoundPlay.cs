@@ -192,7 +192,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         return
         [
             .. box
-                .Cards.Where(it => it.IsInPlay && it.Pairs.IsLike(pairs, RoundLimits.Likeness))
+                .Cards.Where(it => it.IsInPlay && it.Pairs.Shared(pairs) >= RoundLimits.PairsToOffer)
                 .OrderByDescending(it => it.Pairs.Like(pairs))
                 .Take(AlikeShown)
                 .Select(static it => it.ToText()),

@@ -145,7 +145,10 @@ internal sealed class RoundSheet
         [
             .. Enumerable
                 .Range(place, _standing.Length - place)
-                .Where(at => pairs[at].IsLike(pairs[place - 1], RoundLimits.Likeness) && !HasReply(_standing[at].Id))
+                .Where(at => pairs[at].Shared(pairs[place - 1]) >= RoundLimits.PairsToMerge)
+                .Where(at =>
+                    pairs[at].IsLike(pairs[place - 1], RoundLimits.LikenessToMerge) && !HasReply(_standing[at].Id)
+                )
                 .OrderByDescending(at => pairs[at].Like(pairs[place - 1]))
                 .Select(at => new OpinionText(_standing[at].Id, _standing[at].Text)),
         ];

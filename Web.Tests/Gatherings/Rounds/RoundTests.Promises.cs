@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Grains.Core;
 using Grains.Gatherings;
 using Web.Tests.Organisation;
@@ -161,5 +162,49 @@ public sealed partial class RoundTests
         Assert.Contains($"外包同事能不能坐班车？|1|{Chair.Name}|可以，凭工牌上车。", rows);
         Assert.Contains($"{people[0].Name}|晚班十点半下班。", rows);
         Assert.DoesNotContain(Rude, record.Text + string.Concat(rows));
+    }
+
+    [Fact]
+    public async Task Files_tell_namesakes_apart_and_the_level_above_gets_no_withheld_name()
+    {
+        var (round, people, ids, _) = await Hold();
+        var (author, owner, namesake) = (people[1], people[7], people[6]);
+        await round.ActAsync(Chair, ids[0], "reply", Adopted(owner));
+        await hub.SubmitAsync(round.Gathering, new Close(round.Chair));
+        await round.PostAsync(Chair, "minutes", new { version = 1 });
+        await Database.Execute($"update member set name = {owner.Name} where id = {namesake.Id}");
+        await Database.Execute($"update roster_line set name = {owner.Name} where member = {namesake.Id}");
+        Assert.Matches($"{owner.Name}（[^）]+）负责", await Files(Chair));
+        Assert.Contains($"{author.Name}提出", await Files(Above));
+
+        foreach (var person in new[] { author, owner })
+        {
+            await round.PostAsync(
+                person,
+                "/api/me/privacy",
+                new { audience = "nobody", conflicts = Array.Empty<string>() }
+            );
+        }
+
+        var pages = await Task.WhenAll(
+            round.GetAsync(Above, "discussion"),
+            round.GetAsync(Above, "rounds/1"),
+            round.PostAsync(Above, "rounds/opinions/find", new { opinion = ids[1] }),
+            round.GetAsync(Above, "minutes")
+        );
+        Assert.All(pages, it => Assert.Contains(Canteen, Regex.Unescape(it.Text)));
+        var seen = Regex.Unescape(string.Concat(pages.Select(static it => it.Text))) + await Files(Above);
+        Assert.All([author.Name, author.Id, owner.Id, $"{owner.Name}负责"], (string it) =>
+            Assert.DoesNotContain(it, seen)
+        );
+        Assert.Equal(owner.Id, (await PromiseOf(round, people[0])).GetProperty("owner").Text("member"));
+
+        async Task<string> Files(Person reader)
+        {
+            using var record = await WordFile.GetAsync(hub, reader, $"/api/gatherings/{round.Gathering}/minutes.docx");
+            using var book = TableFile.Open(new MemoryStream((await round.GetAsync(reader, "discussion.xlsx")).Bytes));
+            return record.Text
+                + string.Concat(book.Tables.SelectMany(static it => it.Rows).SelectMany(static it => it.Cells));
+        }
     }
 }

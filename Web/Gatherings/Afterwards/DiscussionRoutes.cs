@@ -58,7 +58,8 @@ public sealed class DiscussionReader(
     RoundResults rounds,
     OpinionReplies replies,
     MinutesService minutes,
-    UnitTurnouts turnouts
+    UnitTurnouts turnouts,
+    DiscussionNames names
 ) : IFeature
 {
     public async Task<DiscussionView> Read(Entrance entrance, CancellationToken cancellation)
@@ -66,7 +67,7 @@ public sealed class DiscussionReader(
         var charter = entrance.Gathering.Charter;
         var record = (await minutes.NewestSigned(entrance.Id))?.Body.Record;
         var readsUnits = UnitRoutes.Ask(entrance) is null && !entrance.Gathering.Terms.Voided;
-        return new DiscussionView(
+        var view = new DiscussionView(
             (await door.Briefs([entrance], cancellation))[0],
             readsUnits ? [.. await turnouts.Of(entrance.Id, cancellation)] : [],
             await discussions.Of(charter, entrance.Officer, record?.Discussion),
@@ -74,22 +75,26 @@ public sealed class DiscussionReader(
             await replies.Promises(entrance.Id, entrance.Officer),
             await discussions.IsErased(entrance.Id)
         );
+        return await names.OnPage(entrance, view.Named);
     }
 
     /// <summary>It has every opinion and question, as long as the log is kept.</summary>
     public async Task<IEnumerable<object[]>> Workbook(Entrance entrance, CancellationToken cancellation)
     {
         var view = await Read(entrance, cancellation);
-        if (view.Discussion is not { } recorded)
+        var all = view.Discussion ?? new Discussion([], [], 0);
+        if (view.Discussion is not null)
         {
-            return DiscussionTable.Rows(view, [], []);
+            var (whole, questions) = (await rounds.Whole(entrance.Id), await discussions.Questions(entrance.Id));
+            all = all with
+            {
+                Rounds = whole.Length > 0 ? whole : all.Rounds,
+                Questions = questions.Length > 0 ? questions : all.Questions,
+            };
         }
 
-        var (whole, questions) = (await rounds.Whole(entrance.Id), await discussions.Questions(entrance.Id));
-        return DiscussionTable.Rows(
-            view,
-            whole.Length > 0 ? whole : recorded.Rounds,
-            questions.Length > 0 ? questions : recorded.Questions
-        );
+        view = view with { Discussion = all };
+        view = view.Named((await names.Of(entrance, view.Named)).InFile);
+        return DiscussionTable.Rows(view, view.Discussion!.Rounds, view.Discussion.Questions);
     }
 }

@@ -87,7 +87,7 @@ internal sealed class PrintedRecord(GatheringSummary meeting, MinutesListView vi
                 )
             ),
             .. Section("征求意见，不形成决议", _content.Polls.Select(static it => new PrintedLine(VoteText.Of(it)))),
-            .. DiscussionText.Lines(_version.Discussion),
+            .. DiscussionText.Lines(_version.PrintedDiscussion),
             .. Section("发言摘录", _version.Quotes.Select(static it => new PrintedLine(it.Text, $"{it.Name}："))),
             .. Section(
                 "会议材料",

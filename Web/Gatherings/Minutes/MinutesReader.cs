@@ -86,6 +86,8 @@ public sealed record MinutesView(
 
     /// <summary>The rounds of 大家说 and the questions, with their replies as they stood at the signature.</summary>
     public Discussion? Discussion { get; init; }
+
+    internal Discussion? PrintedDiscussion { get; init; }
 }
 
 /// <summary>The beginning of a message. Its weight is the number of its reactions and replies.</summary>
@@ -120,6 +122,7 @@ public sealed class MinutesReader(
     NotJoinedQueries notJoined,
     MinutesTalk talks,
     Discussions discussions,
+    DiscussionNames discussionNames,
     Amendments amendments,
     Breakouts breakouts,
     RecordQueries records,
@@ -184,6 +187,10 @@ public sealed class MinutesReader(
         var (body, record) = (version.Body, await RecordOf(entrance.Gathering, version));
         var charter = entrance.Gathering.Charter;
         talk ??= await talks.Of(charter, body, entrance.Actor.Member, entrance.Officer);
+        var discussion = version.SignedBy is null
+            ? await discussions.Of(charter, isOfficer: true, signed: null)
+            : await discussions.StillShown(entrance.Id, record.Discussion);
+        var shown = await discussionNames.Of(entrance, name => discussion?.Named(name));
         return new MinutesView(
             version.Version,
             version.At,
@@ -209,9 +216,8 @@ public sealed class MinutesReader(
         {
             EarlierWording = record.SaysNotActivated == true ? null : true,
             CountsOnly = record.CountsOnly,
-            Discussion = version.SignedBy is null
-                ? await discussions.Of(charter, isOfficer: true, signed: null)
-                : await discussions.StillShown(entrance.Id, record.Discussion),
+            Discussion = discussion?.Named(shown.OnPage),
+            PrintedDiscussion = discussion?.Named(shown.InFile),
             ForYear = (
                 version.SignedBy is null ? charter : charter with { ForYear = record.Served?.ForYear }
             ).EarlierYear(),

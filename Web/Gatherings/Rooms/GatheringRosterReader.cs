@@ -133,7 +133,7 @@ public sealed class GatheringRosterReader(
         };
     }
 
-    private async Task<IReadOnlySet<string>> Withheld(
+    internal async Task<IReadOnlySet<string>> Withheld(
         string[] members,
         Entrance entrance,
         CancellationToken cancellation

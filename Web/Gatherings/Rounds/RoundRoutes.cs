@@ -59,6 +59,7 @@ public sealed class RoundRoutes : IRoutes
         int round,
         Entrance? entrance,
         RoundResults results,
+        DiscussionNames names,
         string? list = null,
         int after = 0
     )
@@ -75,9 +76,11 @@ public sealed class RoundRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        return entrance is null
-            ? Rulebook.NotFound
-            : Answers.Found(await results.Page(entrance.Id, round, wanted.Value, after, entrance.Officer));
+        return
+            entrance is not null
+            && await results.Page(entrance.Id, round, wanted.Value, after, entrance.Officer) is { } page
+            ? await names.OnPage(entrance, page.Named)
+            : Rulebook.NotFound;
     }
 
     private static async Task<Answer<AlikeOpinions[]>> Alike(
@@ -98,9 +101,12 @@ public sealed class RoundRoutes : IRoutes
     private static async Task<Answer<FoundOpinion>> Find(
         FindOpinion request,
         Entrance? entrance,
-        RoundResults results
+        RoundResults results,
+        DiscussionNames names
     ) =>
-        entrance is null || !Shape.Id(request.Opinion)
-            ? Rulebook.NotFound
-            : Answers.Found(await results.Find(entrance.Id, request.Opinion, entrance.Officer));
+        entrance is not null
+        && Shape.Id(request.Opinion)
+        && await results.Find(entrance.Id, request.Opinion, entrance.Officer) is { } found
+            ? await names.OnPage(entrance, found.Named)
+            : Rulebook.NotFound;
 }

@@ -16,9 +16,11 @@ const now = useNow()
       <span class="small quiet">{{
         it.outcome
           ? kindWord(view.summary.kind, 'parts', it.outcome)
-          : view.summary.state === 'answered' || view.summary.ending
-            ? $t('cases.partOpen')
-            : $t(it.dueAt! <= now ? 'cases.partLate' : 'cases.partDue', { day: lastDay(it.dueAt!) })
+          : it.settledAt
+            ? $t('cases.partDone')
+            : view.summary.state === 'answered' || view.summary.ending
+              ? $t('cases.partOpen')
+              : $t(it.dueAt! <= now ? 'cases.partLate' : 'cases.partDue', { day: lastDay(it.dueAt!) })
       }}</span>
     </li>
   </ul>

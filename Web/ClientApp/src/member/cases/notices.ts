@@ -18,6 +18,7 @@ export const zh = {
     Accepted: '你的{kind}已受理，正在办理',
     Answered: '你的{kind}已答复',
     Closed: '你的{kind}已办结',
+    Promised: '会上承诺的一件事由你负责，请看内容和期限',
     Other: '有一件{kind}请你查看',
   },
   caseKinds: {
@@ -36,6 +37,7 @@ export const en: typeof zh = {
     Accepted: 'Your {kind} is being handled, and there is news',
     Answered: 'Your {kind} has been answered',
     Closed: 'Your {kind} is closed',
+    Promised: 'You own a promise made in a meeting. See what is due, and when',
     Other: 'There is news in a case that concerns you: {kind}',
   },
   caseKinds: {

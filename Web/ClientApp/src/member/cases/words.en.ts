@@ -47,6 +47,7 @@ const words: typeof zh = {
   provisional: ' (provisional until the holidays are announced)',
   parts: 'Parts',
   partDue: 'To respond by {day}',
+  partDone: 'Answered',
   partOpen: 'Did not respond',
   partLate: 'Was due by {day}',
   aParty: 'A party',

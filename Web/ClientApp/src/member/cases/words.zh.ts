@@ -39,6 +39,7 @@ export default {
   provisional: '（暂定，待放假安排公布）',
   parts: '各方进度',
   partDue: '{day}前答复',
+  partDone: '已答复',
   partOpen: '没有答复',
   partLate: '本应在{day}前答复',
   aParty: '当事人',

@@ -30,9 +30,16 @@ const waiting = computed(
 )
 /** Nothing is left of a trial that is over. */
 const forgotten = computed(() => brief.value?.trial && !isOpen.value)
+const MOST_COUNTED = 99
 const seen = ref(0)
 /** Only what came since one last looked. */
 const fresh = computed(() => (isOpen.value ? Math.max(0, waiting.value - seen.value) : 0))
+/** Of very many questions a page that has just loaded has only some. */
+const badge = computed(() =>
+  fresh.value > MOST_COUNTED || (fresh.value && props.room.hasMoreQuestions.value)
+    ? `${Math.min(fresh.value, MOST_COUNTED)}+`
+    : fresh.value,
+)
 function more() {
   seen.value = waiting.value
   emit('more')
@@ -73,11 +80,11 @@ function more() {
       v-if="!panes && brief && !forgotten"
       type="button"
       class="icon"
-      :aria-label="t('room.more', { n: fresh })"
+      :aria-label="t('room.more', { n: badge })"
       data-testid="room-more"
       @click="more"
     >
-      <Icon name="list" /><b v-if="fresh && !wide" aria-hidden="true">{{ fresh }}</b>
+      <Icon name="list" /><b v-if="fresh && !wide" aria-hidden="true">{{ badge }}</b>
     </button>
     <RouterLink v-if="wide" to="/" class="button slim" data-testid="room-back">{{
       t('nav.back')

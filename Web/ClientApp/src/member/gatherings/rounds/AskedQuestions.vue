@@ -20,7 +20,7 @@ const { t, count } = useFormat()
       <p v-if="it.answeredBy" class="small answer">
         {{
           t('rounds.questions.answer', {
-            name: nameOf(it.answeredBy),
+            name: nameOf(it.answeredBy) || t('common.withheld'),
             text: it.answer ?? t('rounds.questions.spoken'),
           })
         }}

@@ -23,7 +23,7 @@ const isLate = computed(() => {
     <p>
       <b>{{ t(`rounds.reply.${reply.kind}`) }}</b> {{ reply.text }} {{ ofPromise(reply) }}
       <span v-if="reply.version > 1" class="tiny">{{
-        t('rounds.reply.changed', { name: nameOf(reply.by), day: date(reply.at) })
+        t('rounds.reply.changed', { name: nameOf(reply.by) || t('common.withheld'), day: date(reply.at) })
       }}</span>
     </p>
     <p v-if="reply.result" data-testid="promise-result">

@@ -6,6 +6,7 @@ import { useCommand } from '@/shared/forms/useCommand'
 import Pending from '@/shared/pages/Pending.vue'
 import JudgeOpinions from './JudgeOpinions.vue'
 import { useHand } from './useHand'
+import { hasOpinionText } from './useKeptOpinion'
 import WriteOpinion from './WriteOpinion.vue'
 
 /** A running round: first one's own opinion, then other people's. */
@@ -17,7 +18,8 @@ const mayWrite = computed(() => props.round.stage === 'writing')
 
 const { refusal, submit: begin } = useCommand(async () => {
   const { own, judged, next } = await play.look()
-  isWriting.value = mayWrite.value && !own && !judged && !next
+  isWriting.value =
+    mayWrite.value && !own && ((!judged && !next) || hasOpinionText(props.room.id, props.round.number))
 })
 watch(
   () => props.isShown && !!props.room.seat.value,

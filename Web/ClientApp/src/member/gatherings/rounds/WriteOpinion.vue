@@ -8,9 +8,9 @@ import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useForm } from '@/shared/forms/useForm'
-import { useKeptText } from '@/shared/pages/useKeptText'
 import { MAX_LENGTH } from './limits'
 import type { Play } from './useHand'
+import { useOpinionText } from './useKeptOpinion'
 
 /** One's own opinion, with the alike ones that can be joined instead. */
 const props = defineProps<{ room: RoomView; round: RoundNotice; play: Play }>()
@@ -18,7 +18,7 @@ const emit = defineEmits<{ done: [] }>()
 const TYPING_MS = 600
 const MIN_COMPARED = 3
 const { t, count } = useFormat()
-const { text, forget } = useKeptText(`opinion-text.${props.room.id}.${props.round.number}`)
+const { text, forget } = useOpinionText(props.room.id, props.round.number)
 const isUnnamed = ref(true)
 const alike = shallowRef<OpinionText[]>([])
 const isOver = computed(() => props.round.stage !== 'writing')
@@ -112,7 +112,7 @@ const joining = useCommand(async (opinion: string) => {
 
 <style scoped src="./play.css" />
 <style scoped>
-textarea {
+.body > * {
   flex: none;
 }
 label {

@@ -1,5 +1,6 @@
 import { shallowRef } from 'vue'
 import { draftKey } from '@/shared/live/outboxStore'
+import { useKeptText } from '@/shared/pages/useKeptText'
 import { deviceStorage } from '@/shared/storage'
 import { useSession } from '@/shared/stores/session'
 
@@ -22,3 +23,9 @@ export function useKeptOpinion(gathering: string, round: number) {
   }
   return { kept, keep }
 }
+
+const textPlace = (gathering: string, round: number) => `opinion-text.${gathering}.${round}`
+/** What has been typed and not yet sent. */
+export const useOpinionText = (gathering: string, round: number) => useKeptText(textPlace(gathering, round))
+export const hasOpinionText = (gathering: string, round: number) =>
+  !!deviceStorage.getItem(draftKey(useSession().me?.member ?? '', textPlace(gathering, round)))

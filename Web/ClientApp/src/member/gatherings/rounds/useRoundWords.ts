@@ -21,11 +21,13 @@ export function useRoundWords() {
       judged && t('rounds.counts', { judged: count(judged), agreed: count(agreed ?? 0) }),
       isFew && t(judged ? 'rounds.few' : 'rounds.tooFew'),
       alsoSaid && t('rounds.alsoSaid', { n: count(alsoSaid) }),
-      author && t('rounds.signedBy', { name: nameOf(author) }),
+      author && t('rounds.signedBy', { name: nameOf(author) || t('common.withheld') }),
     )
 
   const ofPromise = ({ owner, due }: OpinionReply) =>
-    owner && due ? t('rounds.reply.promised', { name: nameOf(owner), day: date(due) }) : ''
+    owner && due
+      ? t('rounds.reply.promised', { name: nameOf(owner) || t('common.withheld'), day: date(due) })
+      : ''
 
   return { ofRound, ofOpinion, ofPromise }
 }

@@ -107,7 +107,7 @@ const words: typeof zh = {
     note: 'Note (optional)',
     owner: 'Owner',
     choose: 'Choose',
-    find: 'Find the owner by name',
+    find: 'Not in the list? Find them by name',
     due: 'By when',
     follows:
       'It goes into the minutes and becomes a suggestion for its owner. Everybody who came is told the outcome.',

@@ -47,7 +47,10 @@ watch(
   () => proceedings.value.round?.number,
   () => (chosen.value = undefined),
 )
-const part = (it: Part) => ['part', { folded: props.isTabbed && shown.value !== it }]
+/** Until there is a round, the questions stand below the button that opens one. */
+const isShown = (it: Part) =>
+  it === shown.value || (it === 'questions' && shown.value === 'round' && !proceedings.value.round)
+const part = (it: Part) => ['part', { folded: props.isTabbed && !isShown(it) }]
 </script>
 
 <template>

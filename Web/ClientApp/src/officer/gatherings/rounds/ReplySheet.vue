@@ -28,9 +28,10 @@ const due = ref(earlier?.due ?? '')
 const today = toField(serverNow()).slice(0, 10)
 const promises = computed(() => kind.value === 'adopted' || kind.value === 'later')
 
+type Owner = NamedPerson & { unit?: string }
 /** Whoever was offered once stays a choice, so that another search does not lose the chosen one. */
-const known = new Map<string, NamedPerson>()
-const { items, word, refusal } = usePaged<NamedPerson>(
+const known = new Map<string, Owner>()
+const { items, word, refusal } = usePaged<Owner>(
   async (q) => ({
     items: (await readRoster(props.gathering, undefined, undefined, q)).lines.filter(
       (it) => it.name && it.category !== 'guest',
@@ -39,7 +40,8 @@ const { items, word, refusal } = usePaged<NamedPerson>(
   { isLive: true },
 )
 const owners = computed(() => {
-  const found = [me, earlier?.owner, known.get(owner.value), ...(items.value ?? [])].filter((it) => !!it)
+  const offered: (Owner | undefined)[] = [me, earlier?.owner, known.get(owner.value), ...(items.value ?? [])]
+  const found = offered.filter((it) => !!it).filter((it) => it.name)
   for (const it of found) known.set(it.member, it)
   return inNameOrder([...new Map(found.map((it) => [it.member, it])).values()])
 })
@@ -100,7 +102,9 @@ async function reply(): Promise<void> {
           data-testid="reply-owner"
         >
           <option value="">{{ kind === 'later' ? nameOf(me) : t('rounds.reply.choose') }}</option>
-          <option v-for="it in owners" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
+          <option v-for="it in owners" :key="it.member" :value="it.member">
+            {{ [nameOf(it), it.unit].filter(Boolean).join(' · ') }}
+          </option>
         </select>
       </div>
       <label class="field">
