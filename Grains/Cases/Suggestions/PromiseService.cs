@@ -43,6 +43,11 @@ public sealed class PromiseService(
                 return refusal;
             }
 
+            if (meeting.Terms.State == GatheringState.Signed && TakesBack(earlier, reply))
+            {
+                return RoundRefusals.PromiseSigned;
+            }
+
             var (charter, isOver) = (meeting.Charter, meeting.Terms.State != GatheringState.Open);
             var changes = earlier?.Case is { } replaced ? await End(replaced, now) : new Changes();
             // Nothing outlasts a trial, and what members founded has no desk that a late case could go up from.
@@ -114,6 +119,14 @@ public sealed class PromiseService(
             file.Close(CaseEnding.Ended);
         }
     }
+
+    /// <summary>不采纳 keeps the promise of 研究后答复, which was only to answer.</summary>
+    private static bool TakesBack(OpinionReply? earlier, OpinionReply reply) =>
+        (earlier?.Kind, reply.Kind)
+            is
+                (ReplyKind.Adopted, not ReplyKind.Adopted)
+                or
+                (ReplyKind.Later, ReplyKind.Withdrawn);
 
     /// <summary>An owner who does not sit at the desk gets a part in the case.</summary>
     private static Changes Promise(CaseFile file, GatheringCharter charter, string text, OpinionReply reply)

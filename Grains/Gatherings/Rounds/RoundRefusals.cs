@@ -146,6 +146,12 @@ public static class RoundRefusals
         400
     );
 
+    public static readonly Refusal PromiseSigned = new(
+        "opinion.promise-signed",
+        "这项承诺已写进签署的纪要，不能撤回。办不了的，请在“填写办理结果”里选“不再办理”，并写明理由。",
+        "This promise is in the signed record and cannot be taken back. Report the outcome “Will not be done”, with the reason."
+    );
+
     public static readonly Refusal NoPromise = new(
         "opinion.no-promise",
         "这条意见没有待办的承诺，或者答复刚被修改。请刷新后再看。",

@@ -126,6 +126,31 @@ public sealed partial class RoundTests
     }
 
     [Fact]
+    public async Task A_signed_promise_cannot_drop_out_of_what_the_level_above_reads()
+    {
+        var (round, people, ids, _) = await Hold();
+        await round.ActAsync(Chair, ids[0], "reply", Adopted(people[7]));
+        await round.ActAsync(Chair, ids[1], "reply", new { kind = "later", due = InDays(5) });
+        await hub.SubmitAsync(round.Gathering, new Close(round.Chair));
+        await round.PostAsync(Chair, "minutes", new { version = 1 });
+
+        foreach (var (id, kind) in new[] { (0, "withdrawn"), (0, "declined"), (0, "later"), (1, "withdrawn") })
+        {
+            var reply = new
+            {
+                kind,
+                text = "没有预算。",
+                due = InDays(5),
+            };
+            await round.ActAsync(Chair, ids[id], "reply", reply, "opinion.promise-signed");
+        }
+
+        await round.ActAsync(Chair, ids[1], "reply", new { kind = "declined", text = "问过了，办不到。" });
+        await round.ActAsync(Chair, ids[0], "outcome", new { outcome = "declined", text = "没有预算。" });
+        Assert.Equal("declined", (await PromiseOf(round, Above)).GetProperty("result").Text("outcome"));
+    }
+
+    [Fact]
     public async Task The_record_and_the_workbook_hold_the_round_the_questions_and_the_picked_messages()
     {
         var (round, people, ids, _) = await Hold();

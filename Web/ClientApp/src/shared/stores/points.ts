@@ -13,7 +13,7 @@ export const usePoints = defineStore('points', () => {
   const today = ref<number>()
   /** By what earned them: a gathering, or a message of it. */
   const earned = reactive(new Map<string, number>())
-  const counted = new Set<number>()
+  const counted = reactive(new Set<number>())
   let member = ''
 
   const placeOf = (gathering: string, seq?: number | null) => `${gathering}/${seq ?? ''}`
@@ -47,5 +47,8 @@ export const usePoints = defineStore('points', () => {
   const replayed = (missed: PointsPush[]) => missed.forEach(pushed)
   const of = (gathering: string, seq?: number) => earned.get(placeOf(gathering, seq))
 
-  return { seen, today, begin, load, pushed, replayed, of }
+  /** Grows with each entry that this page learns of, by a push or by reading. */
+  const known = computed(() => counted.size)
+
+  return { seen, known, today, begin, load, pushed, replayed, of }
 })

@@ -64,7 +64,7 @@ useNotice(['answered'], reload, () => props.id)
           }}
         </p>
         <details v-if="data.units.length > 1" class="fold" data-testid="discussion-units">
-          <summary class="small">{{ t('rounds.page.units', { n: data.units.length }) }}</summary>
+          <summary class="small">{{ t('rounds.page.units') }}</summary>
           <ul class="units small">
             <li v-for="it in data.units" :key="it.node" class="spread">
               {{ it.name }}<span class="figure">{{ count(it.present) }}/{{ count(it.expected) }}</span>

@@ -142,7 +142,7 @@ const words: typeof zh = {
     room: 'Room',
     export: 'Export XLSX',
     came: '{present} of {expected} came',
-    units: 'Turnout of {n} branches',
+    units: 'Turnout by branch',
     promises: 'Promised: {n}. Done: {done}',
     quotes: 'Picked messages',
     notYet: 'The result of “{question}” is not published yet.',

@@ -134,7 +134,7 @@ export default {
     room: '会场',
     export: '导出 XLSX',
     came: '应到 {expected} 人，实到 {present} 人',
-    units: '{n} 个支部的到会情况',
+    units: '各支部的到会情况',
     promises: '承诺 {n} 件，已办结 {done} 件',
     quotes: '发言摘录',
     notYet: '“{question}”的结果还没有公布。',

@@ -28,7 +28,7 @@ const { data: ledger, load } = useReader(() => readPoints(), { isLive: true })
 /** The ledger's last entry when this visit began: earlier visitors have used the same account. */
 const before = shallowRef<number>()
 watch(ledger, (it) => (before.value ??= it?.entries[0]?.seq ?? 0))
-watch(() => points.seen, load)
+watch(() => points.known, load)
 const earned = computed(
   () =>
     ledger.value?.entries
