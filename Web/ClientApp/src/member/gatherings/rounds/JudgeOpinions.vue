@@ -34,16 +34,18 @@ const waiting = computed(() => {
   return judged ? 'done' : 'none'
 })
 
-const { busy, refusal, submit } = useCommand(async (send: () => Promise<unknown>, _tap?: Event) => {
+const { busy, refusal, submit } = useCommand(async (send: () => Promise<unknown>) => {
   await send()
   isChanging.value = false
 })
 const deal = () => props.play.deal(props.hand.judged < goesOnTo.value)
 
-function judge(stance: Stance, tap: Event): void {
+function judge(stance: Stance, tap: MouseEvent): void {
   const { id } = shown.value!
   const judged = props.hand.judged + (isChanging.value ? 0 : 1)
-  if (!busy.value) void submit(() => props.play.judge(id, stance, judged < goesOnTo.value), tap)
+  // The second click of a double click would judge the next opinion unread.
+  if (busy.value || tap.detail > 1) return
+  void submit(() => props.play.judge(id, stance, judged < goesOnTo.value))
 }
 
 function goOn(): void {
