@@ -94,7 +94,6 @@ public sealed class RoundStoryTests(DemoHub hub) : IClassFixture<DemoHub>
         await phone.TapAsync("opinion-withdraw", "ask-confirm", "opinion-write");
         await phone.At("opinion-text").FillAsync(Own);
         await phone.Page.ReloadAsync();
-        await phone.At("opinion-write").ClickAsync();
         await Expect(phone.At("opinion-text")).ToHaveValueAsync(Own);
         await phone.At("opinion-give").ClickAsync();
         await Expect(phone.At("opinion-own")).ToContainTextAsync(Own);
