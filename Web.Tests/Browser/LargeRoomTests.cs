@@ -40,9 +40,12 @@ public sealed class LargeRoomTests(LargeRoomHub hub) : IClassFixture<LargeRoomHu
             phone,
             language == "en" ? "en-GB" : "zh-CN"
         );
-        await author.ReturnAsync(hub.SignIns[0]);
+        // The chair's own words always arrive.
+        await using var chair = await hub.VisitAsync($"large-chair-{language}-{width}", phone: false);
+        await chair.ReturnAsync(hub.SignIns[0]);
+        await author.ReturnAsync(hub.SignIns[2]);
         await reader.ReturnAsync(hub.SignIns[1]);
-        var room = "/room/" + await author.OpenGatheringAsync("Large room");
+        var room = "/room/" + await chair.OpenGatheringAsync("Large room");
         await author.GoAsync(room);
         await reader.GoAsync(room);
         await reader.At("composer").WaitForAsync();

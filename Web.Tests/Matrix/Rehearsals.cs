@@ -197,7 +197,9 @@ public static class Rehearsals
                 "POST /api/password/reset" =>
                     """{"phone":"13800138000","code":"123456","next":"a long new password"}""",
                 "POST /api/password" => """{"current":"not the one","next":"a long new password"}""",
-                "POST /api/nodes/{id}/stand-ins" or "POST /api/nodes/{id}/centre" =>
+                "POST /api/nodes/{id}/stand-ins"
+                or "POST /api/nodes/{id}/centre"
+                or "POST /api/gatherings/{id}/rounds/opinions/{opinion}/outcome" =>
                     $$"""{"requestId":"{{Moves.Request()}}"}""",
                 "POST /api/gatherings/{id}/on-site" => $$"""{"member":"{{Tenant.Member.Id}}","on":true}""",
                 "POST /api/gatherings" => TestGatherings.Body(TestGatherings.NewId()),
@@ -417,6 +419,9 @@ public static class Rehearsals
             "Pin" => [gathering, $"{scene.Message}", "true"],
             "PauseWriting" => [gathering, "true"],
             "InviteToSpeak" => [gathering, $"\"{Tenant.OfficerAbove.Id}\""],
+            "OpenRound" => [gathering, "\"r-9\"", "\"先办哪一件？\"", "5"],
+            "ExtendRound" => [gathering, "1", "6"],
+            "EndWriting" or "CloseRound" or "PublishRound" => [gathering, "1"],
             "SlowMode" => [gathering, "10"],
             "Extend" => [gathering, "5"],
             "Decide" => [gathering, "\"c-8\"", "\"决定\""],

@@ -31,6 +31,8 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         var methods = typeof(ActivityHub)
             .GetMethods()
             .Select(static it => it.Name)
+            // It seconds an opinion, and starts no feed.
+            .Where(static name => name != nameof(ActivityHub.JoinOpinion))
             .Where(name => verbs.Any(verb => name.StartsWith(verb, StringComparison.Ordinal)));
 
         // The only right that WatchPages takes is a session, which has a test of its own here.
