@@ -139,8 +139,8 @@ public sealed class PromiseService(
             reply.Text,
             reply.Due
         );
+        // With a gathering for its node, it is never offered as similar to people who were not in the room.
         var changes = new Changes().Must(
-            // With a gathering for its node, it is never offered as similar to people who were not in the room.
             $"""
             insert into case_suggestion (file, member, at, text, node)
             values ({file.Id}, '', {file.Now}, {text}, {charter.Id})

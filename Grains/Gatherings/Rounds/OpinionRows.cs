@@ -93,24 +93,26 @@ internal sealed class OpinionRows(string gathering, int round)
         PlanFact.May($"update opinion set batch = 1 where gathering = {gathering} and round = {round}");
 
     /// <summary>With a meeting's log. What has a reply stays, so that a promise can still be followed. So does a hiding, without its text.</summary>
-    public static Sql[] Erase(string gathering) =>
-        [
-            $"delete from opinion_round where gathering = {gathering}",
-            $"""
-                delete from opinion where gathering = {gathering} and hidden_by is null
-                    and id not in (select opinion from opinion_reply where gathering = {gathering})
-                """,
-            $"""
-                update opinion set author = null, dispute = null, text = case when hidden_by is null then text else '' end
-                where gathering = {gathering}
-                """,
-        ];
+    public static Sql[] Erase(string gathering)
+    {
+        Sql unanswered = $"""
+            delete from opinion where gathering = {gathering} and hidden_by is null
+                and id not in (select opinion from opinion_reply where gathering = {gathering})
+            """;
+        Sql names = $"""
+            update opinion set author = null, dispute = null, text = case when hidden_by is null then text else '' end
+            where gathering = {gathering}
+            """;
+        return [DeleteRounds(gathering), unanswered, names];
+    }
 
     /// <summary>At the end of a trial.</summary>
-    public static Sql[] Forget(string gathering) =>
-        [
-            $"delete from opinion_reply where gathering = {gathering}",
-            $"delete from opinion where gathering = {gathering}",
-            $"delete from opinion_round where gathering = {gathering}",
-        ];
+    public static Sql[] Forget(string gathering)
+    {
+        Sql replies = $"delete from opinion_reply where gathering = {gathering}";
+        Sql opinions = $"delete from opinion where gathering = {gathering}";
+        return [replies, opinions, DeleteRounds(gathering)];
+    }
+
+    private static Sql DeleteRounds(string gathering) => $"delete from opinion_round where gathering = {gathering}";
 }

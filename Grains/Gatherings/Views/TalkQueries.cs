@@ -67,8 +67,7 @@ public sealed class TalkQueries(HubDatabase database, LogQueries log) : IFeature
     {
         Sql own = $"select seq from message where gathering = {room} and author = {member} and client_id is not null";
         // A call to everybody has a line in each inbox too. It counts only where it also names the member.
-        return log.Entries(
-            $"""
+        Sql which = $"""
             gathering = {room} and kind = 'Message' and seq < {before} and seq in (
                 {own}
                 union select seq from message where gathering = {room} and target in ({own})
@@ -76,22 +75,21 @@ public sealed class TalkQueries(HubDatabase database, LogQueries log) : IFeature
                     where i.member = {member} and i.place = {room}
                         and (x.body not like '%"toAll":"Notified"%' or x.body like '%"called":%"' || {member} || '"%'))
             order by seq desc limit {count}
-            """,
-            cancellation
-        );
+            """;
+        return log.Entries(which, cancellation);
     }
 
     /// <summary>What the members of a branch have said, the latest first.</summary>
-    public Task<Entry[]> OfBranch(string room, string branch, long before, int count, CancellationToken cancellation) =>
-        log.Entries(
-            $"""
+    public Task<Entry[]> OfBranch(string room, string branch, long before, int count, CancellationToken cancellation)
+    {
+        Sql which = $"""
             gathering = {room} and kind = 'Message' and seq < {before} and seq in (
                 select seq from message where gathering = {room} and client_id is not null
                     and author in (select id from member where node in ({MemberQueries.BranchPartsOf(branch)})))
             order by seq desc limit {count}
-            """,
-            cancellation
-        );
+            """;
+        return log.Entries(which, cancellation);
+    }
 
     /// <summary>The messages with the most 👍 that are not hidden, the most liked first.</summary>
     public async Task<Entry[]> MostLiked(string room, int count, CancellationToken cancellation)
