@@ -248,7 +248,7 @@ describe('rows of the room', () => {
         .findAll('button')
         .map((it) => it.text())
     expect([buttons(false), buttons(true)]).toEqual([
-      ['重试', '删除'],
+      ['复制文字', '重试', '删除'],
       ['复制文字', '删除'],
     ])
   })

@@ -161,7 +161,7 @@ if (!props.hand.next) void submit(deal)
   padding: 24px;
 }
 .opinion > p {
-  font-size: 1.3125rem;
+  font-size: 1.375rem;
 }
 /* On a phone the last one tapped would stay darker, for a neighbour to see. */
 .keys .button:hover {
