@@ -6,7 +6,7 @@ namespace Demo.Seed;
 
 /// <summary>
 /// What is on in the demo, whenever a visitor comes: a flash gathering in the visitors' branch, and a lecture in the branch
-/// beside it. Each is called anew when its time is up. The headquarters' assembly is only called for a visitor.
+/// beside it. Each starts again when its time is up. The headquarters' assembly is only called for a visitor.
 /// </summary>
 /// <param name="chair">Calls the flash gatherings. Nobody signs in as this officer, nor as the lecturer.</param>
 /// <param name="member">Has a button, and gets a round to take part in.</param>
@@ -113,7 +113,7 @@ internal sealed class DemoProgramme(
         }
     }
 
-    /// <summary>A visitor joins the one that another is in, or that has not got to its round. Otherwise it begins anew.</summary>
+    /// <summary>Reuses the assembly if another visitor is in it or its round has not begun. Otherwise calls a new one.</summary>
     private async Task<string?> PrepareAssemblyAsync()
     {
         var by = (await _seats.ActorsAsync([host]))[0];

@@ -16,7 +16,7 @@ public sealed record ReplyToOpinion(
 );
 
 /// <param name="Text">Up to 500 characters. Everybody who was in the room reads it.</param>
-/// <param name="Due">Needed where it is promised anew.</param>
+/// <param name="Due">Needed when the promise is rescheduled.</param>
 public sealed record SettlePromise(string? RequestId, PromiseOutcome? Outcome, string? Text, [Optional] DateOnly? Due);
 
 /// <summary>Replies to the opinions of a round. What is promised becomes a suggestion without an author.</summary>

@@ -49,7 +49,7 @@ internal sealed class OpinionRows(string gathering, int round)
     /// <summary>No poll's id has a dot.</summary>
     public string SealName => $"round.{round}";
 
-    /// <summary>The hash leaves out the member, or whoever has the key could find the author by trying everybody.</summary>
+    /// <summary>The hash omits the member. Otherwise anyone with the key could find the author by trying every member.</summary>
     public long KeyOf(string deviceKey) => SecretTally.NumberOf($"{gathering}/{round}/{deviceKey}");
 
     /// <summary>The row is there already if the hub died between its commit and the seal's key, before it had answered.</summary>

@@ -22,7 +22,7 @@ public enum PromiseOutcome
     Done,
     Declined,
 
-    /// <summary>It is promised anew, for another day.</summary>
+    /// <summary>It is rescheduled.</summary>
     Planned,
 }
 
@@ -45,7 +45,7 @@ public sealed record OpinionReply(
     internal bool IsPromise => Kind is ReplyKind.Adopted or ReplyKind.Later;
 }
 
-/// <param name="Due">The new day of one that is promised anew.</param>
+/// <param name="Due">The new date of a rescheduled promise.</param>
 [GenerateSerializer, Immutable, Alias("promise-result")]
 public sealed record PromiseResult(
     [property: Id(0)] PromiseOutcome Outcome,
