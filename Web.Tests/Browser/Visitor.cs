@@ -195,7 +195,7 @@ internal sealed partial class Visitor : IAsyncDisposable
             """
         );
         await TapAsync(button);
-        await Assertions.Expect(At("refusal")).ToContainTextAsync("还不能确认是否已保存");
+        await Assertions.Expect(At("refusal").Filter(new() { HasText = "还不能确认是否已保存" })).ToBeVisibleAsync();
         await Page.EvaluateAsync("() => { window.fetch = realFetch }");
     }
 

@@ -1,11 +1,15 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { afterEach, expect, it, vi } from 'vitest'
 import { defineComponent, ref } from 'vue'
+import { useOperate } from '@/officer/admin/operate/useOperate'
 import { unreachableError } from '@/shared/api/refusal'
 import { useCommand } from '@/shared/forms/useCommand'
 import { unsaidFailures, useSaid } from '@/shared/reading/readings'
 import { usePaged } from '@/shared/reading/usePaged'
 import { useReader } from '@/shared/reading/useReader'
+
+const readOperate = vi.hoisted(() => vi.fn())
+vi.mock('@/officer/admin/operate/api', () => ({ readOperate }))
 
 let close: () => void
 afterEach(() => close())
@@ -86,6 +90,18 @@ it('sends nothing from figures that could not be read again, or that turn out to
   expect([refusal.value?.rule, pay.mock.calls.length]).toEqual(['client.renewed', 0])
   await submit()
   expect(pay).toHaveBeenCalledOnce()
+})
+
+it('sends a form beside the hub’s running figures, although one read of them has failed', async () => {
+  readOperate
+    .mockResolvedValueOnce({ at: 1, samples: [] })
+    .mockRejectedValueOnce(unreachableError())
+    .mockResolvedValue({ at: 2, samples: [] })
+  const decide = vi.fn(async () => undefined)
+  const { load, submit } = await page(() => ({ ...useOperate(), ...useCommand(decide) }))
+  await load()
+  await submit()
+  expect(decide).toHaveBeenCalledOnce()
 })
 
 it('keeps the length of a list over a refresh, also one that overtakes the next page', async () => {

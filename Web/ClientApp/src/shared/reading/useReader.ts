@@ -15,7 +15,7 @@ export interface ReaderOptions {
   typed?: Readonly<Ref<string>>
   /** An earlier answer to begin with, for a page without a key that has to work offline. */
   kept?: { answer: unknown; at: number }
-  /** For a room, whose commands do not depend on this answer and must never wait for it. */
+  /** For a room, and for figures that differ at every read: commands neither depend on this answer nor wait for it. */
   isLive?: boolean
 }
 

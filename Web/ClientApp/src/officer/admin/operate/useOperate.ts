@@ -8,10 +8,13 @@ const EVERY_MS = 2_000
 
 /** The hub's own figures, asked for every two seconds while the page is in sight. */
 export function useOperate() {
-  const { data, failure, busy, load } = useReader(async () => {
-    const view = await readOperate(samples.value.at(-1)?.at)
-    return { ...view, samples: keep(samples.value, view.samples) }
-  })
+  const { data, failure, busy, load } = useReader(
+    async () => {
+      const view = await readOperate(samples.value.at(-1)?.at)
+      return { ...view, samples: keep(samples.value, view.samples) }
+    },
+    { isLive: true },
+  )
   const samples: ComputedRef<NodeSample[]> = computed((): NodeSample[] => data.value?.samples ?? [])
 
   const refresh = () => document.hidden || busy.value || load()
