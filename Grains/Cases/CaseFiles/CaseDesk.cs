@@ -102,7 +102,9 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
             new(MatterKind.Case, file.Id, null, since, due)
             {
                 Quiet = due <= now || due >= nextDayEnds,
-                Variant = JsonNamingPolicy.CamelCase.ConvertName($"{file.Row.Kind}"),
+                Variant = file.Row is { Kind: CaseKind.Suggestion, Filer: "" }
+                    ? "promise"
+                    : JsonNamingPolicy.CamelCase.ConvertName($"{file.Row.Kind}"),
                 Name = NameOf(file),
             };
         return

@@ -62,6 +62,9 @@ public sealed partial class CaseFile
 
     internal StoredCase Stored { get; }
 
+    /// <inheritdoc cref="ICaseKind.Withholds"/>
+    internal string? Withheld { private get; set; }
+
     /// <summary>Those who lose sight of the case by a step are told too.</summary>
     internal IReadOnlyList<CaseOfficer> OfficersBefore { get; }
 
@@ -76,6 +79,9 @@ public sealed partial class CaseFile
             : null;
 
     public CaseParty? Party(string side) => _parties.Find(it => it.Side == side);
+
+    /// <summary>The name as the caller gets it: empty where its member withholds it.</summary>
+    internal string Shown(string? member, string name) => member is not null && member == Withheld ? "" : name;
 
     /// <summary>Whether the caller reads the entry.</summary>
     public bool Reads(CaseEntry entry) =>

@@ -101,6 +101,11 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
             }
         }
 
+        foreach (var atDesk in files.Where(static it => it.Me is null))
+        {
+            atDesk.Withheld = await this[atDesk.Row.Kind].Withholds(atDesk);
+        }
+
         return [.. files];
     }
 

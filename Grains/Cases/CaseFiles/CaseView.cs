@@ -116,7 +116,7 @@ public sealed record CaseView(
             file.Terms.Outcomes,
             ReadersOf(file),
             [.. PartiesOf(file)],
-            file.Me?.Role == PartyRole.Consulted ? [] : [.. file.Answers.Select(it => WithDay(file, it))],
+            file.Me?.Role == PartyRole.Consulted ? [] : [.. file.Answers.Select(it => AnswerOf(file, it))],
             [.. file.Entries.Where(file.Reads).Select(it => EntryOf(file, it))]
         );
 
@@ -132,23 +132,25 @@ public sealed record CaseView(
             .Select(it => new CasePartyView(
                 it.Side,
                 it.Role,
-                Knows(file, it) ? it.Name : "",
+                Knows(file, it) ? file.Shown(it.Member, it.Name) : "",
                 it.DueAt,
                 it.SettledAt,
                 it.Outcome
             ));
 
-    private static CaseAnswer WithDay(CaseFile file, CaseAnswer answer) =>
-        answer.Outcome != file.Terms.Promise
-            ? answer
-            : answer with
-            {
-                Day = file.Noted(CaseFile.Promised)
-                    .ElementAtOrDefault(
-                        file.Answers.Count(it => it.Outcome == answer.Outcome && it.Version < answer.Version)
-                    )
-                    ?.Text,
-            };
+    private static CaseAnswer AnswerOf(CaseFile file, CaseAnswer answer) =>
+        answer with
+        {
+            OfficerName = file.Shown(answer.Officer, answer.OfficerName),
+            Day =
+                answer.Outcome != file.Terms.Promise
+                    ? null
+                    : file.Noted(CaseFile.Promised)
+                        .ElementAtOrDefault(
+                            file.Answers.Count(it => it.Outcome == answer.Outcome && it.Version < answer.Version)
+                        )
+                        ?.Text,
+        };
 
     private static CaseEntryView EntryOf(CaseFile file, CaseEntry entry) =>
         new(
@@ -156,7 +158,9 @@ public sealed record CaseView(
             entry.Step,
             entry.Word,
             entry.Side,
-            entry.Side is null || Knows(file, file.Party(entry.Side)!) ? entry.AuthorName : "",
+            entry.Side is null || Knows(file, file.Party(entry.Side)!)
+                ? file.Shown(entry.Author, entry.AuthorName)
+                : "",
             file.Me is { } me
                 ? entry.Side == me.Side
                 : entry.Author is not null && entry.Author == file.By.Actor?.Member,

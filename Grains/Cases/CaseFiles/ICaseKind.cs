@@ -42,6 +42,9 @@ public interface ICaseKind
 
     /// <summary>Whether the caller, who takes part with an account, has lost the right to read it.</summary>
     Task<bool> Hides(CaseFile file) => Task.FromResult(false);
+
+    /// <summary>A member who takes part without having asked for it, and withholds their name from the caller at the desk.</summary>
+    Task<string?> Withholds(CaseFile file) => Task.FromResult<string?>(null);
 }
 
 /// <summary>In what the cases of one kind differ from others.</summary>

@@ -30,7 +30,7 @@ public sealed class PromiseService(
     HubCalendar calendar
 ) : IFeature
 {
-    private const string OwnerSide = "owner";
+    internal const string OwnerSide = "owner";
 
     /// <summary>The caller is an officer of the meeting.</summary>
     public Task<Refusal?> Reply(Actor by, GatheringSummary meeting, string id, ReplyToOpinion request) =>
@@ -59,7 +59,7 @@ public sealed class PromiseService(
             var filing = new NewCase(
                 CaseKind.Suggestion,
                 charter.Node,
-                SuggestionKind.Within,
+                Limit.CalendarDays(Math.Max(1, reply.Due!.Value.DayNumber - calendar.DateOf(now).DayNumber)),
                 SuggestionQueries.SubjectOf(opinion.Text),
                 opinion.Text
             )

@@ -1,10 +1,18 @@
 using System.Globalization;
 using Grains.Gatherings;
+using Grains.Organisation;
+using Storage;
 
 namespace Grains.Cases;
 
 /// <summary>建议 as a kind of case: it is done, promised by a date, or declined with a reason.</summary>
-public sealed class SuggestionKind(ChatSources sources, OpinionReplies replies) : IFeature, ICaseKind
+public sealed class SuggestionKind(
+    HubDatabase database,
+    ChatSources sources,
+    OpinionReplies replies,
+    GatheringQueries gatherings,
+    PrivacyService privacy
+) : IFeature, ICaseKind
 {
     internal static readonly Limit Within = Limit.WorkingDays(15);
 
@@ -20,6 +28,24 @@ public sealed class SuggestionKind(ChatSources sources, OpinionReplies replies) 
 
     public async Task<bool> Hides(CaseFile file) =>
         file.Me!.Role == PartyRole.Follower && await sources.IsGone(file.Me.Member!, file.Id);
+
+    /// <summary>The owner of a promise is named as on the roster of the meeting that made it.</summary>
+    public async Task<string?> Withholds(CaseFile file)
+    {
+        if (file.By.Actor is not { } reader || file.Party(PromiseService.OwnerSide)?.Member is not { } owner)
+        {
+            return null;
+        }
+
+        var isNamed =
+            await database.First<string>($"select node from case_suggestion where file = {file.Id}") is { } meeting
+            && await gatherings.One(meeting) is { Charter: var charter }
+            && (
+                RosterScope.KeepsAttendance(charter, reader)
+                || Privacy.Shows(reader, new Subject(owner, charter.NodePath), await privacy.OfAsync(owner))
+            );
+        return isNamed ? null : owner;
+    }
 
     /// <summary>An answer to what was promised in a round is the outcome that its room is told.</summary>
     public async Task<Changes> After(CaseStep taken, CaseFile file)

@@ -86,7 +86,7 @@ public sealed class SuggestionQueries(
             {
                 Promise = promise is null
                     ? null
-                    : new SuggestedInRound(promise.Gathering, promise.Opinion, promise.Reply),
+                    : new SuggestedInRound(promise.Gathering, promise.Opinion, Shown(file, promise.Reply)),
             };
         }
 
@@ -175,6 +175,14 @@ public sealed class SuggestionQueries(
         row.Chat is null
             ? by.Path.Split('/').Contains(row.Node)
             : await sources.Message(by.Member, row.Chat, row.Seq) is not null;
+
+    private static OpinionReply Shown(CaseFile file, OpinionReply reply) =>
+        reply.Owner is { } owner && file.Shown(owner.Member, owner.Name).Length == 0
+            ? reply with
+            {
+                Owner = new NamedPerson("", ""),
+            }
+            : reply;
 
     private async Task<SimilarSuggestion[]> Similar(
         Actor by,

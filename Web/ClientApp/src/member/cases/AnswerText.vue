@@ -27,7 +27,7 @@ const { kindWord } = useCaseWords()
     <p class="small quiet">
       {{
         t('cases.answer.by', {
-          name: answer.officerName,
+          name: answer.officerName || t('common.withheld'),
           node: answer.nodeName,
           day: date(answer.at),
           n: answer.version,

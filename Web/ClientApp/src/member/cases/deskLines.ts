@@ -16,6 +16,9 @@ export const zh = {
     suggestion: {
       named: '{name}提了一条建议：{detail}',
     },
+    promise: {
+      named: '会上的承诺等你落实：{detail}',
+    },
     service: {
       named: '{name}请组织帮忙办事：{detail}',
     },
@@ -37,6 +40,9 @@ export const en: typeof zh = {
     },
     suggestion: {
       named: '{name} has made a suggestion: {detail}',
+    },
+    promise: {
+      named: 'A meeting’s promise is waiting for you: {detail}',
     },
     service: {
       named: '{name} asks for help with an agency: {detail}',
