@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Storage;
 using Storage.Journal;
 
@@ -112,7 +113,12 @@ public sealed record MinutesQuote(
     [property: Id(0)] long Seq,
     [property: Id(1)] string Name,
     [property: Id(2)] string Text
-);
+)
+{
+    /// <summary>Read from the log, so that the name can be withheld. It is neither stored nor sent.</summary>
+    [Id(3), JsonIgnore]
+    public string? Author { get; init; }
+}
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
 public static class MinutesActions

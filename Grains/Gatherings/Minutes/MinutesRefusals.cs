@@ -4,8 +4,8 @@ public static class MinutesRefusals
 {
     public static readonly Refusal Quotes = new(
         "minutes.quotes",
-        "只有闪聚的纪要可以摘录发言，最多 5 条没有隐藏的文字消息。",
-        "Only a flash gathering's minutes can quote messages: up to 5 texts that are not hidden.",
+        "纪要最多摘录 5 条没有隐藏的文字消息，生活会的纪要不摘录。",
+        "Minutes can quote up to 5 text messages that are not hidden. Those of a life meeting quote none.",
         400
     );
 

@@ -4,7 +4,7 @@ using Storage;
 namespace Grains.Gatherings;
 
 /// <summary>Signs the draft, or amends signed minutes with a reason (≤200 code points).</summary>
-/// <param name="Messages">Up to five messages of a 闪聚 to quote, by seq.</param>
+/// <param name="Messages">Up to five messages to quote, by seq. A 生活会 quotes none.</param>
 /// <param name="Duties">The duties that it serves, three at most; those it has or that are proposed if absent.</param>
 /// <param name="Type">Another kind, where the one on record is wrong.</param>
 /// <param name="ForYear">The year that a yearly meeting is for. If absent, it keeps the one it has.</param>
@@ -169,7 +169,15 @@ public sealed class MinutesService(
     {
         var quotes = record?.Quotes ?? [];
         var visible = await log.Visible(gathering, [.. quotes.Select(static it => it.Seq)]);
-        return [.. quotes.IntersectBy(visible.Select(static it => it.Seq), static it => it.Seq)];
+        return
+        [
+            .. quotes.Join(
+                visible,
+                static it => it.Seq,
+                static it => it.Seq,
+                static (quote, said) => quote with { Author = said.Author }
+            ),
+        ];
     }
 
     public async Task<MinutesItem[]> Items(GatheringSummary meeting)
@@ -243,7 +251,7 @@ public sealed class MinutesService(
             return earlier;
         }
 
-        if (messages.Length > (charter.Type == GatheringType.Flash ? MaxQuotes : 0))
+        if (messages.Length > (charter.Type.IsLife() ? 0 : MaxQuotes))
         {
             return null;
         }

@@ -60,6 +60,22 @@ public sealed partial class MeetingRecordTests
         );
     }
 
+    [Theory]
+    [InlineData(GatheringType.BranchMeeting, null)]
+    [InlineData(GatheringType.OrganisationalLife, "minutes.quotes")]
+    public async Task Any_record_but_a_life_meetings_can_quote_messages(GatheringType type, string? refusal)
+    {
+        var id = await Call(type);
+        await Come(id, Member, Other);
+        var seq = await Say(id, Member, "装两盏灯");
+        await hub.SubmitAsync(id, new Close(await As(Secretary)));
+
+        await Do(Secretary, $"{id}/minutes", new { version = 1, messages = new[] { seq } }, refusal);
+
+        var newest = (await Read(Secretary, $"{id}/minutes", "versions"))[0];
+        Assert.Equal(refusal is null ? ["装两盏灯"] : [], Texts(newest.GetProperty("quotes"), "text"));
+    }
+
     [Fact]
     public async Task After_signing_a_hidden_message_leaves_every_version_and_an_appeal_brings_it_back()
     {

@@ -2,8 +2,10 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Grains.Cases;
 using Grains.Core;
 using Grains.Gatherings;
+using Microsoft.Extensions.DependencyInjection;
 using Web.Tests.Organisation;
 using Web.Tests.Support;
 
@@ -190,17 +192,65 @@ public sealed partial class RoundTests
     }
 
     [Fact]
+    public async Task A_late_promise_goes_up_without_the_name_that_its_owner_withholds()
+    {
+        var (round, people, ids, _) = await Hold();
+        var owner = people[7];
+        await round.ActAsync(Chair, ids[0], "reply", Adopted(owner));
+        await hub.SubmitAsync(round.Gathering, new Close(round.Chair));
+        await round.ActAsync(
+            owner,
+            ids[0],
+            "outcome",
+            new
+            {
+                outcome = "planned",
+                text = "再等一天。",
+                due = InDays(1),
+            }
+        );
+        var file = (await PromiseOf(round, Chair)).Text("case");
+        Assert.False((await CaseOf(round, owner, file)).TryGetProperty("isProvisional", out _));
+        await Pass(round, TimeSpan.FromDays(3));
+        await hub.Services.RunJobsAsync(hub.Services.GetRequiredService<CaseClock>());
+        Assert.Contains(owner.Name, await Seen(Above));
+
+        await round.PostAsync(owner, "/api/me/privacy", new { audience = "nobody", conflicts = Array.Empty<string>() });
+
+        var seen = await Seen(Above);
+        Assert.DoesNotContain(owner.Name, seen);
+        Assert.DoesNotContain(owner.Id, seen);
+        Assert.Contains(owner.Name, await Seen(Chair));
+
+        async Task<string> Seen(Person reader)
+        {
+            var pages = await Task.WhenAll(
+                round.GetAsync(reader, $"/api/cases/{file}"),
+                round.GetAsync(reader, $"/api/suggestions/{file}"),
+                round.GetAsync(reader, "/api/cases")
+            );
+            Assert.All(pages, static it => Assert.Contains(Bus, Regex.Unescape(it.Expect(HttpStatusCode.OK).Text)));
+            return Regex.Unescape(string.Concat(pages.Select(static it => it.Text)));
+        }
+    }
+
+    [Fact]
     public async Task Files_tell_namesakes_apart_and_the_level_above_gets_no_withheld_name()
     {
         var (round, people, ids, _) = await Hold();
         var (author, owner, namesake) = (people[1], people[7], people[6]);
         await round.ActAsync(Chair, ids[0], "reply", Adopted(owner));
-        await hub.SubmitAsync(round.Gathering, new Close(round.Chair));
-        await round.PostAsync(Chair, "minutes", new { version = 1 });
+        var said = await hub.SubmitAsync(
+            round.Gathering,
+            new Post(await hub.ActorAsync(author), "c-1", "晚班十点半下班。", null, null),
+            new Close(round.Chair)
+        );
+        await round.PostAsync(Chair, "minutes", new { version = 1, messages = new[] { said[0].Seq } });
         await Database.Execute($"update member set name = {owner.Name} where id = {namesake.Id}");
         await Database.Execute($"update roster_line set name = {owner.Name} where member = {namesake.Id}");
         Assert.Matches($"{owner.Name}（[^）]+）负责", await Files(Chair));
         Assert.Contains($"{author.Name}提出", await Files(Above));
+        Assert.Contains($"{author.Name}：晚班十点半下班。", await Files(Above));
 
         foreach (var person in new[] { author, owner })
         {

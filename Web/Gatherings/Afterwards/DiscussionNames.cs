@@ -13,7 +13,7 @@ public delegate NamedPerson Naming(NamedPerson person);
 /// <param name="InFile">In words, and told from the namesakes on the roster.</param>
 public sealed record ShownNames(Naming OnPage, Naming InFile);
 
-/// <summary>Names who signed an opinion, replied, answered or owns a promise by the rules of the meeting's roster.</summary>
+/// <summary>Names who signed an opinion, replied, answered, is quoted or owns a promise by the rules of the meeting's roster.</summary>
 public sealed class DiscussionNames(HubDatabase database, GatheringRosterReader rosters, NamesakeHints namesakes)
     : IFeature
 {
@@ -117,8 +117,14 @@ internal static class NamedInDiscussion
         it with
         {
             Discussion = it.Discussion?.Named(name),
+            Quotes = it.Quotes.Named(name),
             Promises = Array.ConvertAll(it.Promises, promise => promise with { Reply = promise.Reply.Named(name) }),
         };
+
+    public static MinutesQuote[] Named(this MinutesQuote[] quotes, Naming name) =>
+        Array.ConvertAll(quotes, it =>
+            it.Author is null ? it : it with { Name = name(new NamedPerson(it.Author, it.Name)).Name }
+        );
 
     private static OpinionReply Named(this OpinionReply it, Naming name) =>
         it with

@@ -88,7 +88,13 @@ internal sealed class PrintedRecord(GatheringSummary meeting, MinutesListView vi
             ),
             .. Section("征求意见，不形成决议", _content.Polls.Select(static it => new PrintedLine(VoteText.Of(it)))),
             .. DiscussionText.Lines(_version.PrintedDiscussion),
-            .. Section("发言摘录", _version.Quotes.Select(static it => new PrintedLine(it.Text, $"{it.Name}："))),
+            .. Section(
+                "发言摘录",
+                _version.Quotes.Select(static it => new PrintedLine(
+                    it.Text,
+                    $"{(it.Name.Length > 0 ? it.Name : RollTable.Withheld)}："
+                ))
+            ),
             .. Section(
                 "会议材料",
                 _content.Papers.Select(static it => new PrintedLine($"{it.Name}（第{it.Version}版）"))

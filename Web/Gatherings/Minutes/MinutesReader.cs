@@ -190,7 +190,8 @@ public sealed class MinutesReader(
         var discussion = version.SignedBy is null
             ? await discussions.Of(charter, isOfficer: true, signed: null)
             : await discussions.StillShown(entrance.Id, record.Discussion);
-        var shown = await discussionNames.Of(entrance, name => discussion?.Named(name));
+        var quotes = await minutes.Quotes(entrance.Id, record);
+        var shown = await discussionNames.Of(entrance, name => (discussion?.Named(name), quotes.Named(name)));
         return new MinutesView(
             version.Version,
             version.At,
@@ -201,7 +202,7 @@ public sealed class MinutesReader(
             body.OpenedAt,
             body.ClosedAt,
             await People(entrance, record),
-            await minutes.Quotes(entrance.Id, record),
+            quotes.Named(shown.OnPage),
             version.SignedBy is null && entrance.Gathering.Terms.State != GatheringState.Signed
                 ? (await records.Working(entrance.Gathering, null)).Remarks
                 : body.Remarks,

@@ -7,6 +7,7 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useCommand } from '@/shared/forms/useCommand'
+import { isLife } from './forYear'
 import PickMessages from './PickMessages.vue'
 import ServedDuties from './ServedDuties.vue'
 
@@ -62,7 +63,7 @@ const { busy, refusal, submit } = useCommand(() => save('').then(() => router.re
       :brief="brief"
       :signed="signed"
     />
-    <PickMessages v-if="brief.type === 'flash'" v-model="messages" :gathering="brief.id" />
+    <PickMessages v-if="!isLife(brief.type)" v-model="messages" :gathering="brief.id" />
     <p v-if="atOnce" class="small quiet">{{ t('minutes.edit.signAsk') }}</p>
     <RefusalNote :refusal="refusal" />
     <button

@@ -60,7 +60,7 @@ const facts = computed(() => {
     <section v-if="minutes.quotes.length">
       <h3>{{ t('minutes.quotes') }}</h3>
       <p v-for="it in minutes.quotes" :key="it.seq" class="lines" data-testid="minutes-quote">
-        {{ t('minutes.quote', it) }}
+        {{ t('minutes.quote', { ...it, name: it.name || t('common.withheld') }) }}
       </p>
     </section>
     <section v-if="content.photos">

@@ -5,7 +5,7 @@ import { LIMITS } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
 import { usePaged } from '@/shared/reading/usePaged'
 
-/** The signer of a 闪聚 picks a few messages for its minutes. The most liked come first, and then the whole log. */
+/** The signer picks a few messages for the minutes. The most liked come first, and then the whole log. */
 const props = defineProps<{ gathering: string }>()
 const picked = defineModel<number[]>({ required: true })
 const MAX_PICKED = 5

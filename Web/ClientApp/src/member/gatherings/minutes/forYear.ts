@@ -5,9 +5,12 @@ import { closingYear } from '@/shared/format/closingYear'
 /** The years that something on this day can count for, the earlier one first. */
 export const yearsFor = (day: string): number[] => [-1, 0].map((it) => Number(day.slice(0, 4)) + it)
 
+export const isLife = (type: GatheringType): boolean =>
+  ['organisationalLife', 'democraticLife'].includes(type)
+
 /** As in the hub's `YearlyMeetings`. `words` are the topic and the titles of the agenda. */
 export const isYearly = (type: GatheringType, words: string[] = []): boolean =>
-  ['organisationalLife', 'democraticLife'].includes(type) ||
+  isLife(type) ||
   (!['flash', 'branchCommittee', 'groupMeeting'].includes(type) &&
     words.some((it) => /述职|民主评议|debrief/i.test(it)))
 

@@ -116,7 +116,9 @@ useNotice(['answered'], reload, () => props.id)
       </section>
       <section v-if="data.quotes.length" class="card stack">
         <h2>{{ t('rounds.page.quotes') }}</h2>
-        <p v-for="it in data.quotes" :key="it.seq">{{ t('rounds.questions.answer', it) }}</p>
+        <p v-for="it in data.quotes" :key="it.seq">
+          {{ t('rounds.questions.answer', { ...it, name: it.name || t('common.withheld') }) }}
+        </p>
       </section>
       <p v-if="!data.discussion && !data.quotes.length" class="card quiet">{{ t('rounds.page.nothing') }}</p>
     </template>

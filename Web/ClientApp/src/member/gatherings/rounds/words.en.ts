@@ -163,7 +163,8 @@ const words: typeof zh = {
     close: 'End the round',
     closeAsk: 'Nobody can judge after this, and it cannot be reopened.',
     publish: 'Publish the result',
-    progress: '{people} take part, with {opinions} opinions. Nobody sees any counts before the end.',
+    progress:
+      '{people} take part, and {opinions} opinions have come in. Nobody sees any counts before the end.',
     earlier: 'Earlier rounds and promises',
     hide: 'Hide',
     hideWhy: 'Why (everybody can read this)',

@@ -155,7 +155,7 @@ export default {
     close: '结束表态',
     closeAsk: '结束后不能再表态，也不能重开。',
     publish: '公布结果',
-    progress: '{people} 人参加，{opinions} 条意见。结束前谁也看不到赞同人数。',
+    progress: '{people} 人参加，已收到 {opinions} 条意见。结束前谁也看不到赞同人数。',
     earlier: '前几轮和办理进展',
     hide: '隐藏',
     hideWhy: '理由（大家都能看到）',

@@ -24,7 +24,8 @@ const own = computed(() => props.message.by === props.room.me)
 const isPinned = computed(() => !!props.room.proceedings.value.pins?.includes(props.message.seq))
 const byline = computed(() => {
   const { why, branch, message } = props
-  const mark = why === 'pin' || why === 'fresh' ? t(`views.why.${why}`) : undefined
+  const mark =
+    why === 'pin' || (why === 'fresh' && props.room.isOpen.value) ? t(`views.why.${why}`) : undefined
   // Beside a branch's name, a post would read as one in that branch.
   return [mark, !message.post && branch, own.value ? t('room.me') : nameOf(message)]
     .filter(Boolean)
