@@ -78,7 +78,12 @@ public sealed record TopPost(
     [property: Id(1)] string AuthorName,
     [property: Id(2)] string Text,
     [property: Id(3)] int Weight
-);
+)
+{
+    /// <inheritdoc cref="MinutesQuote.Author"/>
+    [Id(4), JsonIgnore]
+    public string? Author { get; init; }
+}
 
 /// <summary>Copied at the signature, because attendance can be corrected later and the log is erased.</summary>
 [GenerateSerializer, Immutable, Alias("minutes-record")]

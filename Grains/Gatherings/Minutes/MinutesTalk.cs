@@ -36,7 +36,15 @@ public sealed class MinutesTalk(HubDatabase database, LogQueries log, MeetingLog
         if (stored is not null)
         {
             var visible = await log.Visible(gathering, [.. stored.Select(static it => it.Seq)]);
-            return [.. stored.IntersectBy(visible.Select(static it => it.Seq), static it => it.Seq)];
+            return
+            [
+                .. stored.Join(
+                    visible,
+                    static it => it.Seq,
+                    static it => it.Seq,
+                    static (post, said) => post with { Author = said.Author }
+                ),
+            ];
         }
 
         // More than are shown, because some may be hidden or have no text.
@@ -61,7 +69,10 @@ public sealed class MinutesTalk(HubDatabase database, LogQueries log, MeetingLog
                     it.AuthorName ?? "",
                     string.Concat(it.Text!.EnumerateRunes().Take(RoomLimits.QuoteLength)),
                     weights[it.Seq]
-                ))
+                )
+                {
+                    Author = it.Author,
+                })
                 .OrderByDescending(static it => it.Weight)
                 .Take(MaxTopPosts),
         ];

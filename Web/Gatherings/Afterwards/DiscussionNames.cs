@@ -122,9 +122,13 @@ internal static class NamedInDiscussion
         };
 
     public static MinutesQuote[] Named(this MinutesQuote[] quotes, Naming name) =>
-        Array.ConvertAll(quotes, it =>
-            it.Author is null ? it : it with { Name = name(new NamedPerson(it.Author, it.Name)).Name }
-        );
+        Array.ConvertAll(quotes, it => it with { Name = NameOf(it.Author, it.Name, name) });
+
+    public static TopPost[] Named(this TopPost[] posts, Naming name) =>
+        Array.ConvertAll(posts, it => it with { AuthorName = NameOf(it.Author, it.AuthorName, name) });
+
+    private static string NameOf(string? author, string written, Naming name) =>
+        author is null ? written : name(new NamedPerson(author, written)).Name;
 
     private static OpinionReply Named(this OpinionReply it, Naming name) =>
         it with

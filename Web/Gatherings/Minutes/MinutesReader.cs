@@ -191,7 +191,9 @@ public sealed class MinutesReader(
             ? await discussions.Of(charter, isOfficer: true, signed: null)
             : await discussions.StillShown(entrance.Id, record.Discussion);
         var quotes = await minutes.Quotes(entrance.Id, record);
-        var shown = await discussionNames.Of(entrance, name => (discussion?.Named(name), quotes.Named(name)));
+        var shown = await discussionNames.Of(entrance, name =>
+            (discussion?.Named(name), quotes.Named(name), talk.TopPosts.Named(name))
+        );
         return new MinutesView(
             version.Version,
             version.At,
@@ -210,7 +212,11 @@ public sealed class MinutesReader(
             version.SignedAt,
             version.Reason,
             body.Decisions,
-            [.. talk.TopPosts.Select(static it => new TopPostView(it.Seq, it.AuthorName, it.Text, it.Weight))],
+            [
+                .. talk
+                    .TopPosts.Named(shown.OnPage)
+                    .Select(static it => new TopPostView(it.Seq, it.AuthorName, it.Text, it.Weight)),
+            ],
             talk.Messages,
             talk.Speakers
         )
