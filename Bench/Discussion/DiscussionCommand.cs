@@ -40,7 +40,6 @@ internal sealed record DiscussionFigures(
 internal sealed class DiscussionCommand(DiscussionPlan plan, BenchHub hub, Crowd crowd, Browsers browsers)
 {
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(20);
-    private static readonly TimeSpan WithoutRound = TimeSpan.FromSeconds(30);
 
     public static Command Create()
     {
@@ -117,7 +116,9 @@ internal sealed class DiscussionCommand(DiscussionPlan plan, BenchHub hub, Crowd
     private async Task<DiscussionFigures> RunAsync(CancellationToken cancellation)
     {
         await crowd.TalkAsync(plan.Rate, Task.Delay(WarmUp, cancellation), cancellation);
-        var calm = await MeanwhileAsync(Task.Delay(WithoutRound, cancellation), cancellation);
+        // Half a round: in a few seconds, one message would decide the p99.
+        var withoutRound = TimeSpan.FromMinutes(plan.Minutes) / 2;
+        var calm = await MeanwhileAsync(Task.Delay(withoutRound, cancellation), cancellation);
         var (rounds, during, taps) = (
             new List<RoundFigures>(),
             new List<(int Room, int? Voice, double Core)>(),
