@@ -114,11 +114,21 @@ public sealed class RoundStoryTests(DemoHub hub) : IClassFixture<DemoHub>
                 await phone.Page.ReloadAsync();
             }
 
-            await phone.At("opinion-agree").ClickAsync();
+            await (n == 7 ? AgreeOfflineAsync(phone) : phone.At("opinion-agree").ClickAsync());
         }
 
         await Expect(phone.At("round-waiting")).ToHaveAttributeAsync("data-why", "done");
         Assert.DoesNotContain(Own, dealt);
+    }
+
+    /// <summary>The page sends it by itself when the network is back.</summary>
+    private static async Task AgreeOfflineAsync(Visitor phone)
+    {
+        await phone.GoOfflineAsync();
+        await Expect(phone.At("connection")).ToHaveAttributeAsync("data-state", "offline");
+        await phone.At("opinion-agree").ClickAsync();
+        await Expect(phone.At("refusal")).ToBeVisibleAsync();
+        await phone.Context.SetOfflineAsync(false);
     }
 
     private async Task ReplyAsync(Visitor chair)

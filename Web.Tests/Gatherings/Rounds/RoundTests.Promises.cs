@@ -192,6 +192,20 @@ public sealed partial class RoundTests
     }
 
     [Fact]
+    public async Task An_owner_is_found_by_initials()
+    {
+        var (round, people, _, _) = await Hold();
+        await hub.SubmitAsync(round.Gathering, new Close(round.Chair));
+        await Database.Execute(
+            $"update roster_line set name = {"张伟"} where gathering = {round.Gathering} and member = {people[7].Id}"
+        );
+
+        var found = (await round.GetAsync(Chair, "roster?q=ZW")).Json.GetProperty("lines").EnumerateArray();
+
+        Assert.Equal(people[7].Id, Assert.Single(found).Text("member"));
+    }
+
+    [Fact]
     public async Task A_late_promise_goes_up_without_the_name_that_its_owner_withholds()
     {
         var (round, people, ids, _) = await Hold();
@@ -242,9 +256,9 @@ public sealed partial class RoundTests
         await round.ActAsync(Chair, ids[0], "reply", Adopted(owner));
         var said = await hub.SubmitAsync(
             round.Gathering,
-            new Post(await hub.ActorAsync(author), "c-1", "晚班十点半下班。", null, null),
-            new Close(round.Chair)
+            new Post(await hub.ActorAsync(author), "c-1", "晚班十点半下班。", null, null)
         );
+        await hub.SubmitAsync(round.Gathering, new React(round.Chair, said[0].Seq, "👍", true), new Close(round.Chair));
         await round.PostAsync(Chair, "minutes", new { version = 1, messages = new[] { said[0].Seq } });
         await Database.Execute($"update member set name = {owner.Name} where id = {namesake.Id}");
         await Database.Execute($"update roster_line set name = {owner.Name} where member = {namesake.Id}");

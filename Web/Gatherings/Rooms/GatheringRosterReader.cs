@@ -18,7 +18,7 @@ public sealed class GatheringRosterReader(
     NotJoinedQueries notJoined
 ) : IFeature
 {
-    /// <param name="search">Part of a name; whose name is withheld is found by none.</param>
+    /// <param name="search">Part of a name, or its pinyin or initials; whose name is withheld is found by none.</param>
     public async Task<RosterPage> Page(
         Entrance entrance,
         int after,
@@ -39,8 +39,7 @@ public sealed class GatheringRosterReader(
         {
             found.AddRange(
                 page.Lines.Where(line =>
-                    (line.NotJoined || !onlyNotJoined)
-                    && line.Line.Name.Contains(search?.Trim() ?? "", StringComparison.OrdinalIgnoreCase)
+                    (line.NotJoined || !onlyNotJoined) && Fits(line.Line.Name, search?.Trim() ?? "")
                 )
             );
             if (page.Next is null || found.Count >= RoomLimits.RosterPage)
@@ -83,6 +82,10 @@ public sealed class GatheringRosterReader(
             ),
         ];
     }
+
+    private static bool Fits(string name, string typed) =>
+        name.Contains(typed, StringComparison.OrdinalIgnoreCase)
+        || (typed.All(char.IsAsciiLetter) && Pinyin.Spells(typed.ToLowerInvariant(), name));
 
     private async Task<RosterPage> Read(Entrance entrance, int after, Presence? only, CancellationToken cancellation)
     {

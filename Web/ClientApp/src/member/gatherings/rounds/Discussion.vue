@@ -95,6 +95,7 @@ useNotice(['answered'], reload, () => props.id)
           v-else-if="isOfficer || round.stage === 'published'"
           :gathering="id"
           :round="round.number"
+          :opens-hidden="'hidden' in $route.query"
           :revision="revision"
           :first="10"
         >

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
+import { UNREACHABLE } from '@/shared/api/refusal'
 import type { RoundNotice } from '@/shared/api/schema'
+import { reconnects } from '@/shared/api/unreachable'
 import Bar from '@/shared/components/Bar.vue'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -34,10 +36,15 @@ const waiting = computed(() => {
   return judged ? 'done' : 'none'
 })
 
+/** A move that has had no answer. It counts once, however often it is sent. */
+let unanswered: (() => Promise<unknown>) | undefined
 const { busy, refusal, submit } = useCommand(async (send: () => Promise<unknown>) => {
+  unanswered = send
   await send()
+  unanswered = undefined
   isChanging.value = false
 })
+watch(reconnects, () => unanswered && refusal.value?.rule === UNREACHABLE.rule && submit(unanswered))
 const deal = () => props.play.deal(props.hand.judged < goesOnTo.value)
 
 function judge(stance: Stance, tap: MouseEvent): void {

@@ -21,7 +21,8 @@ const isLate = computed(() => {
 <template>
   <div class="reply small" :class="[reply.kind, { late: isLate }]" data-testid="opinion-reply">
     <p>
-      <b>{{ t(`rounds.reply.${reply.kind}`) }}</b> {{ reply.text }} {{ ofPromise(reply) }}
+      <b>{{ t(`rounds.reply.${reply.kind}`) }}</b>
+      {{ [reply.text, ofPromise(reply)].filter(Boolean).join(' · ') }}
       <span v-if="reply.version > 1" class="tiny">{{
         t('rounds.reply.changed', { name: nameOf(reply.by) || t('common.withheld'), day: date(reply.at) })
       }}</span>

@@ -19,6 +19,8 @@ const props = defineProps<{
   revision?: number
   /** How many are shown until the reader asks for more. */
   first: number
+  /** Begins with the hidden ones, if there are any. */
+  opensHidden?: boolean
 }>()
 defineSlots<{
   head?: () => unknown
@@ -46,6 +48,7 @@ const {
 )
 watch(() => props.revision, load)
 const summary = computed(() => view.value?.round)
+watch(summary, (it) => props.opensHidden && it?.hidden && (list.value = 'hidden'), { once: true })
 const shown = computed(() => (isUnfolded.value ? items.value : items.value?.slice(0, props.first)) ?? [])
 const hasMore = computed(() => !!next.value || shown.value.length < (items.value?.length ?? 0))
 

@@ -1,7 +1,7 @@
 import type { DeskKinds } from '@/shared/featureTexts'
 
 export const kinds: DeskKinds = {
-  opinion: { page: (id) => `/discussion/${id}` },
+  opinion: { page: (id) => `/discussion/${id}?hidden` },
 }
 
 export const zh = {

@@ -9,8 +9,8 @@ export function useRoundWords() {
   const joined = (...parts: unknown[]) => parts.filter(Boolean).join(' · ')
 
   function ofRound(round: RoundView): string {
+    if (isRunning(round)) return t('rounds.released', { n: count(round.total) })
     const total = t('rounds.total', { n: count(round.total) })
-    if (isRunning(round)) return total
     if (round.people == null) return joined(total, t('rounds.lost'))
     const seen = round.leastSeen && t('rounds.leastSeen', { n: count(round.leastSeen) })
     return joined(t('rounds.people', { n: count(round.people) }), total, seen)

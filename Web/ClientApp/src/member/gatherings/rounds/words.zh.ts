@@ -15,6 +15,7 @@ export default {
   beingSorted: '主持人正在合并相近的意见，随后公布。最迟在会议结束时公布。',
   people: '{n} 人参加',
   total: '{n} 条意见',
+  released: '已发给大家 {n} 条意见',
   leastSeen: '每条至少有 {n} 人看过',
   lost: '表态因故障丢失，意见不分先后',
   counts: '{judged} 人表态，{agreed} 人赞同',

@@ -94,10 +94,11 @@ export function useHighlights(room: RoomView) {
     clearInterval(checks)
   })
 
-  /** How many messages there are, those that this phone was spared included. */
+  /** How many messages there are, those that this phone was spared included. 0 until the hub has told. */
   function said(): number {
-    const head = read.value?.head ?? 0
-    let count = read.value?.said ?? 0
+    if (!read.value) return 0
+    const { head } = read.value
+    let count = read.value.said
     for (const it of log.items) {
       if (it.kind === 'gap') count += Math.max(0, it.last - Math.max(head, it.seq - 1))
       else if (it.kind === 'message' && it.seq > head && !it.takenBack) count++

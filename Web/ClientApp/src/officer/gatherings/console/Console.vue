@@ -49,6 +49,8 @@ const split = computed(() => room.proceedings.value.split)
 const isTabbed = computed(
   () => live.value && ((counts.value?.present ?? 0) > MOST_SEATS || !!room.proceedings.value.round),
 )
+/** Fewer people who write a lot get the width too, but no control folds away under the chair's hands. */
+const isBusy = computed(() => live.value && room.hasViews.value && !isTabbed.value)
 const visited = room.visitedGroup
 /** While the groups are out, the chair can still go back to the roster and the agenda. */
 const showsHall = ref(false)
@@ -121,7 +123,7 @@ watch(
             {{ t(`console.${it}`) }}
           </button>
         </div>
-        <div :class="wide ? ['panes', { console: !isTabbed }] : 'alone'">
+        <div :class="wide ? ['panes', { console: !isTabbed && !isBusy, busy: isBusy }] : 'alone'">
           <div v-if="shows('roster')" class="pane white"><Roll :view="view" :live="live" /></div>
           <div v-if="shows('order')" class="pane">
             <Business :view="view" :live="live" :is-tabbed="isTabbed" />
@@ -181,6 +183,9 @@ watch(
 }
 .pane :deep(h2) {
   font-size: 0.9375rem;
+}
+.panes.busy {
+  grid-template-columns: clamp(300px, 18.75vw, 360px) minmax(0, 3fr) minmax(0, 4fr);
 }
 .panes > .white:first-child {
   padding-inline: 24px;

@@ -46,6 +46,11 @@ const owners = computed(() => {
   return inNameOrder([...new Map(found.map((it) => [it.member, it])).values()])
 })
 
+function labelOf(it: Owner): string {
+  const name = nameOf(it)
+  return it.unit && !name.includes(it.unit) ? `${name} · ${it.unit}` : name
+}
+
 async function reply(): Promise<void> {
   const promise = promises.value ? { owner: owner.value || undefined, due: due.value } : {}
   await post(
@@ -103,7 +108,7 @@ async function reply(): Promise<void> {
         >
           <option value="">{{ kind === 'later' ? nameOf(me) : t('rounds.reply.choose') }}</option>
           <option v-for="it in owners" :key="it.member" :value="it.member">
-            {{ [nameOf(it), it.unit].filter(Boolean).join(' · ') }}
+            {{ labelOf(it) }}
           </option>
         </select>
       </div>
