@@ -83,6 +83,12 @@ public sealed class RoundStoryTests(DemoHub hub) : IClassFixture<DemoHub>
         await phone.Page.GetByRole(AriaRole.Link, new() { Name = Opinions[0] }).ClickAsync();
         await Expect(phone.At("promise-result").First).ToContainTextAsync("末班车已改为 22:45。");
         await Look.LookAsync(phone, "round-afterwards");
+
+        await chair.At("opinion-more").First.ClickAsync();
+        await chair.At("opinion-hide").First.ClickAsync();
+        await chair.AnswerAsync("离题");
+        await chair.Page.GotoAsync($"/discussion/{id}?hidden");
+        await Expect(chair.At("opinion-restore")).ToBeVisibleAsync();
     }
 
     private static async Task WriteAsync(Visitor phone)

@@ -24,7 +24,7 @@ public sealed class DisputedOpinions(HubDatabase database) : IFeature, IDesk
             .Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer))
             .Select(static it => new Matter(MatterKind.Opinion, it.Id, it.Topic, it.Since, Due: null)
             {
-                To = PromiseNotices.PathOf(it.Id),
+                To = $"{PromiseNotices.PathOf(it.Id)}?hidden",
             });
     }
 

@@ -206,7 +206,7 @@ public sealed partial class RoundTests
         {
             var desk = hub.Services.GetRequiredService<DisputedOpinions>();
             var matters = await desk.Waits(await hub.ActorAsync(officer), hub.Clock.GetUtcNow(), default);
-            return matters.Any(it => it.Id == round.Gathering);
+            return matters.Any(it => it.Id == round.Gathering && it.To == $"/discussion/{it.Id}?hidden");
         }
     }
 
