@@ -2,6 +2,7 @@ using System.Data.Common;
 using Dapper;
 using Microsoft.Data.Sqlite;
 using Npgsql;
+using Storage.Sqlite;
 
 namespace Storage;
 
@@ -47,6 +48,7 @@ public static class DatabaseDamage
         };
         await using var connection = new SqliteConnection(settings.ToString());
         await connection.OpenAsync();
+        SqliteDatabase.GiveWayInside(connection);
         Task<string?> Check(string argument) =>
             TryAsync(async () =>
                 await connection.ExecuteScalarAsync<string>($"pragma integrity_check({argument})")

@@ -223,6 +223,9 @@ public abstract partial class HubDatabase : IAsyncDisposable
 
     internal abstract IBulkWriter Bulk { get; }
 
+    /// <summary>Lets a large transaction keep its pages in memory until the answer is disposed of.</summary>
+    internal virtual IDisposable? WidenCache(DbConnection writer) => null;
+
     /// <summary>
     /// Makes the rest of the transaction one after the other over all processes: ask right before the rows whose order
     /// counts (<c>organisation_change</c>, the audit), for others wait until the commit.
@@ -240,6 +243,7 @@ public abstract partial class HubDatabase : IAsyncDisposable
     internal Task<T> WriteAsync<T>(Func<DbConnection, DbTransaction, Task<T>> work, CancellationToken cancellation) =>
         UnlessLost(async abandoned =>
         {
+            using var haste = Lane.Current?.Hurry();
             using var lease = await WriteAsync(cancellation);
             await using var transaction = await lease.Connection.BeginTransactionAsync(cancellation);
             var result = await work(lease.Connection, transaction);

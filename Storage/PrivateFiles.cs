@@ -46,7 +46,7 @@ public static class PrivateFiles
         var temporary = $"{path}.{Guid.NewGuid():N}.tmp";
         try
         {
-            await using (var file = new FileStream(temporary, New(FileOptions.Asynchronous)))
+            await using (var file = HeavyFile.Open(temporary, New(FileOptions.Asynchronous)))
             {
                 await content.CopyToAsync(file, cancellation);
                 file.Flush(flushToDisk: true);

@@ -15,7 +15,7 @@ public sealed class Spool(string data)
     public FileStream Create()
     {
         var path = Path.Combine(PrivateFiles.Create(_folder), Path.GetRandomFileName());
-        var file = new FileStream(path, PrivateFiles.New(FileOptions.DeleteOnClose | FileOptions.Asynchronous));
+        var file = HeavyFile.Open(path, PrivateFiles.New(FileOptions.DeleteOnClose | FileOptions.Asynchronous));
         if (!OperatingSystem.IsWindows())
         {
             File.Delete(path);

@@ -153,7 +153,7 @@ internal sealed class BackupFile(ZipArchive? zip) : IDisposable
     {
         try
         {
-            content ??= Directory.Exists(path) ? null : File.OpenRead(path);
+            content ??= Directory.Exists(path) ? null : HeavyFile.OpenRead(path);
             var zip = content is null ? null : new ZipArchive(content);
             var file = new BackupFile(zip)
             {

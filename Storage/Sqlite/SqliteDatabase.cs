@@ -20,6 +20,7 @@ internal sealed class SqliteDatabase : HubDatabase
     /// <summary>Readers at once; more callers wait.</summary>
     public const int Readers = 8;
     private const int BusyMs = 5_000;
+    private const int StepsBetweenGlances = 1_000;
 
     private readonly string _folder;
     private readonly SqliteConnection _writer;
@@ -29,12 +30,16 @@ internal sealed class SqliteDatabase : HubDatabase
     /// <summary>The one that was used last goes out first: it has the most pages in its cache.</summary>
     private readonly ConcurrentStack<ReadConnection> _readers = [];
 
-    // SQLite would count its memory under one lock for the whole process.
     static SqliteDatabase()
     {
-        const int MemoryStatistics = 9;
+        const int MemoryStatistics = 9,
+            StatementJournalSpill = 26;
         SQLitePCL.Batteries_V2.Init();
+        // SQLite would count its memory under one lock for the whole process.
         _ = SQLitePCL.raw.sqlite3_config(MemoryStatistics, 0);
+        // A statement with a trigger copies each page that it changes. Once that has passed 64 KB, every later statement of the
+        // transaction would copy them to a file.
+        _ = SQLitePCL.raw.sqlite3_config(StatementJournalSpill, 512 * 1024);
     }
 
     private SqliteDatabase(string folder, SqliteConnection writer)
@@ -137,7 +142,7 @@ internal sealed class SqliteDatabase : HubDatabase
         await _reading.WaitAsync(cancellation);
         try
         {
-            return new Lease(TakeReader(), GiveBackReader);
+            return HeavyWork.IsCurrent ? LendToLane(TakeReader()) : new Lease(TakeReader(), GiveBackReader);
         }
         catch
         {
@@ -151,8 +156,22 @@ internal sealed class SqliteDatabase : HubDatabase
 
     internal override async ValueTask<Lease> WriteAsync(CancellationToken cancellation)
     {
-        await _writing.WaitAsync(cancellation);
-        return new Lease(_writer, GiveBackWriter);
+        var haste = Lane.Current?.Hurry();
+        try
+        {
+            await _writing.WaitAsync(cancellation);
+        }
+        catch
+        {
+            haste?.Dispose();
+            throw;
+        }
+
+        return haste is null ? new Lease(_writer, GiveBackWriter) : new Lease(_writer, writer =>
+            {
+                GiveBackWriter(writer);
+                haste.Dispose();
+            });
     }
 
     /// <summary>The writer for a caller that has a thread of its own: the journal.</summary>
@@ -165,6 +184,14 @@ internal sealed class SqliteDatabase : HubDatabase
     // Deferred: a reader takes no lock that a writer waits for.
     internal override ValueTask<DbTransaction> SnapshotAsync(DbConnection connection, CancellationToken cancellation) =>
         ValueTask.FromResult<DbTransaction>(((SqliteConnection)connection).BeginTransaction(deferred: true));
+
+    // Otherwise an index's pages go to the log and are read back again and again.
+    internal override IDisposable WidenCache(DbConnection writer)
+    {
+        var handle = ((SqliteConnection)writer).Handle;
+        _ = SQLitePCL.raw.sqlite3_exec(handle, "pragma cache_size = -196608");
+        return new Lease(writer, _ => SQLitePCL.raw.sqlite3_exec(handle, WriterCache));
+    }
 
     internal override IJournalSession OpenJournalSession() => new SqliteJournalSession(this);
 
@@ -186,6 +213,29 @@ internal sealed class SqliteDatabase : HubDatabase
         _readers.TryPop(out var open)
             ? open
             : Open(new ReadConnection(Settings(_folder, SqliteOpenMode.ReadOnly), Dialect), ReaderSettings);
+
+    /// <summary>Has heavy work give way in the middle of a long statement.</summary>
+    internal static void GiveWayInside(SqliteConnection connection) =>
+        SQLitePCL.raw.sqlite3_progress_handler(
+            connection.Handle,
+            StepsBetweenGlances,
+            static _ =>
+            {
+                HeavyWork.GiveWay();
+                return 0;
+            },
+            null
+        );
+
+    private Lease LendToLane(SqliteConnection reader)
+    {
+        GiveWayInside(reader);
+        return new Lease(reader, _ =>
+        {
+            SQLitePCL.raw.sqlite3_progress_handler(reader.Handle, 0, null, null);
+            GiveBackReader(reader);
+        });
+    }
 
     private void GiveBackReader(DbConnection connection)
     {
@@ -248,11 +298,13 @@ internal sealed class SqliteDatabase : HubDatabase
         pragma cache_size = -16384;
         """;
 
-    private const string WriterSettings = """
+    private const string WriterCache = "pragma cache_size = -32768";
+
+    private const string WriterSettings = $"""
         pragma journal_mode = wal;
         pragma synchronous = full;
         pragma busy_timeout = 5000;
-        pragma cache_size = -32768;
+        {WriterCache};
         pragma wal_autocheckpoint = 4000;
         """;
 }

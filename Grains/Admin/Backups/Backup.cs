@@ -63,7 +63,7 @@ public static class Backup
 
             BackupManifest manifest;
             Dictionary<string, bool> found;
-            await using (var stream = new FileStream(partial, PrivateFiles.New()))
+            await using (var stream = HeavyFile.Open(partial, PrivateFiles.New()))
             {
                 using (var file = new BackupFile(new ZipArchive(stream, ZipArchiveMode.Create, leaveOpen: true)))
                 {
@@ -134,7 +134,7 @@ public static class Backup
     {
         try
         {
-            return await Task.Run(Read, cancellation).WaitAsync(cancellation);
+            return await HeavyWork.Run(() => Task.FromResult(Read())).WaitAsync(cancellation);
         }
         catch (Exception fault) when (fault is BackupException or NewerSchemaException)
         {

@@ -8,7 +8,7 @@ public sealed class BackupJob(DailyBackups backups) : IFeature, IDueSource
         {
             Every = TimeSpan.FromMinutes(1),
             StartsAfter = TimeSpan.FromMinutes(1),
-            Patience = Job.Lengthy,
+            IsHeavy = true,
             SendsOut = true,
             RunsOnAnyClock = true,
         };

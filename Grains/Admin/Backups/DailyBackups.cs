@@ -232,7 +232,8 @@ public sealed partial class DailyBackups(
     private async Task<BackupCause?> Try(BackupPlan plan, string file, Work work, CancellationToken cancellation)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        var keeping = KeepTurn(file, ended.Token);
+        // In the pool, because the backup keeps its own thread for minutes.
+        var keeping = Task.Run(() => KeepTurn(file, ended.Token), CancellationToken.None);
         try
         {
             var sendable = work == Work.Resend ? await run.Sendable(plan, cancellation) : null;

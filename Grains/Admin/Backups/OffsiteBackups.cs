@@ -190,7 +190,7 @@ public sealed class OffsiteBackups
             throw new BackupRefusedException(BackupCause.Damaged(Path.GetDirectoryName(path)!));
         }
 
-        await using var file = File.OpenRead(path);
+        await using var file = HeavyFile.OpenRead(path);
         await _store.PutAsync(FileName(name), file, cancellation);
         using var sent = await TryOpenAsync(name, cancellation);
         if (sent is null)

@@ -48,13 +48,14 @@ internal sealed class FileBlobs(HubDatabase database) : IMediaBlobs
         try
         {
             return Task.FromResult<Stream?>(
-                new FileStream(
+                HeavyFile.Open(
                     Place(sha256),
-                    FileMode.Open,
-                    FileAccess.Read,
-                    FileShare.Read | FileShare.Delete,
-                    Buffer,
-                    useAsync: true
+                    new FileStreamOptions
+                    {
+                        Share = FileShare.Read | FileShare.Delete,
+                        BufferSize = Buffer,
+                        Options = FileOptions.Asynchronous,
+                    }
                 )
             );
         }

@@ -67,7 +67,7 @@ public sealed partial class RetentionJob(
         {
             Every = TimeSpan.FromMinutes(5),
             StartsAfter = TimeSpan.FromMinutes(5),
-            Patience = Job.Lengthy,
+            IsHeavy = true,
         };
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)

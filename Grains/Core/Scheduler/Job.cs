@@ -7,16 +7,23 @@ public sealed record Job(string Id, string Zh, string En)
     /// <summary>The time between two rounds of the clock.</summary>
     public static readonly TimeSpan Round = TimeSpan.FromSeconds(2);
 
-    /// <summary>The patience for a job that may go through all members or all media in one turn.</summary>
-    public static readonly TimeSpan Lengthy = TimeSpan.FromHours(6);
-
     public TimeSpan Every { get; init; } = Round;
 
     /// <summary>Delays the first turn, because a hub that has just started has more urgent work.</summary>
     public TimeSpan StartsAfter { get; init; }
 
+    /// <summary>It may go through all members or all media in one turn, and so runs as <see cref="Storage.HeavyWork"/>.</summary>
+    public bool IsHeavy { get; init; }
+
     /// <summary>A turn that takes longer raises an alarm.</summary>
-    public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(5);
+    public TimeSpan Patience
+    {
+        get =>
+            field > TimeSpan.Zero ? field
+            : IsHeavy ? TimeSpan.FromHours(6)
+            : TimeSpan.FromMinutes(5);
+        init;
+    }
 
     /// <summary>For a job that sets failed items aside. Until they are back, a turn without a fault proves nothing.</summary>
     public TimeSpan RetriesWithin { get; init; }
@@ -49,6 +56,8 @@ public static class NodeJobs
 {
     public static readonly Job Search = new("search-index", "更新搜索索引", "Update the search index")
     {
+        IsHeavy = true,
+        Patience = TimeSpan.FromMinutes(5),
         RetriesWithin = BadItems.RetriedWithin,
     };
     public static readonly Job Settings = new("settings", "应用设置变更", "Apply changed settings");

@@ -100,7 +100,11 @@ internal sealed partial class JobRunner(IDueSource source, RestoreHold hold, Tim
             else
             {
                 _hasRecounted = _hasRecounted || (await JobTurn.Try(source.RecountDeadlines) && !turn.HasFailed);
-                await source.Wake(grains, now, stopping);
+                await (
+                    Job.IsHeavy
+                        ? HeavyWork.Run(() => source.Wake(grains, now, stopping))
+                        : source.Wake(grains, now, stopping)
+                );
             }
         });
 

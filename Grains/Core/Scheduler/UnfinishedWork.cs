@@ -88,7 +88,7 @@ public sealed class UnfinishedWork(
     {
         try
         {
-            var working = Task.Run(work);
+            var working = HeavyWork.Run(work);
             while (await Task.WhenAny(working, Task.Delay(Beat, clock)) != working)
             {
                 await Logged(KeepAlive(id), "Recording that work goes on");

@@ -1,3 +1,5 @@
+using Storage;
+
 namespace Grains.Core;
 
 /// <summary>One sheet while it is read: its headings, its records, and all that its preview will say.</summary>
@@ -24,6 +26,7 @@ public sealed class TableSheet
     /// <summary>Columns that have content in some record.</summary>
     private readonly bool[] _used = new bool[Table.ColumnsMost];
     private readonly HashSet<TableField> _doubted = [];
+    private readonly Dictionary<TableField, int[]> _columnsByField = [];
     private int _passedCount;
 
     /// <exception cref="TableException">Its first rows cannot be read.</exception>
@@ -128,7 +131,9 @@ public sealed class TableSheet
 
     /// <summary>Of a field that repeats, from left to right.</summary>
     internal int[] ColumnsOf(TableField field) =>
-        [.. Enumerable.Range(0, Table.ColumnsMost).Where(it => _headings?.AnyFieldOf(it) == field)];
+        _columnsByField.TryGetValue(field, out var known)
+            ? known
+            : _columnsByField[field] = [.. Enumerable.Range(0, Table.ColumnsMost).Where(it => FieldAt(it) == field)];
 
     /// <summary>
     /// Those that no single field has and nobody has left out, with their squeezed headings. Their cells may still speak
@@ -188,6 +193,7 @@ public sealed class TableSheet
         var (headingRowsLeft, before) = (0, new TableRow(0, []));
         foreach (var written in _table.Rows.Skip(headings.First + headings.Rows).Select(Corrected))
         {
+            HeavyWork.GiveWay();
             var row = WithoutDittos(written, before);
             var repeats = MayBeHeadings(row, above) ? headings.IsRepeatedIn(row, _kind) : null;
             above =

@@ -7,11 +7,7 @@ namespace Grains.Dues;
 public sealed class DuesClock(HubDatabase database, Billing billing, BranchMoves moves) : IFeature, IDueSource
 {
     public Job Job { get; } =
-        new("dues-billing", "生成党费账单", "Bill dues")
-        {
-            Patience = Job.Lengthy,
-            RetriesWithin = BadItems.RetriedWithin,
-        };
+        new("dues-billing", "生成党费账单", "Bill dues") { IsHeavy = true, RetriesWithin = BadItems.RetriedWithin };
 
     public async ValueTask<bool> IsEnabled() =>
         await database.First<string>($"select node from books limit 1") is not null;

@@ -40,16 +40,14 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
     private const int ItemsPart = 20;
     private const int BehindMost = 500;
 
-    /// <summary>How long a turn goes on while the processor has time, and where others need it.</summary>
-    private static readonly TimeSpan Longest = TimeSpan.FromMilliseconds(500),
-        Shortest = TimeSpan.FromMilliseconds(50);
+    /// <summary>How long a turn goes on.</summary>
+    private static readonly TimeSpan Longest = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan Compare = TimeSpan.FromMinutes(1);
     private static readonly ConditionalWeakTable<HubDatabase, ConcurrentDictionary<string, bool>> Committed = [];
 
     private readonly Queue<string> _behind = new();
     private readonly BadItems _bad = new(time);
     private long? _compared;
-    private (long At, TimeSpan Processor) _last;
 
     /// <summary>Something was committed. The journal's thread calls it.</summary>
     internal static void Heard(HubDatabase database, string room, IReadOnlyList<Entry> entries)
@@ -67,17 +65,14 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
     /// <summary>Takes in what is new, and then what is left from before. True: there is more.</summary>
     public async Task<bool> Follow(CancellationToken cancellation = default)
     {
-        var (started, processor) = (time.GetTimestamp(), Environment.CpuUsage.TotalTime);
-        var isBusy =
-            processor - _last.Processor > time.GetElapsedTime(_last.At, started) * Environment.ProcessorCount / 2;
-        _last = (started, processor);
+        var started = time.GetTimestamp();
         if (_behind.Count == 0 && (_compared is not { } last || time.GetElapsedTime(last) >= Compare))
         {
             await FindBehind(cancellation);
         }
 
         var more = true;
-        while (more && time.GetElapsedTime(started) < (isBusy ? Shortest : Longest))
+        while (more && time.GetElapsedTime(started) < Longest)
         {
             more = false;
             await _bad.Try(Items, async () => more = await FollowItems(cancellation));
@@ -290,6 +285,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
         var rows = new List<Row>();
         foreach (var text in texts)
         {
+            HeavyWork.GiveWay();
             int[] keys = [.. SearchWords.KeysOf(Folded.Whole(text.Words).Text)];
             if (keys.Length > 0)
             {

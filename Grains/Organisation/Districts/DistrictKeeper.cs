@@ -32,16 +32,13 @@ public sealed class DistrictKeeper(
         new("district-counts", "汇总大型组织的统计数据", "Total the figures of large organisations")
         {
             Every = TimeSpan.FromMinutes(1),
-            Patience = Job.Lengthy,
+            IsHeavy = true,
         };
 
-    // Rooms come first: this leaves them at least half of the time.
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
-        Settle(took => Task.Delay(TimeSpan.FromTicks(Math.Min(took.Ticks, TimeSpan.TicksPerSecond)), cancellation));
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Settle();
 
     /// <summary>Brings every count up to date that is due, and tells how many there were.</summary>
-    /// <param name="rested">Is given the time that each district took.</param>
-    public async Task<int> Settle(Func<TimeSpan, Task>? rested = null)
+    public async Task<int> Settle()
     {
         await Follow();
         var now = clock.Now();
@@ -75,7 +72,7 @@ public sealed class DistrictKeeper(
             async row =>
             {
                 var (path, alone) = row;
-                var (started, at, changes) = (clock.GetTimestamp(), clock.Now(), new Changes());
+                var (at, changes) = (clock.Now(), new Changes());
                 foreach (var tally in tallies.Where(it => !good.Contains((path, it.Name))))
                 {
                     changes.Then(
@@ -88,7 +85,6 @@ public sealed class DistrictKeeper(
                 }
 
                 counted += await commands.Run(changes) is null ? 1 : 0;
-                await (rested?.Invoke(clock.GetElapsedTime(started)) ?? Task.CompletedTask);
             }
         );
 

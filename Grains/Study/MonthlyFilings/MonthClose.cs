@@ -42,7 +42,7 @@ public sealed class MonthClose(
     public Job Job { get; } =
         new("month-close", "月度结算和报备", "Close and file the month")
         {
-            Patience = Job.Lengthy,
+            IsHeavy = true,
             RetriesWithin = BadItems.RetriedWithin,
         };
 
@@ -111,7 +111,6 @@ public sealed class MonthClose(
                 is { Count: > 0 } members
         )
         {
-            var started = clock.GetTimestamp();
             var rows = await Count(month, [.. members], nodes, cancellation);
             await database.WriteAsync(
                 async (connection, transaction) =>
@@ -141,8 +140,6 @@ public sealed class MonthClose(
                 cancellation
             );
             last = members[^1];
-            // Rooms come first: the close leaves them at least half of the time.
-            await Task.Delay(clock.GetElapsedTime(started), cancellation);
         }
     }
 

@@ -27,19 +27,15 @@ public sealed class DutyBooks(
     public Job Job { get; } =
         new("duties", "更新组织生活台账", "Work out the duties of branches")
         {
-            Patience = Job.Lengthy,
+            IsHeavy = true,
             RetriesWithin = BadItems.RetriedWithin,
         };
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        // Rooms come first: this leaves them at least half of the time.
-        for (var started = clock.GetTimestamp(); await Alone(() => Step(_bad)); started = clock.GetTimestamp())
+        while (await Alone(() => Step(_bad)))
         {
-            await Task.Delay(
-                TimeSpan.FromTicks(Math.Min(clock.GetElapsedTime(started).Ticks, TimeSpan.TicksPerSecond)),
-                cancellation
-            );
+            cancellation.ThrowIfCancellationRequested();
         }
     }
 

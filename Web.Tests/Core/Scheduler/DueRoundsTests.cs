@@ -1,5 +1,6 @@
 using Grains.Admin;
 using Grains.Core;
+using Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Core;
@@ -142,6 +143,21 @@ public sealed class DueRoundsTests : IAsyncLifetime
 
         _hub.Clock.Advance(TimeSpan.FromMinutes(6));
         Assert.Equal(["jobs"], await AlarmsAsync());
+    }
+
+    [Fact]
+    public async Task Only_a_heavy_job_runs_in_the_lane_of_heavy_work()
+    {
+        bool? heavy = null,
+            light = null;
+        using var rounds = Rounds(
+            new Source(Sample with { IsHeavy = true }, _ => Task.FromResult(heavy = HeavyWork.IsCurrent)),
+            new Source(Other, _ => Task.FromResult(light = HeavyWork.IsCurrent))
+        );
+
+        await rounds.RunAsync();
+
+        Assert.Equal((true, false), (heavy, light));
     }
 
     [Fact]

@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
+using Storage;
 using Web.Core;
 
 namespace Web.Cases;
@@ -93,7 +94,7 @@ public sealed class BoxRoutes : IRoutes
         try
         {
             return PictureHeader.Read(bytes) is { Kind: not PictureKind.Gif }
-                ? SmallPicture.From(bytes, Evidence)
+                ? await HeavyWork.Compute(() => SmallPicture.From(bytes, Evidence))
                 : null;
         }
         finally

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Net.Http.Headers;
+using Storage;
 
 namespace Web.Core;
 
@@ -37,8 +38,11 @@ internal static class TableUpload
 
         try
         {
-            using var file = TableFile.Open(upload);
-            return await take(file, choices);
+            return await HeavyWork.Run(async () =>
+            {
+                using var file = TableFile.Open(upload);
+                return await take(file, choices);
+            });
         }
         catch (TableException fault)
         {

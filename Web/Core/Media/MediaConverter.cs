@@ -95,8 +95,8 @@ public sealed class MediaConverter(
         await _heif.RunAsync(folder, "-q 92 in out.jpg", cancellation)
         // The pictures of a burst are numbered.
         && (folder.GetFiles("out.jpg").FirstOrDefault() ?? folder.GetFiles("out-1.jpg").FirstOrDefault()) is { } made
-        && SmallPicture.From(await File.ReadAllBytesAsync(made.FullName, cancellation), Photo, upright: true)
-            is { } small
+        && await File.ReadAllBytesAsync(made.FullName, cancellation) is var jpeg
+        && await HeavyWork.Compute(() => SmallPicture.From(jpeg, Photo, upright: true)) is { } small
             ? new MemoryStream(small.Jpeg)
             : null;
 

@@ -111,7 +111,9 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
     {
         var bytes = new byte[picture.Length];
         await picture.Open().ReadExactlyAsync(bytes, cancellation);
-        using var small = new MemoryStream(SmallPicture.From(bytes, ThumbSize)?.Jpeg ?? []);
+        using var small = new MemoryStream(
+            await HeavyWork.Compute(() => SmallPicture.From(bytes, ThumbSize)?.Jpeg ?? [])
+        );
         return (await SpooledPicture.TakeAsync(spools, null, small, ThumbMost, cancellation)).Picture;
     }
 

@@ -20,7 +20,7 @@ public sealed class WordFiles(MediaStore media, Spool spool) : IFeature
     )
     {
         var byHash = pictures.OfType<MediaRow>().ToLookup(static it => it.Sha256);
-        using var text = new MemoryStream(await OwnThread.Write(write));
+        using var text = new MemoryStream(await HeavyWork.Write(write));
         await using var outline = new ZipArchive(text);
         return await spool.FillAsync(async file =>
         {

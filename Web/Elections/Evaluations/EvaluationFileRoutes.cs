@@ -2,6 +2,7 @@ using Grains.Elections;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Storage;
 using Web.Core;
 using Web.Organisation;
 
@@ -62,7 +63,7 @@ public sealed class EvaluationFileRoutes : IRoutes
         showing.LookAt(view.People is [] or [_] ? [] : [evaluation.Node], evaluation.Id);
 
         return new Download(
-            TypedResults.File(await OwnThread.Write(write), WordWriter.ContentType),
+            TypedResults.File(await HeavyWork.Write(write), WordWriter.ContentType),
             $"evaluation-{name.Plain}-{evaluation.Id}.docx",
             view.NodeName,
             $"{evaluation.Year}年度民主评议党员{name.Readable}{(evaluation.Stage < EvaluationStage.Review ? "（草稿）" : "")}"

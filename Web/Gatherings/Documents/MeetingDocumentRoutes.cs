@@ -2,6 +2,7 @@ using Grains.Gatherings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Storage;
 using Web.Core;
 
 namespace Web.Gatherings;
@@ -28,7 +29,7 @@ public sealed class MeetingDocumentRoutes : IRoutes
         entrance is null
             ? Answers.Refused(Rulebook.NotFound)
             : Named(
-                new MemoryStream(await OwnThread.Write(file => NoticePage.Write(file, entrance.Gathering, calendar))),
+                new MemoryStream(await HeavyWork.Write(file => NoticePage.Write(file, entrance.Gathering, calendar))),
                 entrance,
                 calendar,
                 "notice",

@@ -26,7 +26,7 @@ public sealed class PrintMaker(RecordPrints prints, MediaStore media, Spool spoo
         new("record-prints", "为打印准备照片和扫描件", "Prepare photos and scans for printing")
         {
             Every = TimeSpan.FromSeconds(5),
-            Patience = Job.Lengthy,
+            IsHeavy = true,
             RetriesWithin = 2 * RecordPrints.RetryAfter,
             RunsOnAnyClock = true,
         };
@@ -104,7 +104,7 @@ public sealed class PrintMaker(RecordPrints prints, MediaStore media, Spool spoo
     {
         var bytes = new byte[content.Length];
         await content.ReadExactlyAsync(bytes, cancellation);
-        return await OwnThread.Run(() => SmallPicture.From(bytes, WordPictures.Size)) is { } picture
+        return await HeavyWork.Compute(() => SmallPicture.From(bytes, WordPictures.Size)) is { } picture
             ? new RecordPrint([await Save(picture, cancellation)], 1, null)
             : new RecordPrint([], 1, PrintFault.Unreadable);
     }

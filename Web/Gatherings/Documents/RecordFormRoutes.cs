@@ -51,7 +51,7 @@ public sealed class RecordFormRoutes : IRoutes
         return await forms.For(node.Path) is { } form && await media.FindAsync(form.Media) is { } row
             ? await MediaRoutes.Serve(row, context, media, context.RequestAborted)
             : new Download(
-                TypedResults.File(await OwnThread.Write(RecordFormFile.WriteSample), WordWriter.ContentType),
+                TypedResults.File(await HeavyWork.Write(RecordFormFile.WriteSample), WordWriter.ContentType),
                 "record-form.docx",
                 "会议记录模板"
             );
@@ -106,7 +106,7 @@ public sealed class RecordFormRoutes : IRoutes
         await SentContent.IncludeAsync(file, context.RequestAborted);
         var title = Path.GetFileNameWithoutExtension(PlainText.Clean(name).Replace('\\', '/'));
         return Answers.Done(
-            await OwnThread.Run(() => RecordFormFile.Check(file))
+            await HeavyWork.Compute(() => RecordFormFile.Check(file))
                 ?? await forms.Set(
                     by,
                     node,

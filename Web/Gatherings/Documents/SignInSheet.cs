@@ -1,5 +1,6 @@
 using Grains.Gatherings;
 using Grains.Organisation;
+using Storage;
 using Web.Core;
 using Web.Organisation;
 
@@ -66,7 +67,7 @@ public sealed class SignInSheet(
             .. Enumerable.Repeat<string[]>(["", "", "", ""], people.Count - shown.Count + SpareRows),
         ];
         var note = (await backfills.Among([entrance.Gathering])).GetValueOrDefault(entrance.Id);
-        return await OwnThread.Write(file => Write(file, entrance.Gathering, note, people.Count, rows));
+        return await HeavyWork.Write(file => Write(file, entrance.Gathering, note, people.Count, rows));
     }
 
     private void Write(Stream file, GatheringSummary meeting, BackfillNote? note, int count, string[][] rows)

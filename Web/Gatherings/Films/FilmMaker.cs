@@ -34,7 +34,7 @@ public sealed class FilmMaker(
         new("films", "重新转换中断的影音", "Restart interrupted conversions of films")
         {
             Every = UnfinishedWork.Beat,
-            Patience = Job.Lengthy,
+            IsHeavy = true,
             RunsOnAnyClock = true,
         };
 
@@ -113,7 +113,7 @@ public sealed class FilmMaker(
 
     private async Task<Refusal?> Spooled(Stream file, DirectoryInfo folder, CancellationToken cancellation)
     {
-        await using var copy = new FileStream(Path.Combine(folder.FullName, FilmConverter.Input), PrivateFiles.New());
+        await using var copy = HeavyFile.Open(Path.Combine(folder.FullName, FilmConverter.Input), PrivateFiles.New());
         if (!await Spool.CopyAsync(file, copy, FilmLimits.MaxFileBytes, cancellation))
         {
             return FilmRefusals.Size;
@@ -238,7 +238,7 @@ public sealed class FilmMaker(
             return null;
         }
 
-        await using var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite);
+        await using var file = HeavyFile.Open(path, new FileStreamOptions { Access = FileAccess.ReadWrite });
         if (Recording.Probe(file) is not { } recording)
         {
             return null;

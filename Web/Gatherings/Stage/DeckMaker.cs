@@ -34,7 +34,7 @@ public sealed class DeckMaker(
         new("decks", "重新转换中断的课件", "Restart interrupted conversions of slides")
         {
             Every = UnfinishedWork.Beat,
-            Patience = Job.Lengthy,
+            IsHeavy = true,
             RunsOnAnyClock = true,
         };
 

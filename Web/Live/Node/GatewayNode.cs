@@ -45,6 +45,9 @@ public sealed class GatewayNode(
     /// <summary>With the heap of so many sockets, a collection that blocks is heard as a gap in the sound.</summary>
     private const int Crowd = 1_000;
 
+    /// <summary>Fewer are served in time with half a core, which the system gives them beside any heavy work.</summary>
+    private const int LiveSeats = 50;
+
     private IGatewayObserver? _listener;
 
     public override Task StartAsync(CancellationToken cancellationToken)
@@ -72,7 +75,8 @@ public sealed class GatewayNode(
         var (routing, following) = (Task.CompletedTask, Task.CompletedTask);
         for (var turn = 0L; ; turn++)
         {
-            pace.Adjust(Environment.CpuUsage.TotalTime, turnstile.Waiting);
+            // Heavy work takes only what the rooms leave, so it is no reason to slow them.
+            pace.Adjust(Environment.CpuUsage.TotalTime - HeavyWork.Processor, turnstile.Waiting);
             Try("sweep", connections.Sweep);
             // New items and reflections reach their readers within a second. A look at the latter may cost a send to thousands.
             below = below.IsCompleted && turn % 3 == 0 ? Try("reflections", reflections.Look) : below;
@@ -87,6 +91,11 @@ public sealed class GatewayNode(
             if (turn % TurnsASecond == 0)
             {
                 Try("polls", polls.Beat);
+                if (relays.All.Sum(static relay => relay.Fan.Members) >= LiveSeats)
+                {
+                    HeavyWork.NoteLiveRooms();
+                }
+
                 routing = routing.IsCompleted ? Try("poll router", polls.Register) : routing;
                 // By itself: the other duties call grains, and an ended session must not wait for a silo.
                 checking = checking.IsCompleted ? Try("sessions", sessions.Check) : checking;

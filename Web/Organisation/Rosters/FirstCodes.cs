@@ -1,4 +1,5 @@
 using Grains.Organisation;
+using Storage;
 
 namespace Web.Organisation;
 
@@ -32,6 +33,7 @@ public static class FirstCodes
     /// <summary>Makes one code and writes its line. Answers its hash.</summary>
     public static string Write(TextWriter file, string number, string name)
     {
+        HeavyWork.GiveWay();
         var code = InitialCode.Create();
         // A tab keeps spreadsheets from rounding the 19 digits.
         file.WriteLine($"\"\t{number}\",{name},{code}");

@@ -109,7 +109,7 @@ public sealed class ImportRoutes : IRoutes
                 Session =
                     by.Officer is null || context.Features.Get<ApiToken>() is not null ? null : context.User.Session(),
             };
-            await work!(context.RequestServices.GetRequiredService<ImportDesk>(), order, lines);
+            await HeavyWork.Run(() => work!(context.RequestServices.GetRequiredService<ImportDesk>(), order, lines));
         }
         catch (Exception fault) when (fault is System.Data.Common.DbException or TimeoutException)
         {

@@ -64,13 +64,7 @@ public sealed class DocumentConverter(OfficeConverter office, Spool spools, ILog
     private static async Task<ProseWriter> ReadAsync(byte[] file, string? name)
     {
         using var limit = new CancellationTokenSource(MaxReadingTime);
-        // On its own thread, because the pool has few.
-        return await Task.Factory.StartNew(
-            () => TextImport.Read(file, name, limit.Token),
-            CancellationToken.None,
-            TaskCreationOptions.LongRunning,
-            TaskScheduler.Default
-        );
+        return await HeavyWork.Compute(() => TextImport.Read(file, name, limit.Token));
     }
 
     private Task<byte[]> ToDocxAsync(byte[] file, string filter, CancellationToken cancellation) =>

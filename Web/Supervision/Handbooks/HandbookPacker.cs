@@ -42,7 +42,7 @@ public sealed class HandbookPacker(
         new("handbook-zips", "重新打包中断的工作手册", "Restart interrupted zips of handbooks")
         {
             Every = UnfinishedWork.Beat,
-            Patience = Job.Lengthy,
+            IsHeavy = true,
             RunsOnAnyClock = true,
         };
 

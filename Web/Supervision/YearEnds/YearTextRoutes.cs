@@ -3,6 +3,7 @@ using Grains.Supervision;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Storage;
 using Web.Core;
 
 namespace Web.Supervision;
@@ -62,7 +63,7 @@ public sealed class YearTextRoutes : IRoutes
         }
 
         var book = await reader.WithYears(by, open.Place, open.Span, cancellation);
-        var written = await OwnThread.Write(file =>
+        var written = await HeavyWork.Write(file =>
         {
             using var word = new WordWriter(file, WordLook.Record, title, "");
             word.Text(WordStyle.Title, title);

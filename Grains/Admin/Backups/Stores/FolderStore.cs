@@ -17,7 +17,7 @@ internal sealed class FolderStore(string root, long freeMegabytes = 0) : IBackup
     }
 
     public Task<Stream?> OpenAsync(string name, CancellationToken cancellation) =>
-        Task.FromResult<Stream?>(File.Exists(Place(name)) ? File.OpenRead(Place(name)) : null);
+        Task.FromResult<Stream?>(File.Exists(Place(name)) ? HeavyFile.OpenRead(Place(name)) : null);
 
     public Task PutAsync(string name, Stream content, CancellationToken cancellation)
     {

@@ -1,3 +1,5 @@
+using Storage;
+
 namespace Grains.Core;
 
 /// <summary>Gathers the cells of one row after another, for every form of workbook.</summary>
@@ -67,6 +69,7 @@ internal sealed class RowBuilder
     /// <summary>Ends the row; null where it is blank.</summary>
     public TableRow? End(bool isHidden = false)
     {
+        HeavyWork.GiveWay();
         TableRow? row =
             _cells.Count == 0
                 ? null
