@@ -20,6 +20,9 @@ internal interface IBulkWriter
 /// </summary>
 internal sealed record BulkTable(string Name, string Columns)
 {
+    /// <summary>Neither a trigger nor a foreign key reads its plain indexes while rows are added.</summary>
+    public bool MayRebuildIndexes { get; init; }
+
     public string Copy { get; } = "copy " + Name + " (" + Columns + ") from stdin (format binary)";
 
     public string Insert { get; } =

@@ -29,7 +29,10 @@ internal static class AuditRows
     private static readonly BulkTable Table = new(
         "audit",
         "id, at, actor, action, subject, detail, place, salt, digest, hash"
-    );
+    )
+    {
+        MayRebuildIndexes = true,
+    };
 
     /// <summary>
     /// Appends tens of thousands, as an import does: linked here, as the trigger links one. The caller says at which node

@@ -14,6 +14,8 @@ public sealed class RoundTripCounter : IDisposable
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly EndPoint _server;
     private long _count;
+    private long _statements;
+    private long _bytesBack;
 
     public RoundTripCounter(string connectionString)
     {
@@ -36,6 +38,12 @@ public sealed class RoundTripCounter : IDisposable
 
     public long Count => Interlocked.Read(ref _count);
 
+    /// <summary>Each Query and Execute message. One round trip may carry many.</summary>
+    public long Statements => Interlocked.Read(ref _statements);
+
+    /// <summary>All that the server has answered.</summary>
+    public long BytesBack => Interlocked.Read(ref _bytesBack);
+
     public void Dispose() => _listener.Dispose();
 
     private async Task AcceptAsync()
@@ -56,7 +64,17 @@ public sealed class RoundTripCounter : IDisposable
                 : new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         await server.ConnectAsync(_server);
         await using var far = new NetworkStream(server);
-        await Task.WhenAny(far.CopyToAsync(near), CountAsync(near, far));
+        await Task.WhenAny(AnswerAsync(far, near), CountAsync(near, far));
+    }
+
+    private async Task AnswerAsync(NetworkStream far, NetworkStream near)
+    {
+        var buffer = new byte[16 * 1024];
+        while (await far.ReadAsync(buffer) is > 0 and var read)
+        {
+            Interlocked.Add(ref _bytesBack, read);
+            await near.WriteAsync(buffer.AsMemory(0, read));
+        }
     }
 
     private async Task CountAsync(NetworkStream near, NetworkStream far)
@@ -72,6 +90,7 @@ public sealed class RoundTripCounter : IDisposable
                 if (filled == header.Length)
                 {
                     Interlocked.Add(ref _count, (char)header[0] is 'Q' or 'S' ? 1 : 0);
+                    Interlocked.Add(ref _statements, (char)header[0] is 'Q' or 'E' ? 1 : 0);
                     at += BinaryPrimitives.ReadInt32BigEndian(header.AsSpan(1)) - sizeof(int);
                     filled = 0;
                 }

@@ -23,22 +23,28 @@ public sealed class RoundTripBudgetTests : IAsyncLifetime
         _counter.Dispose();
     }
 
-    [Fact]
-    public async Task Today_joining_and_posting_stay_within_their_round_trips()
+    [Theory]
+    [InlineData(Tries + 1)]
+    [InlineData(10 * Tries)]
+    public async Task Today_joining_and_posting_stay_within_their_budgets_at_any_size(int members)
     {
-        var tokens = await Provision.FillAsync(_hub.Services, Tries + 1);
+        var tokens = await Provision.FillAsync(_hub.Services, members);
         var room = await Summons.OpenAsync(_hub.Origin, tokens[0], default);
         using var member = _hub.Anonymous();
         member.Token = tokens[1];
 
-        await WithinAsync(4, _ => CountAsync(() => ReadAsync("/api/today")));
-        await WithinAsync(3, _ => CountAsync(() => ReadAsync("/api/today/cards")));
-        await WithinAsync(4, async nth =>
+        await WithinAsync(new(RoundTrips: 4, Statements: 16, BytesBack: 2_500), _ =>
+            CountAsync(() => ReadAsync("/api/today"))
+        );
+        await WithinAsync(new(RoundTrips: 3, Statements: 22, BytesBack: 1_500), _ =>
+            CountAsync(() => ReadAsync("/api/today/cards"))
+        );
+        await WithinAsync(new(RoundTrips: 4, Statements: 8, BytesBack: 500), async nth =>
         {
             await using var client = await RoomClient.ConnectAsync(_hub, tokens[nth], room);
             return await CountAsync(() => client.JoinAsync());
         });
-        await WithinAsync(5, async nth =>
+        await WithinAsync(new(RoundTrips: 5, Statements: 8, BytesBack: 500), async nth =>
         {
             await using var client = await RoomClient.ConnectAsync(_hub, tokens[nth], room);
             await client.JoinAsync();
@@ -51,21 +57,33 @@ public sealed class RoundTripBudgetTests : IAsyncLifetime
     }
 
     /// <summary>The hub's background work is counted too. It can only add, so the least of several tries decides.</summary>
-    private static async Task WithinAsync(int budget, Func<int, Task<long>> count)
+    private static async Task WithinAsync(Work budget, Func<int, Task<Work>> count)
     {
-        var fewest = long.MaxValue;
-        for (var nth = 1; nth <= Tries && fewest > budget; nth++)
+        var least = await count(1);
+        for (var nth = 2; nth <= Tries && !least.IsWithin(budget); nth++)
         {
-            fewest = Math.Min(fewest, await count(nth));
+            least = least.Min(await count(nth));
         }
 
-        Assert.InRange(fewest, 1, budget);
+        Assert.True(least.RoundTrips > 0 && least.IsWithin(budget), $"{least} is over {budget}");
     }
 
-    private async Task<long> CountAsync(Func<Task> act)
+    private async Task<Work> CountAsync(Func<Task> act)
     {
-        var before = _counter.Count;
+        var (trips, statements, bytes) = (_counter.Count, _counter.Statements, _counter.BytesBack);
         await act();
-        return _counter.Count - before;
+        return new(_counter.Count - trips, _counter.Statements - statements, _counter.BytesBack - bytes);
+    }
+
+    private sealed record Work(long RoundTrips, long Statements, long BytesBack)
+    {
+        public bool IsWithin(Work budget) => Min(budget) == this;
+
+        public Work Min(Work other) =>
+            new(
+                Math.Min(RoundTrips, other.RoundTrips),
+                Math.Min(Statements, other.Statements),
+                Math.Min(BytesBack, other.BytesBack)
+            );
     }
 }

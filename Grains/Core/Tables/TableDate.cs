@@ -25,6 +25,21 @@ public readonly record struct TableDate(DateOnly First, DateOnly Last)
             return new TableDate(plain, plain);
         }
 
+        if (
+            tidy is [_, _, _, _, '-', _, _]
+            && DateOnly.TryParseExact(
+                $"{tidy}-01",
+                "O",
+                CultureInfo.InvariantCulture,
+                DateTimeStyles.None,
+                out var month
+            )
+            && month.Year is >= 1900 and < 2100
+        )
+        {
+            return Of(month.Year, month.Month, null);
+        }
+
         if (tidy.Length > 40)
         {
             return null;

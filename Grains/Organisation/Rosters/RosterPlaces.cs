@@ -143,6 +143,11 @@ internal sealed class RosterPlaces
     /// <param name="isBare">The file gave a name without a path, which may have stood anywhere below.</param>
     private bool WasMerged(RosterLevel[] levels, bool isBare)
     {
+        if (Merged.Count == 0)
+        {
+            return false;
+        }
+
         var known = Enumerable.Range(1, levels.Length).TakeWhile(it => _tree.Known(levels[..it]) is not null).Count();
         if (known == levels.Length || _tree.Known(levels[..known]) is not { } parent || !_options.MayTouch(parent))
         {

@@ -48,8 +48,14 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
     private static readonly BulkTable Members = new(
         "member",
         "id, number, name, category, relation, phone, joined_on, node, created_at, staff_number, staff_by, staff_at, department, arrived_on, confirmed_on, came_later"
-    );
-    private static readonly BulkTable Memberships = new("membership", "member, node, since");
+    )
+    {
+        MayRebuildIndexes = true,
+    };
+    private static readonly BulkTable Memberships = new("membership", "member, node, since")
+    {
+        MayRebuildIndexes = true,
+    };
     private static readonly BulkTable Offices = new("office", "member, node, role, since, began_on");
     private static readonly BulkTable Credentials = new("credential", "member, hash, must_change, failures");
     private static readonly BulkTable Enterprises = new(
@@ -116,6 +122,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                         progress?.Report(new RosterProgress(stage == "" ? "members" : stage, written, total));
                     }
 
+                    using var cache = database.WidenCache(connection);
                     if (database.Product == "sqlite")
                     {
                         // A parent on the sector's line may be written after those who hang on it.

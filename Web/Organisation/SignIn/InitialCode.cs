@@ -19,11 +19,12 @@ public static class InitialCode
     private const int SaltBytes = 16;
 
     /// <summary>A fresh code in four groups of four, such as <c>7KQ2-M0TX-9ZDA-4RVB</c>.</summary>
-    public static string Create() =>
-        string.Join(
-            '-',
-            RandomNumberGenerator.GetString(Alphabet, Length).Chunk(4).Select(static four => new string(four))
-        );
+    public static string Create()
+    {
+        Span<char> signs = stackalloc char[Length];
+        RandomNumberGenerator.GetItems(Alphabet, signs);
+        return $"{signs[..4]}-{signs[4..8]}-{signs[8..12]}-{signs[12..]}";
+    }
 
     public static string Hash(string code)
     {
@@ -50,5 +51,5 @@ public static class InitialCode
         SHA256.HashData([.. salt, .. Encoding.UTF8.GetBytes(Plain(code))]);
 
     private static string Plain(string code) =>
-        new([.. code.Where(char.IsAsciiLetterOrDigit).Select(char.ToUpperInvariant)]);
+        new string(Array.FindAll(code.ToCharArray(), char.IsAsciiLetterOrDigit)).ToUpperInvariant();
 }
