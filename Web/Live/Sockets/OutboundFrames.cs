@@ -11,7 +11,8 @@ namespace Web.Live;
 /// under way. Writing allocates nothing while it keeps up; a buffer is held only while it does not. Where the client is
 /// gone a write says so to who awaits it, and a flush that nobody reads on; nothing here throws.
 /// </summary>
-public sealed class OutboundFrames(Stream wire) : PipeWriter
+/// <param name="shortcut">Where the wire encrypts, what lies below it.</param>
+public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : PipeWriter
 {
     private const int MessageLeast = 512;
     private static readonly ReadyMessage Pings = new("{\"type\":6}\u001e"u8);
@@ -36,7 +37,14 @@ public sealed class OutboundFrames(Stream wire) : PipeWriter
     public bool Begun { get; private set; }
 
     /// <summary>Neither the close has gone out nor is the socket closed.</summary>
-    public bool IsOpen => !_closed && wire is not SocketWire { Socket.SafeHandle.IsClosed: true };
+    /// <remarks>It reads each object that a write will need, which <see cref="RelayFan"/> relies on for its speed.</remarks>
+    public bool IsOpen =>
+        !_closed
+        && (
+            shortcut is null
+                ? wire is not SocketWire { Socket.SafeHandle.IsClosed: true }
+                : wire.CanWrite && !shortcut.IsClosed
+        );
 
     /// <summary>Whether anything went out since this was last asked.</summary>
     public bool TakeSpoke()

@@ -11,7 +11,8 @@ namespace Web.Live;
 /// </summary>
 /// <param name="server">Where the client's bytes come from.</param>
 /// <param name="wire">Where the bytes for the client go.</param>
-public sealed class SocketStream(Stream server, Stream wire) : Stream
+/// <param name="shortcut">Where the wire encrypts, what lies below it.</param>
+public sealed class SocketStream(Stream server, Stream wire, TlsShortcut? shortcut = null) : Stream
 {
     /// <summary>
     /// Bytes that may have come in and carried nothing: so many at once, and so many more each second.
@@ -27,14 +28,15 @@ public sealed class SocketStream(Stream server, Stream wire) : Stream
     private long _carried;
     private long _forgiven;
 
-    public OutboundFrames Frames { get; } = new(wire);
+    public OutboundFrames Frames { get; } = new(wire, shortcut);
 
     public static SocketStream Over(ConnectionContext connection, bool batches) =>
         new(
             connection.Transport.Input.AsStream(leaveOpen: true),
             DirectWire(connection.Features, batches)
                 ?? TlsShortcut.Take(connection.Features, batches)
-                ?? connection.Transport.Output.AsStream(leaveOpen: true)
+                ?? connection.Transport.Output.AsStream(leaveOpen: true),
+            connection.Features.Get<TlsShortcut>()
         );
 
     /// <summary>

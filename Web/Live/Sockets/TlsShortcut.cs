@@ -18,6 +18,8 @@ public sealed class TlsShortcut(IDuplexPipe server) : PipeWriter, IDuplexPipe
 
     public PipeWriter Output => this;
 
+    public bool IsClosed => _wire is { Socket.SafeHandle.IsClosed: true };
+
     /// <summary>To be called right before TLS is added to an address.</summary>
     public static void Offer(IConnectionBuilder listen) =>
         listen.Use(static tls =>
