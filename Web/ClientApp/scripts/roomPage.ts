@@ -44,6 +44,11 @@ export const roomPage: Plugin = {
         /\/(icons\/hub\.svg)/,
         (icon) => `data:image/svg+xml,${encodeURIComponent(readFileSync(`public/${icon}`, 'utf8'))}`,
       )
+      // `crowd.ts` puts these back. Chromium would fetch the manifest and an icon before the room has its sound.
+      replace(
+        /(<link rel="apple-touch-icon"[^>]*>\s*<link rel="manifest"[^>]*>)/,
+        (tags) => `<template id="install">${tags}</template>`,
+      )
       this.emitFile({ type: 'asset', fileName: 'room.html', source: page })
     },
   },

@@ -41,6 +41,9 @@ export function leaveRoom(): void {
   leaveCrowd()
 }
 
+// What a browser needs to put Hub on the home screen (`scripts/roomPage.ts`).
+afterCrowd(() => document.head.append(document.querySelector<HTMLTemplateElement>('#install')?.content ?? ''))
+
 // A phone that is turned may show the rail.
 if (unseen) addEventListener('resize', () => innerWidth < RAIL_PX || leaveRoom())
 

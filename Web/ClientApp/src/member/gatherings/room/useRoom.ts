@@ -12,6 +12,7 @@ import { useLive } from '@/shared/stores/live'
 import { useSession } from '@/shared/stores/session'
 import { deliver } from '../votes/deliver'
 import { call } from './call'
+import { useKeptConnection } from './useKeptConnection'
 import { useScreenOn } from './useScreenOn'
 import { useViews } from './useViews'
 
@@ -116,6 +117,12 @@ function openRoom(id: string, watching: boolean) {
     (muted) => session.seat?.maySpeak === muted && void session.join(),
   )
   useScreenOn(() => brief.value?.state === 'open' && !isChat(id))
+  useKeptConnection(
+    () =>
+      brief.value?.state === 'open' &&
+      !isChat(id) &&
+      (!!seat.value?.officer || proceedings.value.lecturer?.member === me),
+  )
   session.start()
   onScopeDispose(() => {
     live.pauses.delete(id)
