@@ -1,39 +1,4 @@
-using System.CommandLine;
-using Bench.Backups;
-using Bench.Cases;
-using Bench.Connections;
-using Bench.Desks;
-using Bench.Discussion;
-using Bench.Dues;
-using Bench.Duties;
-using Bench.Fanout;
-using Bench.Fanout.Nodes;
-using Bench.Faults;
-using Bench.Fuzz;
-using Bench.Handbook;
-using Bench.Journal;
-using Bench.Lecture;
-using Bench.Months;
-using Bench.Noon;
-using Bench.Opening;
-using Bench.Phones;
-using Bench.Pictures;
-using Bench.Posts;
-using Bench.Province;
-using Bench.Reconnect;
-using Bench.Releases;
-using Bench.Rush;
-using Bench.Screen;
-using Bench.Scroll;
-using Bench.Search;
-using Bench.SignIn;
-using Bench.Sizing;
-using Bench.Slots;
-using Bench.Soak;
-using Bench.Study;
-using Bench.Summon;
-using Bench.Voice;
-using Bench.Votes;
+using Bench;
 using Spectre.Console;
 
 // Loads a hub the way a gathering does and measures what comes out: docs/performance.md. Standard output stays empty.
@@ -41,47 +6,4 @@ AnsiConsole.Console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new Ans
 
 // In a file, tables would be folded to 80 columns.
 AnsiConsole.Profile.Width = Console.IsErrorRedirected ? 200 : AnsiConsole.Profile.Width;
-return await new RootCommand("bench: load for the hub")
-{
-    BallotsCommand.Create(),
-    DeskCommand.Create(),
-    DiscussionCommand.Create(),
-    DuesCommand.Create(),
-    EmergencyCommand.Create(),
-    PhoneCommand.Create(),
-    FanoutCommand.Create(),
-    VoiceCommand.Create(),
-    ScreenCommand.Create(),
-    StageCommand.Create(),
-    JanusRun.Create(),
-    PostsCommand.Create(),
-    ConnectionsCommand.Create(),
-    ReconnectCommand.Create(),
-    SignInCommand.Create(),
-    SummonCommand.Create(),
-    RushCommand.Create(),
-    FloorServer.Create(),
-    ScrollCommand.Create(),
-    SoakCommand.Create(),
-    FaultsCommand.Create(),
-    FuzzCommand.Create(),
-    ProvinceCommand.Create(),
-    JournalCommand.Create(),
-    BackupNightsCommand.Create(),
-    PicturesCommand.Create(),
-    SearchCommand.Create(),
-    CasesCommand.Create(),
-    SlotsCommand.Create(),
-    MonthCommand.Create(),
-    DutiesCommand.Create(),
-    HandbookCommand.Create(),
-    NoonCommand.Create(),
-    OpeningCommand.Create(),
-    StockServer.Create(),
-    SizingCommand.Create(),
-    StatementsCommand.Create(),
-    AudienceProcess.Create(),
-    RecordCommand.Create(),
-}
-    .Parse(args)
-    .InvokeAsync();
+return await BenchCommand.Create().Parse(args).InvokeAsync();

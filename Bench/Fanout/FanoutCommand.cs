@@ -62,7 +62,7 @@ internal static class FanoutCommand
         {
             Description = "how often each server is measured, in rotating order; default 1",
         };
-        var before = Shared.Text("--before", "Silo.dll of another build, which takes turns like a peer");
+        var before = Shared.Build("--before", "Silo.dll of another build, which takes turns like a peer");
         var (json, hub) = (Shared.Json(), Shared.Hub());
         var command = new Command("fanout", "measure one room")
         {
@@ -92,11 +92,6 @@ internal static class FanoutCommand
             )
             {
                 result.AddError("--rounds must be at least 1.");
-            }
-
-            if (result.GetResult(before)?.Tokens is [var file] && !File.Exists(file.Value))
-            {
-                result.AddError("--before must be a file that exists.");
             }
 
             if (

@@ -47,6 +47,7 @@ internal static class HandbookCommand
             Shared.Database("connection string of an empty PostgreSQL database; default SQLite"),
             Shared.Json()
         );
+        var hub = Shared.Hub();
         var command = new Command("handbook", "measure a branch's handbook, and a committee's zip beside a live room")
         {
             branches,
@@ -55,6 +56,7 @@ internal static class HandbookCommand
             photos,
             database,
             json,
+            hub,
         };
         command.SetAction(
             (parsed, cancellation) =>
@@ -69,6 +71,7 @@ internal static class HandbookCommand
                             ),
                             parsed.GetValue(database),
                             parsed.GetValue(json),
+                            parsed.GetValue(hub) ?? Repository.Hub,
                             stop
                         ),
                     cancellation
@@ -81,6 +84,7 @@ internal static class HandbookCommand
         HandbookYear year,
         string? server,
         string? json,
+        string dll,
         CancellationToken cancellation
     )
     {
@@ -94,7 +98,7 @@ internal static class HandbookCommand
             var photos = new HandbookPhotos(year, database);
             var photoBytes = await photos.TakeAsync(cancellation);
             await using var hub = await ServerProcess.StartAsync(
-                Repository.Hub,
+                dll,
                 [
                     "run",
                     "--port",
@@ -176,8 +180,8 @@ internal static class HandbookCommand
         }
     }
 
-    private static HttpClient Client(ServerProcess hub, string token) =>
-        new()
+    internal static HttpClient Client(ServerProcess hub, string token) =>
+        new(LoopbackTls.Handler())
         {
             BaseAddress = new Uri(hub.Url),
             DefaultRequestHeaders =
@@ -202,7 +206,7 @@ internal static class HandbookCommand
             : throw new InvalidOperationException($"The handbook holds {photos} photos.");
     }
 
-    private static async Task<(double Seconds, long Peak)> PackAsync(
+    internal static async Task<(double Seconds, long Peak)> PackAsync(
         HttpClient committee,
         ServerProcess hub,
         HandbookYear year,

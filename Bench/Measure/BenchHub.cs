@@ -42,7 +42,8 @@ internal sealed class BenchHub : IAsyncDisposable
     public static Task<BenchHub> StartAsync(int members, string? dll, params string[] settings) =>
         StartAsync(members, branches: 1, dll, settings);
 
-    public static async Task<BenchHub> StartAsync(int members, int branches, string? dll, params string[] settings)
+    /// <inheritdoc cref="StartAsync(int, string?, string[])" path="/param"/>
+    public static Dictionary<string, string> SettingsWith(string[] settings)
     {
         var all = Settings.ToDictionary();
         foreach (var setting in settings)
@@ -57,6 +58,12 @@ internal sealed class BenchHub : IAsyncDisposable
             }
         }
 
+        return all;
+    }
+
+    public static async Task<BenchHub> StartAsync(int members, int branches, string? dll, params string[] settings)
+    {
+        var all = SettingsWith(settings);
         var folder = Directory.CreateTempSubdirectory("hub-bench-").FullName;
         var tokens = await Provision.FillAsync(folder, members, branches);
         dll ??= Repository.Hub;

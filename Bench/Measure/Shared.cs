@@ -10,9 +10,10 @@ internal static class Shared
         Text("--json", "writes the figures to this file")
             .Requiring(IsWritable, "a file that you may write, in a folder that exists");
 
-    public static Option<string?> Hub() =>
-        Text("--hub", "Silo.dll to start; default the one built beside this tool")
-            .Requiring(File.Exists, "a file that exists");
+    public static Option<string?> Hub() => Build("--hub", "Silo.dll to start; default the one built beside this tool");
+
+    public static Option<string?> Build(string name, string description) =>
+        Text(name, description).Requiring(File.Exists, "a file that exists");
 
     public static Option<string?> Database(string description) =>
         Text("--database", description)

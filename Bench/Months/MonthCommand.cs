@@ -122,7 +122,7 @@ internal static class MonthCommand
     }
 
     /// <summary>Makes the month due and waits until the hub has closed it.</summary>
-    private static async Task<TimeSpan> CloseAsync(HubDatabase database, Month month, CancellationToken cancellation)
+    internal static async Task<TimeSpan> CloseAsync(HubDatabase database, Month month, CancellationToken cancellation)
     {
         var clock = Stopwatch.StartNew();
         await database.Execute($"update month_close set month = {month.Add(-1).Text}", cancellation);
@@ -137,7 +137,7 @@ internal static class MonthCommand
         return clock.Elapsed;
     }
 
-    private static async Task FillAsync(HubDatabase database, Month month, int events, CancellationToken cancellation)
+    internal static async Task FillAsync(HubDatabase database, Month month, int events, CancellationToken cancellation)
     {
         await database.Execute($"create table bench_event (nth bigint, day text, col text)", cancellation);
         for (var nth = 0; nth < events; nth++)

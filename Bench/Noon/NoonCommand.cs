@@ -11,7 +11,7 @@ namespace Bench.Noon;
 /// </param>
 /// <param name="Failed">Members for whom a call failed or was refused.</param>
 /// <param name="BeatsCpuShare">
-/// What the readers' heartbeats and their reports add to an idle hub, as a share of its core.
+/// What the readers' heartbeats and their reports add to an idle hub, as a share of its core. Null with <c>--no-beats</c>.
 /// </param>
 /// <param name="MemoryMb">The hub's peak resident memory.</param>
 /// <param name="CpuMsPerMember">Of the hub and the database together, during the break.</param>
@@ -25,7 +25,7 @@ internal sealed record NoonFigures(
     int Failed,
     int ReadersAtOnce,
     double ServerCpuShare,
-    double BeatsCpuShare,
+    double? BeatsCpuShare,
     long MemoryMb,
     int RoomP99Ms,
     double CpuMsPerMember,
@@ -58,8 +58,21 @@ internal static class NoonCommand
         {
             Description = "count round trips to PostgreSQL through a proxy, which slows the pages",
         };
+        var noBeats = new Option<bool>("--no-beats")
+        {
+            Description = "leaves out the heartbeats' cost, which saves two minutes",
+        };
         var (json, hub) = (Shared.Json(), Shared.Hub());
-        var command = new Command("noon", "play a lunch break") { members, minutes, database, roundTrips, json, hub };
+        var command = new Command("noon", "play a lunch break")
+        {
+            members,
+            minutes,
+            database,
+            roundTrips,
+            noBeats,
+            json,
+            hub,
+        };
         command.SetAction(
             (parsed, cancellation) =>
                 Pinning.RunAsync(
@@ -82,6 +95,7 @@ internal static class NoonCommand
                                 parsed.GetValue(minutes),
                                 parsed.GetValue(hub) ?? Repository.Hub,
                                 parsed.GetValue(roundTrips),
+                                !parsed.GetValue(noBeats),
                                 stop
                             );
                             Report.Show(
@@ -119,6 +133,7 @@ internal static class NoonCommand
         int minutes,
         string dll,
         bool countsRoundTrips,
+        bool measuresBeats,
         CancellationToken cancellation
     )
     {
@@ -155,14 +170,9 @@ internal static class NoonCommand
         var busy = await CpuAsync(hub, () => lunch.PlayAsync(phones, () => canteen.SummonAsync(hub.Url)));
         var after = Costs();
 
-        AnsiConsole.WriteLine("measuring the heartbeats alone");
         await lunch.ReadingStoredAsync();
         var lost = await canteen.LostAsync(phones);
-        var idle = await CpuAsync(hub, () => Task.Delay(TimeSpan.FromSeconds(24), cancellation));
-        var reading = await CpuAsync(hub, () =>
-            lunch.ReadOneMinuteAsync(phones[^Math.Max(1, phones.Length * Readers / Everyone)..])
-        );
-        var beats = Math.Max(0, reading.Share - idle.Share) * reading.Took.TotalMinutes;
+        double? beats = measuresBeats ? await BeatsAsync(hub, lunch, phones, cancellation) : null;
         Array.ForEach(phones, static phone => phone.Dispose());
         var pages = lunch.Pages();
         return new NoonFigures(
@@ -173,7 +183,7 @@ internal static class NoonCommand
             lunch.Failed,
             lunch.MostReaders,
             Math.Round(busy.Share, 3),
-            Math.Round(beats, 3),
+            beats,
             hub.PeakResident() / 1024,
             lunch.Room.Delivery.Percentile(0.99),
             PerMember((busy.Share * busy.Took.TotalMilliseconds) + (after.CpuMs - before.CpuMs ?? 0))!.Value,
@@ -187,6 +197,21 @@ internal static class NoonCommand
 
         (double? CpuMs, long? RoundTrips, long Bytes) Costs() =>
             (postgres?.Cpu() * 1_000, postgres?.RoundTrips, uplink.Received);
+    }
+
+    private static async Task<double> BeatsAsync(
+        ServerProcess hub,
+        Lunch lunch,
+        Phone[] phones,
+        CancellationToken cancellation
+    )
+    {
+        AnsiConsole.WriteLine("measuring the heartbeats alone");
+        var idle = await CpuAsync(hub, () => Task.Delay(TimeSpan.FromSeconds(24), cancellation));
+        var reading = await CpuAsync(hub, () =>
+            lunch.ReadOneMinuteAsync(phones[^Math.Max(1, phones.Length * Readers / Everyone)..])
+        );
+        return Math.Round(Math.Max(0, reading.Share - idle.Share) * reading.Took.TotalMinutes, 3);
     }
 
     private static async Task<(double Share, TimeSpan Took)> CpuAsync(ServerProcess hub, Func<Task> phase)

@@ -12,6 +12,10 @@ internal static class Chromium
     public static string Require() =>
         Environment.GetEnvironmentVariable("HUB_CHROMIUM") ?? Tools.Require("chromium-headless-shell", "chromium");
 
+    /// <summary>The headless shell asks for no manifest and opens no spare connection, as a person's browser does.</summary>
+    public static string RequireFull() =>
+        Environment.GetEnvironmentVariable("HUB_CHROMIUM") ?? Tools.Require("chromium");
+
     /// <summary>A name of this machine in <see cref="SpeakingAsync"/>.</summary>
     public const string PlainHost = "hub.test";
 

@@ -13,6 +13,9 @@ internal sealed class Crowd(Loop loop, Visit visit)
     public Visit Visit => visit;
     public Company? Company { get; init; }
     public bool HasSpeaker { get; init; }
+
+    /// <summary>No sound comes, so a person is through with their seat.</summary>
+    public bool IsQuiet { get; init; }
     public List<Visitor> Visitors { get; } = [];
     public Dictionary<string, int> Retries { get; } = [];
     public int RetriesByHand { get; private set; }

@@ -21,7 +21,9 @@ internal sealed partial class Meeting(Loop loop, Uri url, string room)
     private readonly HashSet<(int Listener, string Text)> _read = [];
     private readonly List<double> _voice = [],
         _acknowledgements = [],
-        _requests = [];
+        _requests = [],
+        _requestsWithoutTicket = [];
+    private HttpConnection? _kept;
     private (Device Device, LiveSocket Socket) _chair;
     private int? _microphone;
     private int _posts,
@@ -59,7 +61,8 @@ internal sealed partial class Meeting(Loop loop, Uri url, string room)
         for (_isWatched = true; !rush.IsCompleted; await loop.DelayAsync(1_000))
         {
             _ = TimeAsync(PostAsync, _acknowledgements);
-            _ = TimeAsync(() => AskAsync(preface), _requests);
+            _ = TimeAsync(() => AskOnNewConnectionAsync(preface), _requests);
+            _ = TimeAsync(() => AskWithoutTicketAsync(preface), _requestsWithoutTicket);
         }
 
         _isWatched = false;
@@ -79,10 +82,11 @@ internal sealed partial class Meeting(Loop loop, Uri url, string room)
             _microphonesLost,
             Ranks.Of(_acknowledgements, 95),
             Ranks.Of(_requests, 95),
+            Ranks.Of(_requestsWithoutTicket, 95),
             _failures + Unanswered()
         );
 
-        int Unanswered() => (2 * _posts) - _acknowledgements.Count - _requests.Count;
+        int Unanswered() => (3 * _posts) - _acknowledgements.Count - _requests.Count - _requestsWithoutTicket.Count;
     }
 
     public Task CloseAsync() => Chair.CallAsync("Close", $"[\"{room}\"]");
@@ -220,12 +224,32 @@ internal sealed partial class Meeting(Loop loop, Uri url, string room)
         ).Refusal
             is null;
 
-    private async Task<bool> AskAsync(byte[]? preface)
+    private HttpConnection Connect(byte[]? preface, bool resumes) =>
+        preface is null
+            ? new Http1Connection(_chair.Device, resumes)
+            : new Http2Connection(_chair.Device, resumes, preface);
+
+    private async Task<bool> AskOnNewConnectionAsync(byte[]? preface)
+    {
+        var connection = Connect(preface, resumes: true);
+        var went = await AskAsync(connection);
+        connection.Close("it was answered");
+        return went;
+    }
+
+    /// <summary>The connection is kept, as by <c>useKeptConnection.ts</c>. One of HTTP/1.1 takes one request at a time.</summary>
+    private async Task<bool> AskWithoutTicketAsync(byte[]? preface)
+    {
+        var connection = _kept is { IsUsable: true } ? _kept : Connect(preface, resumes: false);
+        _kept = preface is null ? null : connection;
+        var went = await AskAsync(connection);
+        _kept = connection;
+        return went;
+    }
+
+    private async Task<bool> AskAsync(HttpConnection connection)
     {
         var path = $"/api/gatherings/{room}";
-        HttpConnection connection = preface is null
-            ? new Http1Connection(_chair.Device, resumes: true)
-            : new Http2Connection(_chair.Device, resumes: true, preface);
         Header[] http2 =
         [
             new(":method", "GET"),
@@ -234,8 +258,9 @@ internal sealed partial class Meeting(Loop loop, Uri url, string room)
             new(":path", path),
             new("cookie", $"{Device.SessionCookie}="),
         ];
-        var reply = await connection.AskAsync(preface is null ? Get(path) : new Request("GET", path, http2));
-        connection.Close("it was answered");
+        var reply = await connection.AskAsync(
+            connection is Http2Connection ? new Request("GET", path, http2) : Get(path)
+        );
         return reply.Status == 200;
     }
 }

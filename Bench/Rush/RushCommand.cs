@@ -27,6 +27,7 @@ internal sealed record RushPlan(
     int? Connections,
     int Warmup,
     bool Floor,
+    bool Quiet,
     bool Browser,
     string? Hub
 )
@@ -50,6 +51,7 @@ internal static class RushCommand
             Description = "how they come: with an empty cache (default), a warm one, an open page or a 企业微信 link",
         };
         var noFloor = new Option<bool>("--no-floor") { Description = "leaves out the same rush on bare Kestrel" };
+        var noQuiet = new Option<bool>("--no-quiet") { Description = "leaves out the same rush without a speaker" };
         var noBrowser = new Option<bool>("--no-browser")
         {
             Description = "sends no real Chromium with the crowd, which then has its core to itself",
@@ -73,6 +75,7 @@ internal static class RushCommand
             connections,
             warmup,
             noFloor,
+            noQuiet,
             noBrowser,
             json,
             hub,
@@ -88,6 +91,7 @@ internal static class RushCommand
                     parsed.GetValue(connections),
                     parsed.GetValue(warmup),
                     !parsed.GetValue(noFloor),
+                    !parsed.GetValue(noQuiet),
                     !parsed.GetValue(noBrowser),
                     parsed.GetValue(hub)
                 );
@@ -110,9 +114,17 @@ internal static class RushCommand
 
     private static void Show(RushPlan plan, RushFigures figures)
     {
-        (string Name, CrowdFigures Figures)[] servers = figures.Floor is { } floor
-            ? [("hub", figures), ("floor", floor)]
-            : [("hub", figures)];
+        List<(string Name, CrowdFigures Figures)> servers = [("hub", figures)];
+        if (figures.Quiet is { } quiet)
+        {
+            servers.Add(("quiet hub", quiet));
+        }
+
+        if (figures.Floor is { } floor)
+        {
+            servers.Add(("floor", floor));
+        }
+
         Report.Show(
             $"{plan}; lifted: {RushRun.Lifted}",
             servers,

@@ -66,6 +66,7 @@ internal record CrowdFigures
 /// <summary>How the chair and the first listeners fared during the rush. Packets and messages count once for each listener.</summary>
 /// <param name="VoiceP95Ms">From the chair's socket to a listener's, without a page's buffer.</param>
 /// <param name="ChairRequestP95Ms">Each on a new connection that resumes a session.</param>
+/// <param name="ChairWithoutTicketP95Ms">As from an iPhone, which resumes no session: its page keeps one connection open.</param>
 /// <param name="ChairFailures">Posts and requests that were refused or never answered.</param>
 internal sealed record SeatedFigures(
     int VoiceP95Ms,
@@ -77,6 +78,7 @@ internal sealed record SeatedFigures(
     int MicrophonesLost,
     int ChairAckP95Ms,
     int ChairRequestP95Ms,
+    int ChairWithoutTicketP95Ms,
     int ChairFailures
 );
 
@@ -100,5 +102,9 @@ internal sealed record RushFigures : CrowdFigures
     public SeatedFigures? AlreadySeated { get; init; }
     public double? FloorCpuMsPerMember => Floor?.HubCpuMsPerMember;
     public CrowdFigures? Floor { get; init; }
+
+    /// <summary>For the same crowd in a gathering without a speaker. The floor has none either.</summary>
+    public double? QuietCpuMsPerMember => Quiet?.HubCpuMsPerMember;
+    public CrowdFigures? Quiet { get; init; }
     public IReadOnlyList<string> Visit { get; init; } = [];
 }

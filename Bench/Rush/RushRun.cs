@@ -103,10 +103,24 @@ internal sealed class RushRun(
             ? await RealPhone.StartAsync(Url, RealPhone.Session(Url, _people[1].Token))
             : null;
         await RestAsync(hub.Process, cancellation);
-        return (
-            await InRoomAsync(meeting => RushAsync(meeting, visit.To(Url, meeting.Room), phone)),
-            visit,
-            _people[Others..]
+        var figures = await InRoomAsync(meeting => RushAsync(meeting, visit.To(Url, meeting.Room), phone));
+        return (plan.Quiet ? figures with { Quiet = await QuietRushAsync(visit) } : figures, visit, _people[Others..]);
+    }
+
+    private async Task<CrowdFigures> QuietRushAsync(Visit visit)
+    {
+        await (plan.Warmup == 0 ? hub.RestartAsync() : Task.CompletedTask);
+        await RestAsync(hub.Process, cancellation);
+        var room = await Summons.OpenAsync(_url, _people[0].Token, cancellation, voice: "turns");
+        return await Loop.RunAsync(
+            async loop =>
+            {
+                var crowd = new Crowd(loop, visit.To(Url, room)) { Company = company, IsQuiet = true };
+                await crowd.GatherAsync(_people[Others..]);
+                await Console.Error.WriteLineAsync($"measuring the hub without a speaker, process {hub.Process.Id}");
+                return await new Meter(plan, loop, hub.Process, proxy).MeasureAsync(crowd);
+            },
+            cancellation
         );
     }
 

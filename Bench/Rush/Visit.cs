@@ -83,7 +83,14 @@ internal sealed class Visit(Uri url, string room, Step[] steps, double soundAt, 
     /// <summary>As a browser would make it that opens no more than so many connections for its requests.</summary>
     public Visit Over(int connections)
     {
-        int[] dialed = [.. steps.OfType<Dial>().Select(static it => it.Connection)];
+        // Chromium's spare connection is the first to go.
+        int[] dialed =
+        [
+            .. steps
+                .OfType<Dial>()
+                .Select(static it => it.Connection)
+                .OrderBy(dial => !steps.Any(step => step is Fetch && step.Connection == dial)),
+        ];
         return new Visit(
             url,
             room,

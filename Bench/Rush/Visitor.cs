@@ -205,6 +205,10 @@ internal sealed class Visitor(Crowd crowd, Device device, Person person)
 
         _attempt = 0;
         Done(nth, began);
+        if (crowd.IsQuiet && _visit.NamesRoom(call))
+        {
+            _heard.TrySetResult(Loop.Now);
+        }
     }
 
     private void Hear(ReadOnlySpan<byte> packets)

@@ -47,6 +47,9 @@ public sealed class LeanClient(Tally tally) : IRoomMember
 
     /// <summary>Sees each frame, for runs that measure something other than a room.</summary>
     public Action<ReadOnlySpan<byte>>? OnFrame { get; set; }
+
+    /// <summary>Sees the packets of each frame of sound.</summary>
+    public Action<ReadOnlySpan<byte>>? OnSound { get; set; }
     public long Head { get; private set; }
     long IRoomMember.Head => Math.Min(Head, _skipped.Lowest - 1);
     public long Received { get; private set; }
@@ -249,6 +252,7 @@ public sealed class LeanClient(Tally tally) : IRoomMember
 
                 if (got.MessageType == WebSocketMessageType.Binary)
                 {
+                    OnSound?.Invoke(_buffer.AsSpan(_filled, got.Count));
                     await HearAsync(got.Count);
                     continue;
                 }

@@ -49,7 +49,7 @@ internal sealed class RealPhone(IBrowserContext context, IPage page) : IAsyncDis
             profile,
             new()
             {
-                ExecutablePath = Chromium.Require(),
+                ExecutablePath = Chromium.RequireFull(),
                 Args =
                 [
                     "--disable-gpu",
