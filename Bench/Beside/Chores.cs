@@ -73,11 +73,11 @@ internal sealed class Chores(HubDatabase database, CancellationToken cancellatio
         yield return new("month", Nothing, () => MonthCommand.CloseAsync(database, _month, cancellation));
         yield return new("film", () => ShootAsync(film), () => UploadAsync(chairs, film));
         yield return new("index", LeaveUnindexedAsync, () =>
-            UntilAsync($"select count(*) from search_place where id = {Chat} and seq = {Unindexed}")
+            UntilAnyAsync($"search_place where id = {Chat} and seq = {Unindexed}")
         );
         yield return new("backup", MakeBackupDueAsync, async () =>
         {
-            await UntilAsync($"select count(*) from daily_backup where writing is null");
+            await UntilAnyAsync($"daily_backup where writing is null");
             if (await database.First<string>($"select failure_en from daily_backup", cancellation) is { } failure)
             {
                 throw new InvalidOperationException($"The backup failed: {failure}");
@@ -138,7 +138,7 @@ internal sealed class Chores(HubDatabase database, CancellationToken cancellatio
             cancellation
         );
         answer.EnsureSuccessStatusCode();
-        await UntilAsync($"select count(*) from film where media is not null or fault is not null");
+        await UntilAnyAsync($"film where media is not null or fault is not null");
         if (await database.First<string>($"select fault from film", cancellation) is { } fault)
         {
             throw new InvalidOperationException($"The film was refused: {fault}");
@@ -186,7 +186,7 @@ internal sealed class Chores(HubDatabase database, CancellationToken cancellatio
             },
             cancellation
         );
-        await UntilAsync($"select count(*) from search_place where id = {Chat}");
+        await UntilAnyAsync($"search_place where id = {Chat}");
     }
 
     /// <summary>A daily backup waits for a meeting's end unless it is overdue.</summary>
@@ -196,14 +196,14 @@ internal sealed class Chores(HubDatabase database, CancellationToken cancellatio
             $"update schema_version set applied_at = {TestDate.Now.AddDays(-3)} where version = 1",
             cancellation
         );
-        await UntilAsync($"select count(*) from daily_backup where writing is not null");
+        await UntilAnyAsync($"daily_backup where writing is not null");
     }
 
-    private async Task UntilAsync(Sql count)
+    private async Task UntilAnyAsync(Sql rows)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         patience.CancelAfter(TimeSpan.FromMinutes(15));
-        while (await database.First<long>(count, patience.Token) == 0)
+        while (await database.First<long>($"select count(*) from {rows}", patience.Token) == 0)
         {
             await Task.Delay(250, patience.Token);
         }

@@ -73,9 +73,9 @@ internal sealed record Headline(string Name, string Arguments, params Figure[] F
         new(
             "crash",
             "reconnect",
-            new("serves again, ms", "serving_ms"),
-            new("all 5,000 are back, ms", "all_back_ms"),
-            new("lost", "missing")
+            new("serves again, ms", "hub/serving_ms"),
+            new("all 5,000 are back, ms", "hub/all_back_ms"),
+            new("lost", "hub/missing")
         ),
         new("import", "province --seconds 5 --virtual 0", new Figure("a province, s", "import_s")),
         new(

@@ -19,7 +19,7 @@ internal sealed record HeadlineRun(
     public string Read(Figure figure) =>
         Report is null
             ? "failed"
-            : $"{figure.Path.Split('/').Aggregate((JsonNode?)Report, static (node, name) => node?[name]) ?? "–"}";
+            : $"{figure.Path.Split('/').Aggregate((JsonNode?)Report, static (node, name) => node?[name]) ?? "not reported"}";
 }
 
 internal sealed record HeadlinesReport(string Machine, IReadOnlyList<HeadlineRun> Runs);
@@ -73,7 +73,7 @@ internal static class HeadlinesCommand
                     }
                 }
 
-                AnsiConsole.WriteLine($"{machine}; {runs.Sum(static it => it.Minutes):F0} minutes");
+                AnsiConsole.WriteLine($"{machine}; {runs.Sum(static it => it.Minutes):F0} min");
                 AnsiConsole.Write(TableOf(loads, runs));
                 foreach (var run in runs.Where(static it => it.ExitCode != 0))
                 {

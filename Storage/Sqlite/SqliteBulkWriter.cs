@@ -21,7 +21,7 @@ internal sealed class SqliteBulkWriter : IBulkWriter
         var indexes = await WorthRebuilding(transaction, table, rows);
         foreach (var (name, _) in indexes)
         {
-            await connection.ExecuteAsync($"drop index \"{name}\"", transaction: transaction);
+            await transaction.Execute($"drop index {Sql.Names(name)}");
         }
 
         Insert((SqliteConnection)connection, table, rows, cancellation);

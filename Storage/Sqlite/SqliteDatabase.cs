@@ -38,8 +38,8 @@ internal sealed class SqliteDatabase : HubDatabase
         // SQLite would count its memory under one lock for the whole process.
         _ = SQLitePCL.raw.sqlite3_config(MemoryStatistics, 0);
         // A statement with a trigger copies each page that it changes. Once that has passed 64 KB, every later statement of the
-        // transaction would copy them to a file.
-        _ = SQLitePCL.raw.sqlite3_config(StatementJournalSpill, 512 * 1024);
+        // transaction would copy them to a file. From 128 KB on, SQLite cannot write the copy out and reports a full disk.
+        _ = SQLitePCL.raw.sqlite3_config(StatementJournalSpill, 120 * 1024);
     }
 
     private SqliteDatabase(string folder, SqliteConnection writer)

@@ -22,8 +22,8 @@ public sealed class HeadlinesTests
 
     [Theory]
     [InlineData("""{"hub":{"p50_ms":24}}""", "24")]
-    [InlineData("""{"hub":{"p50_ms":null}}""", "–")]
-    [InlineData("{}", "–")]
+    [InlineData("""{"hub":{"p50_ms":null}}""", "not reported")]
+    [InlineData("{}", "not reported")]
     [InlineData("null", "failed")]
     public void A_figure_that_was_not_measured_is_not_shown_as_a_number(string report, string shown) =>
         Assert.Equal(

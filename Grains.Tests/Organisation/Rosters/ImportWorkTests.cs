@@ -2,6 +2,7 @@ using Grains.Organisation;
 using Grains.Tests.Support;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
+using Storage;
 using Storage.Sqlite;
 
 namespace Grains.Tests.Organisation;
@@ -51,6 +52,27 @@ public sealed class ImportWorkTests : IAsyncLifetime
         Assert.Equal(members, await _hub.Database.First<long>($"select count(*) from member indexed by member_node"));
         Assert.Equal(indexes, await IndexesAsync());
         Assert.Equal("ok", await _hub.Database.First<string>($"pragma integrity_check"));
+    }
+
+    [Fact]
+    public async Task A_statement_may_change_more_pages_than_its_journal_keeps_in_memory()
+    {
+        await new RosterWriter(_hub.Database, TestDate.Clock).ImportAsync(RosterBench.Plan(RosterOf(4 * Usual)));
+
+        await _hub.Database.WriteAsync(
+            async (_, transaction) =>
+            {
+                await transaction.Execute($"update member set name = name || '甲'");
+                await transaction.Execute($"update member set category = 'Probationary', name = name || '乙'");
+                return true;
+            },
+            default
+        );
+
+        Assert.Equal(
+            4 * Usual,
+            await _hub.Database.First<long>($"select count(*) from member where name like '%甲乙'")
+        );
     }
 
     private static string RosterOf(int members) =>

@@ -22,7 +22,7 @@ public sealed class DueRounds : IDisposable
     private readonly string _node;
     private Task<ClockReading>? _reading;
     private Task _reporting = Task.CompletedTask;
-    private (JobState, bool)[] _reported = [];
+    private (JobState, bool, long)[] _reported = [];
     private DateTimeOffset _reportedAt;
     private bool _hasResumed;
 
@@ -104,7 +104,10 @@ public sealed class DueRounds : IDisposable
             [
                 .. _runners.Where(static it => !it.Job.IsConfidential).Select(static it => it.Record),
             ];
-            var states = Array.ConvertAll(records, static it => (it.State, it.IsAlarming));
+            // Each failure is stored until they raise the alarm, or a restart could lose count.
+            var states = Array.ConvertAll(records, static it =>
+                (it.State, it.IsAlarming, it.IsAlarming ? 0L : it.Failures)
+            );
             if ((now - _reportedAt).Duration() >= ReportEvery || !states.SequenceEqual(_reported))
             {
                 await _store.Write(_node, records, now, stopping);

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Storage;
 using Web.Core;
 
@@ -113,6 +114,7 @@ public sealed class ImportRoutes : IRoutes
         }
         catch (Exception fault) when (fault is System.Data.Common.DbException or TimeoutException)
         {
+            context.RequestServices.GetRequiredService<ILogger<ImportDesk>>().Fault(fault, "Importing a roster");
             // The transaction may have been committed when the connection broke: the client asks.
             await lines.RefuseAsync(Rulebook.Uncertain);
         }
