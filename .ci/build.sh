@@ -33,7 +33,7 @@ stale() { # project, stamp, folders?
   for part in $(parts_of "$1"); do
     newer "$root/$part" "$2" "${3:-}" && return 0
   done
-  for part in Directory.Build.{props,targets} Directory.Packages.props global.json .editorconfig docs/protocol.md docs/{member,secretary,lecture}{,.zh-CN}.md; do
+  for part in Directory.Build.{props,targets} Directory.Packages.props global.json .editorconfig docs/api/protocol.md docs/guide/{member,secretary,lecture}{,.zh-CN}.md; do
     [[ $root/$part -nt $2 ]] && return 0
   done
   return 1

@@ -1,4 +1,4 @@
-# The gate and the parts of the long run (docs/testing.md). Needs root, work, results, say, suite.sh and the lanes of .ci/test.
+# The gate and the parts of the long run (docs/develop/testing.md). Needs root, work, results, say, suite.sh and the lanes of .ci/test.
 # shellcheck shell=bash
 : "${root:?}" "${work:?}" "${results:?}"
 

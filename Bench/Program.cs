@@ -1,7 +1,7 @@
 using Bench;
 using Spectre.Console;
 
-// Loads a hub the way a gathering does and measures what comes out: docs/performance.md. Standard output stays empty.
+// Loads a hub the way a gathering does and measures what comes out: docs/develop/performance.md. Standard output stays empty.
 AnsiConsole.Console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(Console.Error) });
 
 // In a file, tables would be folded to 80 columns.

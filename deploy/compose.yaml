@@ -1,7 +1,7 @@
 # Two hubs and PostgreSQL on one machine, for a proxy on that machine: deploy/nginx-cluster.conf, with the two ports below.
 # Build the image as deploy/Dockerfile says. Then, with a password of letters and digits:
 #   HUB_URL=https://hub.example.cn HUB_PASSWORD=… HUB_BACKUP_KEY=… docker compose -f deploy/compose.yaml up -d
-# See docs/operations/containers.md.
+# See docs/operate/containers.md.
 name: hub
 
 x-hub: &hub
@@ -14,7 +14,7 @@ x-hub: &hub
     HUB__ClusterJoin: "true"
     HUB__Backups__Folder: /backups
     HUB__Backups__Secret: ${HUB_BACKUP_KEY:?the key that hub backup-key makes}
-    # Add HUB__Offsite__Endpoint and its companions here, for backups off this machine (docs/backup.md).
+    # Add HUB__Offsite__Endpoint and its companions here, for backups off this machine (docs/operate/backup.md).
     HUB__MetricsToken: ${HUB_METRICS_TOKEN:-}
   depends_on:
     postgres:

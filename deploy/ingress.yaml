@@ -2,7 +2,7 @@
 #   kubectl create secret tls hub-tls --cert=fullchain.pem --key=privkey.pem
 #   kubectl -n ingress-nginx patch configmap ingress-nginx-controller --patch-file ingress-controller.yaml
 #   kubectl apply -f ingress.yaml
-# docs/operations/containers.md lists what any other controller has to do.
+# docs/operate/containers.md lists what any other controller has to do.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:

@@ -1,5 +1,5 @@
 # Fills an empty database from a backup, while no hub runs. Put in your image and the backup's name.
-# The steps are in docs/backup.md.
+# The steps are in docs/operate/backup.md.
 apiVersion: batch/v1
 kind: Job
 metadata:

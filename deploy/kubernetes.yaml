@@ -2,7 +2,7 @@
 # Put in your own image (deploy/Dockerfile), host name and network of the ingress controller, then:
 #   kubectl create secret generic hub --from-literal=database='Host=…;Username=hub;Password=…;Database=hub' --from-file=backup-key
 #   kubectl apply -f kubernetes.yaml
-# ingress.yaml lets people in. See docs/operations/containers.md.
+# ingress.yaml lets people in. See docs/operate/containers.md.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -65,7 +65,7 @@ spec:
             - name: HUB__MetricsToken
               valueFrom:
                 secretKeyRef: { name: hub, key: metrics-token, optional: true }
-          # HUB__Offsite__Endpoint and the other settings of off-site backups (docs/backup.md).
+          # HUB__Offsite__Endpoint and the other settings of off-site backups (docs/operate/backup.md).
           envFrom:
             - secretRef: { name: hub-offsite, optional: true }
           ports:

@@ -3,7 +3,7 @@ namespace Bench.Headlines;
 /// <param name="Path">In the scenario's JSON, with a slash between the names.</param>
 internal sealed record Figure(string Label, string Path);
 
-/// <summary>One load of the README or of <c>docs/performance.md</c>: the scenario that plays it, and what is read from its report.</summary>
+/// <summary>One load of the README or of <c>docs/develop/performance.md</c>: the scenario that plays it, and what is read from its report.</summary>
 internal sealed record Headline(string Name, string Arguments, params Figure[] Figures)
 {
     /// <summary>A PostgreSQL of its own is started for it.</summary>

@@ -135,7 +135,7 @@ internal static class SizingCommand
         Report.Show(
             "what a lunch break of ten minutes needs",
             [.. needs.Select(static it => ($"{it.Members}", it))],
-            "computed, not measured; docs/sizing.md has the assumptions and limits"
+            "computed, not measured; docs/operate/sizing.md has the assumptions and limits"
         );
         await Report.WriteAsync(
             new

@@ -53,7 +53,7 @@ internal sealed record Need(
     int GrowthMbPerBreak
 );
 
-/// <summary>Constants from two breaks, and what follows from them. docs/sizing.md has the assumptions.</summary>
+/// <summary>Constants from two breaks, and what follows from them. docs/operate/sizing.md has the assumptions.</summary>
 internal sealed class SizingModel(MeasuredBreak small, MeasuredBreak large)
 {
     /// <summary>How busy cores may be in the busiest minute.</summary>

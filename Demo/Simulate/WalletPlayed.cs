@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Demo.Simulate;
 
-/// <summary>An enterprise's wallet, as docs/integrations.md describes it.</summary>
+/// <summary>An enterprise's wallet, as docs/api/integrations.md describes it.</summary>
 internal static class WalletPlayed
 {
     public static void Map(IEndpointRouteBuilder app, PaymentsPlayed bank) =>

@@ -91,8 +91,8 @@ internal static class ConverterCheck
                 $"not confined: they can {reach.En}, so SVG pictures are left out of slides"
             ),
             new(
-                "请使用启用了 Landlock 的 Linux 5.13 或更高版本，容器也须允许使用它；麒麟 V10 等内核较旧的系统请安装 bubblewrap（docs/troubleshooting.zh-CN.md）。请及时更新转换程序",
-                "use Linux 5.13 or later with Landlock enabled, and a container that allows it, or install bubblewrap (docs/media.md); keep the tools patched"
+                "请使用启用了 Landlock 的 Linux 5.13 或更高版本，容器也须允许使用它；麒麟 V10 等内核较旧的系统请安装 bubblewrap（docs/operate/troubleshooting.zh-CN.md）。请及时更新转换程序",
+                "use Linux 5.13 or later with Landlock enabled, and a container that allows it, or install bubblewrap (docs/operate/media.md); keep the tools patched"
             )
         );
     }

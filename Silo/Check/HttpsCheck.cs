@@ -64,8 +64,8 @@ internal static class HttpsCheck
                 ),
             advice =
                 new(
-                    "浏览器会发出警告；请向公共机构申请证书（docs/https.zh-CN.md）",
-                    "browsers will warn of it; get one from a public authority (docs/https.md)"
+                    "浏览器会发出警告；请向公共机构申请证书（docs/operate/https.zh-CN.md）",
+                    "browsers will warn of it; get one from a public authority (docs/operate/https.md)"
                 );
         if (served is null && settings.UsesStoredCertificate)
         {
@@ -99,8 +99,8 @@ internal static class HttpsCheck
                 new("证书", "certificate"),
                 new(it.Zh, it.En),
                 new(
-                    "请重新签发，否则这些设备连收听也不行（docs/https.zh-CN.md）",
-                    "have it issued again, or those devices cannot even listen (docs/https.md)"
+                    "请重新签发，否则这些设备连收听也不行（docs/operate/https.zh-CN.md）",
+                    "have it issued again, or those devices cannot even listen (docs/operate/https.md)"
                 )
             )
         );

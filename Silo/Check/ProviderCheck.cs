@@ -92,8 +92,8 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
     private static Finding Of(Bilingual subject, Tried tried, bool sends)
     {
         Bilingual advice = new(
-            $"请按 docs/providers 中的说明，核对 {subject.En}:… 各项设置和服务商的管理后台",
-            $"compare the settings {subject.En}:… and the provider's console with its page in docs/providers"
+            $"请按 docs/operate/providers 中的说明，核对 {subject.En}:… 各项设置和服务商的管理后台",
+            $"compare the settings {subject.En}:… and the provider's console with its page in docs/operate/providers"
         );
         return tried switch
         {

@@ -1,7 +1,7 @@
 namespace Silo.Commands;
 
 /// <summary>
-/// What the process tells its caller. The numbers are part of the interface (docs/operations): never reuse one.
+/// What the process tells its caller. The numbers are part of the interface (docs/operate/settings.md): never reuse one.
 /// </summary>
 internal static class ExitCode
 {

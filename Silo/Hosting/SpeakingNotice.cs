@@ -9,8 +9,8 @@ namespace Silo.Hosting;
 internal sealed record SpeakingNotice(string En, string Zh, Bilingual? Advice)
 {
     private static readonly Bilingual GetOne = new(
-        "在设置页或 /admin/https 上传正式证书（docs/https.zh-CN.md）",
-        "upload a public certificate in the set-up or at /admin/https (docs/https.md)"
+        "在设置页或 /admin/https 上传正式证书（docs/operate/https.zh-CN.md）",
+        "upload a public certificate in the set-up or at /admin/https (docs/operate/https.md)"
     );
 
     private static readonly SpeakingNotice Everybody = new(
@@ -30,8 +30,8 @@ internal sealed record SpeakingNotice(string En, string Zh, Bilingual? Advice)
                     "devices that trust the HTTPS certificate can listen and speak; other browsers warn first, and messengers may show nothing",
                     "信任这张证书的设备能收听和发言；其他浏览器会先警告，微信等应用里可能打不开。",
                     new(
-                        "请使用公共机构签发的有效证书，并带上完整的证书链（docs/https.zh-CN.md）",
-                        "use a valid certificate from a public authority, with its whole chain (docs/https.md)"
+                        "请使用公共机构签发的有效证书，并带上完整的证书链（docs/operate/https.zh-CN.md）",
+                        "use a valid certificate from a public authority, with its whole chain (docs/operate/https.md)"
                     )
                 );
         }

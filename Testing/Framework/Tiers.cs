@@ -2,7 +2,7 @@ using Xunit.Abstractions;
 
 namespace Testing;
 
-/// <summary>Puts every test into the gate's fixed part, or into one part of the long run (docs/testing.md).</summary>
+/// <summary>Puts every test into the gate's fixed part, or into one part of the long run (docs/develop/testing.md).</summary>
 internal static class Tiers
 {
     public const string Trait = "Tier";

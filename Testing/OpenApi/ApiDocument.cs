@@ -201,7 +201,7 @@ public static partial class ApiDocument
             Title = "Hub",
             Version = HealthRoutes.Protocol,
             Description =
-                "Sign in first, and the session is a cookie; programs use a token. Moments are Unix milliseconds, ids are opaque, and new fields and values may come. What happens live comes over `/hub`, which docs/protocol.md describes.",
+                "Sign in first, and the session is a cookie; programs use a token. Moments are Unix milliseconds, ids are opaque, and new fields and values may come. What happens live comes over `/hub`, which docs/api/protocol.md describes.",
         };
         document.Servers = [];
         var paths = document.Paths;

@@ -85,7 +85,7 @@ export default ts.config(
   },
   floor,
   {
-    // docs/pages.md: pages neither name their commands nor keep the state of a request by hand.
+    // docs/develop/forms.md: pages neither name their commands nor keep the state of a request by hand.
     files: ['src/**/*.{ts,vue}'],
     ignores: ['src/shared/api/**'],
     rules: {

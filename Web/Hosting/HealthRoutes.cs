@@ -10,7 +10,7 @@ namespace Web.Hosting;
 /// <summary>What a supervisor and a load balancer ask. Says no more than anyone may know.</summary>
 public static class HealthRoutes
 {
-    /// <summary>Version of docs/protocol.md that this hub speaks.</summary>
+    /// <summary>Version of docs/api/protocol.md that this hub speaks.</summary>
     public const string Protocol = "1";
 
     private static readonly string Version = Assembly.GetExecutingAssembly().GetName().Version?.ToString(3) ?? "0";

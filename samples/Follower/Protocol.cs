@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Follower;
 
-// Only the fields that this sample reads. docs/protocol.md has the rest.
+// Only the fields that this sample reads. docs/api/protocol.md has the rest.
 
 internal sealed record Entry(
     [property: JsonPropertyName("s")] long Seq,

@@ -1,6 +1,6 @@
 namespace Grains.Tests.Core;
 
-/// <summary>The twelve areas, and which may use which (docs/architecture.md).</summary>
+/// <summary>The twelve areas, and which may use which (docs/develop/architecture.md).</summary>
 internal static class Areas
 {
     /// <summary>Each may use those before it.</summary>

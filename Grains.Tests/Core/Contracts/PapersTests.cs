@@ -12,7 +12,7 @@ public sealed partial class PapersTests(SqliteFixture sqlite) : IClassFixture<Sq
     {
         var root = Repository.Root();
         var named = TestName()
-            .Matches(File.ReadAllText(Path.Combine(root, "docs", "promises.md")))
+            .Matches(File.ReadAllText(Path.Combine(root, "docs", "develop", "promises.md")))
             .Select(m => m.Groups[1].Value)
             .ToHashSet();
         var source = string.Concat(
@@ -44,7 +44,7 @@ public sealed partial class PapersTests(SqliteFixture sqlite) : IClassFixture<Sq
     public async Task Every_table_is_listed_under_the_area_that_owns_it()
     {
         var tables = await sqlite.Database.Query<string>($"select name from sqlite_master where type = 'table'");
-        var rows = File.ReadAllLines(Path.Combine(Repository.Root(), "docs", "schema.md"));
+        var rows = File.ReadAllLines(Path.Combine(Repository.Root(), "docs", "develop", "schema.md"));
         Assert.All(tables.Where(Tables.Owners.ContainsKey), table =>
             Assert.Contains(
                 $"`{table}`",

@@ -12,7 +12,7 @@ using Microsoft.Extensions.Options;
 namespace Grains.Core;
 
 /// <summary>
-/// The S3 bucket, asked only in ways that 阿里云 OSS and 腾讯云 COS understand too (docs/providers/s3.md). Names are
+/// The S3 bucket, asked only in ways that 阿里云 OSS and 腾讯云 COS understand too (docs/operate/providers/s3.md). Names are
 /// behind the prefix. Every fault is a <see cref="BucketException"/>.
 /// </summary>
 public sealed class Bucket(IOptions<BucketOptions> settings, TimeProvider clock) : IFeature, IWatch, IDisposable

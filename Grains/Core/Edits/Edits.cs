@@ -11,7 +11,7 @@ public interface IEdit
 }
 
 /// <summary>
-/// Lays an edit over what is stored now (docs/edits.md). Call it after the check of rights, because a clash tells stored
+/// Lays an edit over what is stored now (docs/api/edits.md). Call it after the check of rights, because a clash tells stored
 /// values. The write has to fail if they have changed since they were read, so that the command is decided again.
 /// </summary>
 public static class Edits

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace Grains.Gatherings;
 
-/// <summary>What stands before each picture of H.264 (docs/protocol-pictures.md). The hub reads nothing else of a frame.</summary>
+/// <summary>What stands before each picture of H.264 (docs/api/pictures.md). The hub reads nothing else of a frame.</summary>
 /// <param name="Number">Counts the frames of its feed.</param>
 /// <param name="At">When it reached the hub, in Unix milliseconds.</param>
 /// <param name="Length">Of what follows.</param>

@@ -1,7 +1,7 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The live pictures of a gathering (docs/protocol-pictures.md). They pass through its grain, which decides who is seen, but
+/// The live pictures of a gathering (docs/api/pictures.md). They pass through its grain, which decides who is seen, but
 /// wait for no turn that commits. Key: the gathering's id.
 /// </summary>
 [Alias("feeds")]

@@ -1,6 +1,6 @@
 namespace Grains.Gatherings;
 
-/// <summary>The numbers of 大家说. docs/discussion.md gives their reasons.</summary>
+/// <summary>The numbers of 大家说. docs/guide/discussion.md gives their reasons.</summary>
 public static class RoundLimits
 {
     public const int MaxQuestionLength = 100;

@@ -5,7 +5,7 @@ namespace Grains.Organisation;
 /// <summary>
 /// Who belonged where, as what, at a moment: the parts from which every statement about past people is made. It goes by the
 /// day on which something happened, not by when it was entered, and what was undone never happened. For the time before
-/// Hub, the stays and posts that were entered count, and otherwise a branch's first roster. docs/past.md has the rules.
+/// Hub, the stays and posts that were entered count, and otherwise a branch's first roster. docs/office/past.md has the rules.
 /// </summary>
 public static class RosterAsItWas
 {

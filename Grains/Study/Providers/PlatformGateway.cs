@@ -37,7 +37,7 @@ public sealed class PlatformOptions : IChannelSettings
             );
 }
 
-/// <summary>The port over HTTP, as docs/integrations.md describes it.</summary>
+/// <summary>The port over HTTP, as docs/api/integrations.md describes it.</summary>
 public sealed class PlatformGateway(IOptions<PlatformOptions> options) : IFeature, IPlatformPort
 {
     private static readonly HttpClient Http = ProviderCalls.Create();

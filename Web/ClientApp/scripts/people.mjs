@@ -1,4 +1,4 @@
-// Refuses a template that shows a member's bare name: namesakes would look the same. docs/pages.md says what to use.
+// Refuses a template that shows a member's bare name: namesakes would look the same. docs/develop/forms.md says what to use.
 // It goes by the types, which ESLint does not have inside templates.
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'

@@ -21,7 +21,7 @@ public sealed record FeedRequest(
 
 public sealed record FeedView(int Feed);
 
-/// <summary>Sharing a screen or a camera (docs/protocol-pictures.md).</summary>
+/// <summary>Sharing a screen or a camera (docs/api/pictures.md).</summary>
 [Tags("Gatherings")]
 public sealed class FeedRoutes : IRoutes
 {

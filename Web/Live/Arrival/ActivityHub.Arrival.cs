@@ -2,7 +2,7 @@ using Web.Core;
 
 namespace Web.Live;
 
-/// <summary>From a summons to sound in one call (docs/protocol-rooms.md).</summary>
+/// <summary>From a summons to sound in one call (docs/api/rooms.md).</summary>
 public sealed partial class ActivityHub
 {
     /// <summary><see cref="Hello"/>, <see cref="Join"/> and <see cref="Listen"/>, when it is the caller's turn.</summary>

@@ -6,7 +6,7 @@ using Web.Gatherings;
 
 namespace Web.Live;
 
-/// <summary>Taking a room's live pictures, by a WebSocket or by polls (docs/protocol-pictures.md).</summary>
+/// <summary>Taking a room's live pictures, by a WebSocket or by polls (docs/api/pictures.md).</summary>
 [Tags("Gatherings")]
 public sealed class ViewerRoutes : IRoutes
 {

@@ -4,7 +4,7 @@ using Web.Core;
 
 namespace Web.Live;
 
-/// <summary>A group is a room of its own, which a client joins beside the hall (docs/protocol-voice.md).</summary>
+/// <summary>A group is a room of its own, which a client joins beside the hall (docs/api/voice.md).</summary>
 public sealed partial class ActivityHub
 {
     public async Task<IHubAnswer> FindGroup(string? gathering)

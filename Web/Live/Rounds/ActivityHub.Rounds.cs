@@ -4,7 +4,7 @@ using Web.Core;
 
 namespace Web.Live;
 
-/// <summary>大家说 while it runs (docs/protocol-rounds.md).</summary>
+/// <summary>大家说 while it runs (docs/api/rounds.md).</summary>
 public sealed partial class ActivityHub
 {
     public Task<IHubAnswer> OpenRound(string? gathering, string? clientId, string? question, int? minutes) =>

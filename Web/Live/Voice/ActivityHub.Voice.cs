@@ -5,7 +5,7 @@ using Web.Core;
 
 namespace Web.Live;
 
-/// <summary>Listening and speaking (docs/protocol-voice.md).</summary>
+/// <summary>Listening and speaking (docs/api/voice.md).</summary>
 public sealed partial class ActivityHub
 {
     /// <param name="form"><c>binary</c>, <c>text</c> or <c>silent</c>; null ends it.</param>

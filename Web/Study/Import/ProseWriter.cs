@@ -8,7 +8,7 @@ namespace Web.Study;
 /// <summary>How a run of words is shown.</summary>
 internal readonly record struct RunStyle(bool Strong = false, string? Link = null, bool Superscript = false);
 
-/// <summary>Collects what a reader finds in a document as the lines of an item's text (docs/adr/0017).</summary>
+/// <summary>Collects what a reader finds in a document as the lines of an item's text (docs/api/integrations.md).</summary>
 internal sealed class ProseWriter
 {
     internal static readonly PictureSize InItem = new(1_080, 4_000, StudyPictures.MaxBytes);

@@ -1,5 +1,5 @@
 /**
- * The one form of an item's text (docs/adr/0017): lines, of which a few begin with a mark. What is no mark is text, so
+ * The one form of an item's text (docs/api/integrations.md): lines, of which a few begin with a mark. What is no mark is text, so
  * nothing that anybody types can become markup.
  */
 export type Block =

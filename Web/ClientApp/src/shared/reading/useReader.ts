@@ -41,7 +41,7 @@ const mayPass = (error: unknown) =>
   isDoubtful(refusalOf(error)) ||
   (error instanceof RefusedError && (error.status >= 500 || [401, 429].includes(error.status)))
 
-/** The one way in which a page reads. See docs/pages.md. */
+/** The one way in which a page reads. See docs/develop/forms.md. */
 export function useReader<T>(read: () => Promise<T>, options: ReaderOptions = {}): Reader<T> {
   const reader = ++readers
   const asked = computed(() => JSON.stringify([options.key?.()]))

@@ -5,7 +5,7 @@ import { usePrefs } from '@/shared/stores/prefs'
 import { useSession } from '@/shared/stores/session'
 
 const GUIDES = import.meta.glob<Component>('./{member,lecture,secretary}*.md', {
-  base: '../../../../../../docs',
+  base: '../../../../../../docs/guide',
   eager: true,
   import: 'default',
 })

@@ -10,7 +10,7 @@ import { useKeptOpinion } from './useKeptOpinion'
 
 export type Stance = 'agree' | 'disagree' | 'skip'
 
-/** The protocol's `Hand`: docs/protocol-rounds.md. */
+/** The protocol's `Hand`: docs/api/rounds.md. */
 export interface Hand {
   people: number
   opinions: number

@@ -1,4 +1,4 @@
-/** Sound as it travels (docs/protocol-voice.md). */
+/** Sound as it travels (docs/api/voice.md). */
 export const SAMPLE_RATE = 48_000
 export const PACKET_SECONDS = 0.02
 export const PACKET_SAMPLES = SAMPLE_RATE * PACKET_SECONDS

@@ -113,7 +113,7 @@ const words: typeof zh = {
     forIt:
       'We hold our meetings in Hub ({origin}), and nobody is notified while their page is closed. ' +
       'Please connect WeCom, DingTalk, Feishu, mail or SMS: run "hub operator add YOUR_NAME" on the server, ' +
-      'sign in at {origin}/admin, fill in a channel and send a trial message. See docs/providers/README.md.',
+      'sign in at {origin}/admin, fill in a channel and send a trial message. See docs/operate/providers/README.md.',
     away: 'Put away; it stays under Members › Invite',
   },
 }

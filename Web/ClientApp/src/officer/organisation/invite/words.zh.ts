@@ -88,7 +88,7 @@ export default {
     copy: '复制给 IT',
     forIt:
       '我们在用闪聚（{origin}）开会，现在页面关着就收不到通知。请帮忙接入企业微信、钉钉、飞书、邮件或短信中的一种：' +
-      '在服务器上运行 hub operator add 你的用户名，登录 {origin}/admin，在“渠道”里填写并试发一条。说明见 docs/providers/README.zh-CN.md。',
+      '在服务器上运行 hub operator add 你的用户名，登录 {origin}/admin，在“渠道”里填写并试发一条。说明见 docs/operate/providers/README.zh-CN.md。',
     away: '收起，以后在“党员 › 邀请”里找',
   },
 }

@@ -3,7 +3,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useI18n } from '@/shared/i18n'
 import { useGet } from '@/shared/reading/useGet'
 
-/** The accessibility statement. It claims only what docs/promises.md backs. */
+/** The accessibility statement. It claims only what docs/develop/promises.md backs. */
 const { t, tm } = useI18n()
 const { data: contact, refusal } = useGet('/api/contact')
 </script>

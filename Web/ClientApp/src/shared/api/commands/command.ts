@@ -1,4 +1,4 @@
-/** What the hub answered. `repeat` is set where it knew the command's id (docs/retries.md). */
+/** What the hub answered. `repeat` is set where it knew the command's id (docs/api/retries.md). */
 export interface Reply {
   answer: unknown
   repeat?: string | null

@@ -1,7 +1,7 @@
 import type { Proceedings, VoteRecord } from '../schema'
 import type { Clip, EntryKind, Picture, PollForm, SentFile } from './answers'
 
-/** Entries of a room and what stands on them (docs/protocol.md §3). */
+/** Entries of a room and what stands on them (docs/api/protocol.md §3). */
 
 export interface Entry {
   s: number

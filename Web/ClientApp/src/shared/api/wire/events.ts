@@ -3,7 +3,7 @@ import type { Entry } from './entries'
 import type { Snapshot } from './room'
 import type { Microphone, ReflectionView, StudyBrief } from '../schema'
 
-/** Events of the hub (docs/protocol.md §3). */
+/** Events of the hub (docs/api/protocol.md §3). */
 
 export interface Hello {
   member: string

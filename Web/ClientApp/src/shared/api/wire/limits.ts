@@ -1,4 +1,4 @@
-/** Limits (docs/protocol.md §4). */
+/** Limits (docs/api/protocol.md §4). */
 
 export const LIMITS = {
   text: 2000,

@@ -3,7 +3,7 @@ import type { Brief, Counts, Refusal } from './answers'
 import type { Entry, Floor, Message, Poll, PostingRules, Question } from './entries'
 import type { Hello } from './events'
 
-/** What the methods of a room answer (docs/protocol-rooms.md). */
+/** What the methods of a room answer (docs/api/rooms.md). */
 
 export interface Snapshot {
   /** It is the same for everyone, so how one stands to it is left out. */

@@ -7,7 +7,7 @@ export { fieldsUnder } from './clashes'
 type Holding<K extends string> = { [name in K]?: unknown }
 
 /**
- * Saves a form that began with stored values, without undoing what somebody else has saved since (docs/edits.md).
+ * Saves a form that began with stored values, without undoing what somebody else has saved since (docs/api/edits.md).
  *
  *     const edit = useEdit({ name: 'agencies.name' })
  *     const form = reactive(edit.begin({ name: props.agency.name }))

@@ -1,6 +1,6 @@
 import { joined } from '@/member/gatherings/sound/packets'
 
-/** Live pictures as they travel (docs/protocol-pictures.md). */
+/** Live pictures as they travel (docs/api/pictures.md). */
 const HEADER_BYTES = 23
 export const KEY = 1
 export const FULL_RANGE = 2
