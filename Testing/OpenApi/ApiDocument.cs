@@ -27,7 +27,7 @@ public static partial class ApiDocument
     /// <summary>Refusals that any route may give, with what their status means.</summary>
     private static readonly (string Status, string Meaning)[] Refusals =
     [
-        ("400", "The input is wrong; `fields` says where, if several are."),
+        ("400", "The input is wrong; `fields` says where, if several are or a text is too long."),
         ("401", "Nobody is signed in."),
         ("403", "Not for this standing."),
         ("404", "Not there, or not for the caller: they look the same."),
@@ -70,6 +70,16 @@ public static partial class ApiDocument
         {
             // Numbers are read from texts as well; nobody needs to know.
             (schema.Type, schema.Pattern) = (told & ~JsonSchemaType.String, null);
+        }
+
+        if (context.JsonPropertyInfo is { } field && LongTexts.DeclarationOf(field) is { } text)
+        {
+            var typed = schema.Items as OpenApiSchema ?? schema;
+            typed.MaxLength = text.MaxLength;
+            if (text.Lines)
+            {
+                typed.AddExtension("x-lines", new JsonNodeExtension(true));
+            }
         }
 
         // Null is never written. A request may leave out what says so, an answer leaves out what is null.

@@ -25,6 +25,7 @@ public static class ApiHosting
         api.AddEndpointFilter(RefuseNoId);
         api.AddEndpointFilter(Repeats.Filter);
         api.AddEndpointFilter(endpoints.ServiceProvider.GetRequiredService<Showing>().Filter);
+        api.AddEndpointFilter(LongTexts.Filter);
         api.AddEndpointFilter(Answers.UntilDecided);
         ((IEndpointConventionBuilder)api).Finally(OpenRoutes.CloseUnlisted);
         // The API document describes a shared schema as the first route uses it, so this order is part of the document.

@@ -218,7 +218,7 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
     {
         var code = Code();
         await FileAsync(code: code);
-        Assert.Null(await Box.Add(code, "r-1", "纪二也收了钱。"));
+        Assert.Null(await Box.Add(code, new(code, "r-1", "纪二也收了钱。")));
         Assert.Single((await ListAsync(_organsReader)).Own);
 
         _clock.Advance(TimeSpan.FromHours(1));
@@ -364,8 +364,8 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
         var line = Assert.Single((await ListAsync(_organsReader)).Own);
         Assert.Equal(new DateOnly(2026, 11, 3), line.Day);
 
-        Assert.Null(await Box.Add(code, "r-1", "还有一件事"));
-        Assert.Null(await Box.Add(code, "r-1", "还有一件事"));
+        Assert.Null(await Box.Add(code, new(code, "r-1", "还有一件事")));
+        Assert.Null(await Box.Add(code, new(code, "r-1", "还有一件事")));
         Assert.Null(await Box.AddPicture(code, [1, 2, 3]));
         Assert.True(await OpenAsync(_organsReader, line.Id) is { Texts.Length: 1, Pictures: [] });
         Assert.False((await ListAsync(_organsReader)).Own[0].Unread);

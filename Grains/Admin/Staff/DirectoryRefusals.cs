@@ -19,8 +19,8 @@ public static class DirectoryRefusals
 
     public static readonly Refusal Reading = new(
         "directory.reading",
-        "请选择恢复还是继续暂停，并写明理由（200 字以内）。",
-        "Say whether they read again, and give a reason of at most 200 characters.",
+        "请选择恢复还是继续暂停，并写明理由。",
+        "Say whether they read again, and give a reason.",
         400
     );
 

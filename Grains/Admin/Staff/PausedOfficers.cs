@@ -21,7 +21,7 @@ public sealed record DepartedOfficer(
 );
 
 /// <summary>Ends the pause or upholds it. A later decision replaces it.</summary>
-public sealed record DecideReading(string? RequestId, bool? Reads, string? Reason);
+public sealed record DecideReading(string? RequestId, bool? Reads, [Text(200)] string? Reason);
 
 /// <summary>
 /// Decides on officers who have left the company (<see cref="Actor.IsPaused"/>). The level above does. Where nobody is
@@ -80,7 +80,7 @@ public sealed class PausedOfficers(
             ));
 
     private static Changes Store(Pause it, DecideReading asked, DateTimeOffset now) =>
-        asked.Reads is not { } reads || GiveReason.Clean(asked.Reason) is not { } reason
+        asked.Reads is not { } reads || Texts.Required(() => asked.Reason) is not { } reason
             ? DirectoryRefusals.Reading
             : new Changes()
                 .Must(LeaverRows.Decide(it.Row.Member, reads, reason, now))

@@ -10,17 +10,22 @@ public sealed record FileAppeal(
     [Optional] string? RequestId,
     [Optional] string? Decision,
     [Optional] TypedDecision? Typed,
-    [Optional] string? Subject,
-    [Optional] string? Text
+    [Optional, Text(CaseFile.NameMost)] string? Subject,
+    [Optional, Text(CaseFile.TextMost, Lines = true)] string? Text
 );
 
 /// <summary>A decision that was made outside the hub.</summary>
 /// <param name="Body">The node that made it: one of <see cref="AppealChoices.Bodies"/>.</param>
 /// <param name="Names">Who took part in it, as the filer types them.</param>
-public sealed record TypedDecision(DecisionKind? Kind, string? Body, DateOnly? Day, [Optional] string? Names);
+public sealed record TypedDecision(
+    DecisionKind? Kind,
+    string? Body,
+    DateOnly? Day,
+    [Optional, Text(CaseFile.TextMost, Lines = true)] string? Names
+);
 
 /// <summary>A step of the reviewer that is taken in writing.</summary>
-public sealed record AppealOrder(string? RequestId, string? Reason);
+public sealed record AppealOrder(string? RequestId, [Text(4_000, Lines = true)] string? Reason);
 
 /// <summary>A decision of the hub about the reader.</summary>
 /// <param name="Case">The appeal against it, if there is one.</param>
@@ -108,7 +113,7 @@ public sealed class AppealService(
             }
 
             var plan = await Plan(by, it, asked, now);
-            return asked.Decision is null && CaseFile.Clean(asked.Text) is null
+            return asked.Decision is null && Texts.Required(() => asked.Text) is null
                 ? CaseRefusals.Text
                 : await cases.File(CaseCaller.Of(by), plan.Case, now, file => new Changes().Must(
                         $"""
@@ -162,7 +167,7 @@ public sealed class AppealService(
     ) => cases.Act(CaseCaller.Of(by), id, asked.RequestId, what, async file => await appeals.Find(id) is not { } appeal
                 ? Rulebook.NotFound
             : (ask(file, appeal) ?? file.Handle()) is { } refusal ? refusal
-            : CaseFile.Clean(asked.Reason) is { } reason ? await take(file, reason)
+            : Texts.Required(() => asked.Reason) is { } reason ? await take(file, reason)
             : CaseRefusals.Text);
 
     private static Refusal? AskExtend(CaseFile file, AppealRow appeal) =>

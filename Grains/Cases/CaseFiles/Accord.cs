@@ -1,3 +1,5 @@
+using System.Linq.Expressions;
+
 namespace Grains.Cases;
 
 /// <summary>The latest version of a text that all sides of a case have to accept.</summary>
@@ -29,9 +31,9 @@ public sealed record Accord(int Version, string Text, string[] AcceptedBy)
             : null;
 
     /// <summary>A side that proposes a text has accepted it.</summary>
-    public static Refusal? Propose(CaseFile file, string? typed)
+    public static Refusal? Propose(CaseFile file, Expression<Func<string?>> typed)
     {
-        if (CaseFile.Clean(typed) is not { } text)
+        if (Texts.Required(typed) is not { } text)
         {
             return CaseRefusals.Text;
         }

@@ -10,9 +10,9 @@ namespace Grains.Cases;
 public sealed record TakeCaseStep(
     string? RequestId,
     [property: JsonRequired] CaseStep Step,
-    [Optional] string? Text,
+    [Optional, Text(4_000, Lines = true)] string? Text,
     [Optional] string? Readers,
-    [Optional] string? Responsible,
+    [Optional, Text(100)] string? Responsible,
     [Optional] WrittenAnswer? Answer
 );
 
@@ -20,10 +20,10 @@ public sealed record TakeCaseStep(
 /// <param name="Day">For an outcome that promises something: within a year.</param>
 public sealed record WrittenAnswer(
     [Optional] string? Outcome,
-    string? Findings,
-    string? Decision,
-    string? Rule,
-    string? Remedy,
+    [Text(4_000, Lines = true)] string? Findings,
+    [Text(4_000, Lines = true)] string? Decision,
+    [Text(4_000, Lines = true)] string? Rule,
+    [Text(4_000, Lines = true)] string? Remedy,
     DateOnly? Day = null
 );
 
@@ -84,7 +84,10 @@ public sealed partial class CaseFile
             return refusal;
         }
 
-        if (Clean(asked.Text, needed: asked.Step is CaseStep.Write or CaseStep.Ask or CaseStep.Raise) is not { } text)
+        if (
+            Texts.Read(() => asked.Text, required: asked.Step is CaseStep.Write or CaseStep.Ask or CaseStep.Raise)
+            is not { } text
+        )
         {
             return CaseRefusals.Text;
         }
@@ -99,7 +102,7 @@ public sealed partial class CaseFile
             CaseStep.Write => Write(text, asked.Readers),
             CaseStep.Take or CaseStep.Release => Done(() => Add(asked.Step)),
             CaseStep.Accept => Done(Accept),
-            CaseStep.Decline => text.Length > 0 && Clean(asked.Responsible, most: NameMost) is { } body
+            CaseStep.Decline => text.Length > 0 && Texts.Required(() => asked.Responsible) is { } body
                 ? Done(() => End(CaseEnding.Declined, asked.Step, text, body))
                 : CaseRefusals.Decline,
             CaseStep.Ask => AskFiler(text, asked.Readers ?? Readers.All),
@@ -168,7 +171,12 @@ public sealed partial class CaseFile
         if (
             written is null
             || !(Terms.Outcomes is [] ? outcome is "" : Terms.Outcomes.Contains(outcome))
-            || (Clean(written.Findings), Clean(written.Decision), Clean(written.Rule), Clean(written.Remedy))
+            || (
+                Texts.Required(() => written.Findings),
+                Texts.Required(() => written.Decision),
+                Texts.Required(() => written.Rule),
+                Texts.Required(() => written.Remedy)
+            )
                 is not
                 ({ } findings, { } decision, { } rule, { } remedy)
         )

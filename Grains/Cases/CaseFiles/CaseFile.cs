@@ -70,14 +70,6 @@ public sealed partial class CaseFile
 
     internal bool IsVisible => By == CaseCaller.Hub || (Me is not null && IsTrustedParty) || AtDesk;
 
-    /// <summary>Cleaned as in rooms; null where it is too long, or empty although it is needed.</summary>
-    public static string? Clean(string? typed, bool needed = true, int most = TextMost) =>
-        PlainText.Clean(typed, lines: most == TextMost) is var text
-        && PlainText.CodePoints(text) <= most
-        && (text.Length > 0 || !needed)
-            ? text
-            : null;
-
     public CaseParty? Party(string side) => _parties.Find(it => it.Side == side);
 
     /// <summary>The name as the caller gets it: empty where its member withholds it.</summary>
@@ -103,7 +95,7 @@ public sealed partial class CaseFile
     }
 
     /// <summary>A step that only the kind knows. The client has words for <paramref name="word"/>.</summary>
-    /// <param name="text">Has been through <see cref="Clean"/>, like every text that a kind hands in.</param>
+    /// <param name="text">Has been through <see cref="Texts"/>, like every text that a kind hands in.</param>
     public void Note(string word, string readers, string text = "") => Add(CaseStep.Own, text, readers, word);
 
     /// <summary>The steps of the kind's own that have this word.</summary>

@@ -13,7 +13,13 @@ public enum CaseLimit
 }
 
 /// <summary>A new version of a limit, for the cases that are filed from <paramref name="Starts"/> on.</summary>
-public sealed record SetCaseLimit(string? RequestId, CaseLimit? Name, int Days, DateOnly? Starts, string? Source);
+public sealed record SetCaseLimit(
+    string? RequestId,
+    CaseLimit? Name,
+    int Days,
+    DateOnly? Starts,
+    [Text(500)] string? Source
+);
 
 [method: ExplicitConstructor]
 public sealed record CaseLimitVersion(
@@ -32,7 +38,6 @@ public sealed record CaseLimitView(CaseLimit Name, Limit Today, CaseLimitVersion
 public sealed class CaseLimits(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
 {
     private const int DaysMost = 365;
-    private const int SourceMost = 500;
 
     /// <summary>What holds for a case that is filed now.</summary>
     public async Task<Limit> Of(CaseLimit name, DateTimeOffset now, CancellationToken cancellation = default) =>
@@ -64,7 +69,7 @@ public sealed class CaseLimits(CommandRunner commands, HubDatabase database, Hub
     public Task<Refusal?> Set(Actor by, SetCaseLimit asked) =>
         commands.Run(by.Member, asked.RequestId, $"case limit {asked.Name}", now =>
         {
-            var (today, source) = (calendar.DateOf(now), CaseFile.Clean(asked.Source, most: SourceMost));
+            var (today, source) = (calendar.DateOf(now), Texts.Required(() => asked.Source));
             var isComplete =
                 asked is { Name: { } name, Days: >= 1 and <= DaysMost }
                 && Enum.IsDefined(name)

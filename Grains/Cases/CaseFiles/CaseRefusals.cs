@@ -4,15 +4,15 @@ public static class CaseRefusals
 {
     public static readonly Refusal Text = new(
         "case.text",
-        "请填写内容，最多 4000 个字。",
-        "Write something, in at most 4,000 characters.",
+        $"请填写内容，最多 {CaseFile.TextMost} 个字。",
+        $"Write something, in at most {CaseFile.TextMost} characters.",
         400
     );
 
     public static readonly Refusal Subject = new(
         "case.subject",
-        "请用一句话写明是什么事，最多 100 个字。",
-        "Say what it is about, in at most 100 characters.",
+        "请用一句话写明是什么事。",
+        "Say in one line what it is about.",
         400
     );
 
@@ -25,8 +25,8 @@ public static class CaseRefusals
 
     public static readonly Refusal Answer = new(
         "case.answer",
-        "答复须写明结论、查明的情况、决定、依据和下一步可以怎么做，每项最多 4000 个字。",
-        "An answer needs its outcome, the findings, the decision, the rule and what the filer can do next, each in at most 4,000 characters.",
+        "答复须写明结论、查明的情况、决定、依据和下一步可以怎么做。",
+        "An answer needs its outcome, the findings, the decision, the rule and what the filer can do next.",
         400
     );
 
@@ -90,8 +90,8 @@ public static class CaseRefusals
 
     public static readonly Refusal LimitValues = new(
         "case.limit-values",
-        "时限为 1 至 365 天，最早明天、最晚两年内生效，并写明依据（500 字以内）。",
-        "Choose 1 to 365 days and a start from tomorrow and within two years, and name the source in at most 500 characters.",
+        "时限为 1 至 365 天，最早明天、最晚两年内生效，并写明依据。",
+        "Choose 1 to 365 days and a start from tomorrow and within two years, and name the source.",
         400
     );
 

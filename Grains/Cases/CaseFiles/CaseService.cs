@@ -12,8 +12,8 @@ public sealed record NewCase(
     CaseKind Kind,
     string Node,
     Limit Limit,
-    string Subject,
-    string Text,
+    [Text(CaseFile.NameMost)] string Subject,
+    [Text(CaseFile.TextMost, Lines = true)] string Text,
     params CaseParty[] Parties
 )
 {
@@ -102,9 +102,9 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
     {
         if (
             (
-                CaseFile.Clean(filing.Subject, most: CaseFile.NameMost) is null ? CaseRefusals.Subject
-                : CaseFile.Clean(filing.Text, needed: false) is null
-                || CaseFile.Clean(filing.Names, needed: false) is null
+                Texts.Required(() => filing.Subject) is null ? CaseRefusals.Subject
+                : Texts.Optional(() => filing.Text) is null
+                || PlainText.CodePoints(PlainText.Clean(filing.Names, lines: true)) > CaseFile.TextMost
                     ? CaseRefusals.Text
                 : null
             ) is

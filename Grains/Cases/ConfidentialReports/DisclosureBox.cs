@@ -3,6 +3,13 @@ using System.Security.Cryptography;
 
 namespace Grains.Cases;
 
+/// <summary>Adds a text to a report.</summary>
+public sealed record AddToBox(string? Receipt, string? RequestId, [Text(4_000, Lines = true)] string? Text)
+{
+    /// <summary>Never printed.</summary>
+    public override string ToString() => nameof(AddToBox);
+}
+
 /// <summary>A report. Sent again with the same receipt, it is the same one.</summary>
 /// <param name="Unit">The id of a unit that the search offered; absent where the reporter only typed its name.</param>
 /// <param name="Names">Up to 5, as typed.</param>
@@ -10,11 +17,11 @@ namespace Grains.Cases;
 public sealed record FileDisclosure(
     string? Receipt,
     [Optional] string? Unit,
-    string? UnitName,
-    [Optional] string?[]? Names,
-    string? Text,
-    [Optional] string? Reporter,
-    [Optional] string? Contact
+    [Text(100)] string? UnitName,
+    [Optional, Text(100)] string?[]? Names,
+    [Text(4_000, Lines = true)] string? Text,
+    [Optional, Text(100)] string? Reporter,
+    [Optional, Text(100)] string? Contact
 )
 {
     /// <summary>Never printed.</summary>
@@ -46,16 +53,13 @@ public sealed class DisclosureBox(
 
     public async Task<Refusal?> File(string receipt, FileDisclosure asked)
     {
-        string[] names =
-        [
-            .. (asked.Names ?? []).Select(static it => PlainText.Clean(it)).Where(static it => it.Length > 0),
-        ];
+        var names = Texts.Each(() => asked.Names);
         var (unitName, reporter, contact) = (
-            PlainText.Clean(asked.UnitName),
-            PlainText.Clean(asked.Reporter),
-            PlainText.Clean(asked.Contact)
+            Texts.Optional(() => asked.UnitName),
+            Texts.Optional(() => asked.Reporter),
+            Texts.Optional(() => asked.Contact)
         );
-        if (DisclosureRules.Text(asked.Text) is not { } text)
+        if (Texts.Required(() => asked.Text) is not { } text)
         {
             return DisclosureRefusals.Text;
         }
@@ -63,14 +67,14 @@ public sealed class DisclosureBox(
         // A name that several units have does not say which one is meant.
         var unit =
             asked.Unit is { } chosen ? await finder.Unit(chosen)
-            : await finder.Called(unitName) is [var only] ? only
+            : await finder.Called(unitName ?? "") is [var only] ? only
             : null;
         if (
-            (unit is null && unitName.Length == 0)
-            || names.Length > DisclosureRules.NamesMost
-            || names
-                .Concat([unitName, reporter, contact])
-                .Any(static it => PlainText.CodePoints(it) > DisclosureRules.LineMost)
+            unitName is null
+            || (unit is null && unitName.Length == 0)
+            || names is not { Length: <= DisclosureRules.NamesMost }
+            || reporter is null
+            || contact is null
         )
         {
             return DisclosureRefusals.Whom;
@@ -156,15 +160,16 @@ public sealed class DisclosureBox(
         return new OwnDisclosure(file.State, it.Day, due, seating.Holders is [], file.Pictures.Count, [.. file.Texts]);
     }
 
-    public Task<Refusal?> Add(string receipt, string? request, string? typed) => Change(receipt, (_, it, day) =>
+    public Task<Refusal?> Add(string receipt, AddToBox asked) => Change(receipt, (_, it, day) =>
         {
+            var (request, text) = (asked.RequestId, Texts.Required(() => asked.Text));
             var refusal =
                 request is null || !RequestId.IsValid(request) ? Rulebook.Invalid
-                : DisclosureRules.Text(typed) is null ? DisclosureRefusals.Text
-                : it.File.Texts.Count(static text => text.Act is null) >= DisclosureRules.TextsMost
+                : text is null ? DisclosureRefusals.Text
+                : it.File.Texts.Count(static earlier => earlier.Act is null) >= DisclosureRules.TextsMost
                     ? DisclosureRefusals.Full
                 : null;
-            it.File.Texts.Add(new DisclosureText(null, DisclosureRules.Text(typed) ?? "", day, Waiting: true, null));
+            it.File.Texts.Add(new DisclosureText(null, text ?? "", day, Waiting: true, null));
             return Task.FromResult((refusal, refusal is null && it.File.Take($"reporter {request}")));
         });
 

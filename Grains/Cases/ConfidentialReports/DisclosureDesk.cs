@@ -254,7 +254,7 @@ public sealed class DisclosureDesk(
 
     private async Task<Refusal?> Decide(string reader, Disclosure it, DeskAct act, DeskStep step)
     {
-        var (file, text, today) = (it.File, DisclosureRules.Text(step.Text), custody.Today);
+        var (file, text, today) = (it.File, Texts.Required(() => step.Text), custody.Today);
         string? body = null;
         if (
             text is null

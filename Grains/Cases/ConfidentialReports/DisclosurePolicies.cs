@@ -17,8 +17,8 @@ public sealed record SetDisclosurePolicy(
     long Version,
     int Hours,
     int Years,
-    string? Reason,
-    string? Source,
+    [Text(200)] string? Reason,
+    [Text(200)] string? Source,
     DateOnly Since
 );
 
@@ -41,7 +41,8 @@ public sealed class DisclosurePolicies(CommandRunner commands, HubDatabase datab
         commands.Run(by.Member, asked.RequestId, $"disclosure-policy {asked.Version}", async now => Rights.AskPolicy(by)
                 is { } refusal
                 ? refusal
-            : PlainText.Line(asked.Reason) is not { } reason || PlainText.Line(asked.Source) is not { } source
+            : Texts.Required(() => asked.Reason) is not { } reason
+            || Texts.Required(() => asked.Source) is not { } source
                 ? Rulebook.PolicyReason
             : asked.Hours < 1
             || DayHours % asked.Hours != 0

@@ -2,17 +2,12 @@ namespace Grains.Cases;
 
 public static class DisclosureRefusals
 {
-    public static readonly Refusal Text = new(
-        "disclosure.text",
-        "请填写内容，最多 4000 个字。",
-        "A text of up to 4,000 characters is needed.",
-        400
-    );
+    public static readonly Refusal Text = new("disclosure.text", "请填写内容。", "A text is needed.", 400);
 
     public static readonly Refusal Whom = new(
         "disclosure.whom",
-        "请填写单位。最多写 5 个人，每项不超过 100 个字。",
-        "Name the unit. You can name up to 5 people, and each line can have up to 100 characters.",
+        "请填写单位。最多写 5 个人。",
+        "Name the unit. You can name up to 5 people.",
         400
     );
 

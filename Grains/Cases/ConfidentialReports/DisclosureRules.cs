@@ -5,7 +5,6 @@ public static class DisclosureRules
 {
     public const int NamesMost = 5;
     public const int LineMost = 100;
-    public const int TextMost = 4_000;
 
     /// <summary>Of each side, so that neither can use up the other's.</summary>
     public const int TextsMost = 100;
@@ -37,11 +36,6 @@ public static class DisclosureRules
         days.Calendar.DateOf(days.EndOf(days.Calendar.At(from, TimeOnly.MinValue), count)).AddDays(-1);
 
     /// <summary>Null where it is empty or too long.</summary>
-    internal static string? Text(string? typed) =>
-        PlainText.Clean(typed, lines: true) is { Length: > 0 } text && PlainText.CodePoints(text) <= TextMost
-            ? text
-            : null;
-
     /// <summary>Whether a fact sheet would give the reporter away, by their name or by their own words.</summary>
     internal static bool GivesAway(string sheet, Dossier file)
     {

@@ -77,9 +77,9 @@ public sealed record CheckedPerson(string Name, string Branch, Category Category
 public sealed record DeskStep(
     string? RequestId,
     DeskAct? Act,
-    [Optional] string? Text,
+    [Optional, Text(4_000, Lines = true)] string? Text,
     [Optional] string? Node,
-    [Optional] string? Body
+    [Optional, Text(DisclosureRules.LineMost)] string? Body
 )
 {
     /// <summary>Never printed.</summary>

@@ -236,9 +236,9 @@ public abstract record ConsultationCommand([property: Id(0), JsonIgnore] Actor B
 public sealed record Ask(
     Actor By,
     [property: Id(0)] ConsultationTopic? Topic,
-    [property: Id(1)] string? Subject,
+    [property: Id(1)] [Text(ConsultationLimits.SubjectCodePoints)] string? Subject,
     [property: Id(2)] string? ClientId,
-    [property: Id(3)] string? Text,
+    [property: Id(3)] [Text(PlainText.MaxMessage, Lines = true)] string? Text,
     [Optional] [property: Id(4)] PictureRef? Picture,
     [property: Id(5)] string? Id,
     [property: Id(6)] FileRef? File = null
@@ -249,7 +249,7 @@ public sealed record Ask(
 public sealed record Say(
     Actor By,
     [property: Id(0)] string? ClientId,
-    [property: Id(1)] string? Text,
+    [property: Id(1)] [Text(PlainText.MaxMessage, Lines = true)] string? Text,
     [Optional] [property: Id(2)] PictureRef? Picture,
     [property: Id(3)] FileRef? File = null
 ) : ConsultationCommand(By);
@@ -283,8 +283,8 @@ public sealed record Rate(Actor By, [property: Id(0)] bool? Helped) : Consultati
 public sealed record ChooseAfterWait(
     Actor By,
     [property: Id(0)] bool AsksAbove,
-    [Optional] [property: Id(1)] string? Subject,
-    [Optional] [property: Id(2)] string? Text
+    [Optional] [property: Id(1)] [Text(ConsultationLimits.SubjectCodePoints)] string? Subject,
+    [Optional] [property: Id(2)] [Text(PlainText.MaxMessage, Lines = true)] string? Text
 ) : ConsultationCommand(By);
 
 /// <summary>An officer suggests the service desk. Nothing goes there unless the member files it.</summary>

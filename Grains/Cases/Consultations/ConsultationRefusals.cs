@@ -43,8 +43,8 @@ public static class ConsultationRefusals
 
     public static readonly Refusal Subject = new(
         "consultation.subject",
-        "请填写要咨询的事，最多 100 个字。",
-        "A question needs a subject, at most 100 characters.",
+        "请填写要咨询的事。",
+        "A question needs a subject.",
         400
     );
 

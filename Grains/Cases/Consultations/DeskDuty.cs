@@ -17,7 +17,13 @@ public sealed record DeskHoursVersion(
     string SetByName
 );
 
-public sealed record SetDeskHours(string? RequestId, int Opens, int Closes, DateOnly? Starts, string? Source);
+public sealed record SetDeskHours(
+    string? RequestId,
+    int Opens,
+    int Closes,
+    DateOnly? Starts,
+    [Text(500)] string? Source
+);
 
 /// <param name="Officers">A week each in this order, beginning with this week. None: the secretary always.</param>
 public sealed record SetDeskRota(string? RequestId, string?[]? Officers, FieldValues? Was = null) : IEdit;
@@ -46,7 +52,6 @@ public sealed class DeskDuty(
     TimeProvider clock
 ) : IFeature, INodeEnds
 {
-    private const int SourceMost = 500;
     private const int Week = 7;
     private static readonly DeskHours Standard = new(9, 18);
 
@@ -108,7 +113,7 @@ public sealed class DeskDuty(
     public Task<Refusal?> SetHours(Actor by, SetDeskHours asked) =>
         commands.Run(by.Member, asked.RequestId, "desk hours", now =>
         {
-            var (today, source) = (days.Calendar.DateOf(now), CaseFile.Clean(asked.Source, most: SourceMost));
+            var (today, source) = (days.Calendar.DateOf(now), Texts.Required(() => asked.Source));
             var isComplete =
                 asked is { Opens: >= 0, Closes: <= 24 }
                 && asked.Opens < asked.Closes

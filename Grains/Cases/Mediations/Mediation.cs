@@ -10,11 +10,11 @@ namespace Grains.Cases;
 public sealed record RaiseMediation(
     string? RequestId,
     string? Node,
-    string? Subject,
-    string? Text,
+    [Text(CaseFile.NameMost)] string? Subject,
+    [Text(CaseFile.TextMost, Lines = true)] string? Text,
     [Optional] string? Own,
-    [Optional] string? First,
-    [Optional] string? Second,
+    [Optional, Text(100)] string? First,
+    [Optional, Text(100)] string? Second,
     [Optional] DateOnly? AroseOn
 );
 
@@ -48,7 +48,7 @@ public enum MediationStep
 public sealed record TakeMediationStep(
     string? RequestId,
     [property: JsonRequired] MediationStep Step,
-    [Optional] string? Text,
+    [Optional, Text(4_000, Lines = true)] string? Text,
     [Optional] string? Side,
     [Optional] string? Member,
     [Optional] string? Code,
@@ -59,7 +59,7 @@ public sealed record TakeMediationStep(
 
 /// <summary>By when something in an agreement is to be done.</summary>
 [method: ExplicitConstructor]
-public sealed record AgreedDate(DateOnly Day, string What);
+public sealed record AgreedDate(DateOnly Day, [Text(100)] string What);
 
 /// <summary>How a side comes to the case.</summary>
 public enum SideAccess

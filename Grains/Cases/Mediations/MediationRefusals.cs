@@ -39,8 +39,8 @@ public static class MediationRefusals
 
     public static readonly Refusal Dates = new(
         "mediation.dates",
-        "最多 12 个日期，都在今天起五年内；每个写明要做的事，最多 100 个字。",
-        "Give up to 12 dates within five years from today, each with what is due in at most 100 characters.",
+        "最多 12 个日期，都在今天起五年内；每个写明要做的事。",
+        "Give up to 12 dates within five years from today, each with what is due.",
         400
     );
 }

@@ -29,8 +29,8 @@ public sealed class MediationService(
             }
 
             var (first, second) = (
-                NameOf(MediationKind.First, asked.First),
-                NameOf(MediationKind.Second, asked.Second)
+                asked.Own == MediationKind.First ? by.Name : Texts.Required(() => asked.First),
+                asked.Own == MediationKind.Second ? by.Name : Texts.Required(() => asked.Second)
             );
             if (
                 first is null
@@ -63,7 +63,7 @@ public sealed class MediationService(
                 Names = $"{first}\n{second}",
                 Officer = by.Member,
             };
-            return CaseFile.Clean(asked.Text) is null ? CaseRefusals.Text
+            return Texts.Required(() => asked.Text) is null ? CaseRefusals.Text
                 : isUnnamed && Folded.Names(asked.Subject ?? "", first) ? MediationRefusals.Names
                 : await cases.File(CaseCaller.Of(by), filing, now, file =>
                 {
@@ -78,9 +78,6 @@ public sealed class MediationService(
                             $"insert into mediation_labour (file, arose_on) values ({file.Id}, {asked.AroseOn})"
                         );
                 });
-
-            string? NameOf(string side, string? typed) =>
-                side == asked.Own ? by.Name : CaseFile.Clean(typed, most: CaseFile.NameMost);
 
             CaseParty Side(string side, string name) =>
                 side == asked.Own ? CaseParty.Of(by) with { Side = side } : new CaseParty(side, PartyRole.Party, name);
@@ -110,7 +107,7 @@ public sealed class MediationService(
                 MediationStep.Extend => Extend(file),
                 MediationStep.Propose => Propose(file, asked),
                 MediationStep.Accept => await Accept(file, asked.Version),
-                MediationStep.End => End(file, asked.Text),
+                MediationStep.End => End(file, asked),
                 _ => new Changes(),
             };
             return own.Refusal ?? MediationKind.Finish(file) ?? own;
@@ -180,7 +177,7 @@ public sealed class MediationService(
     private Changes Visit(CaseFile file, TakeMediationStep asked)
     {
         if (
-            CaseFile.Clean(asked.Text) is not { } text
+            Texts.Required(() => asked.Text) is not { } text
             || asked.Day is not { } day
             || day > calendar.DateOf(file.Now)
             || file.Noted("visit").Length >= VisitsMost
@@ -219,17 +216,14 @@ public sealed class MediationService(
         AgreedDate[] dates =
         [
             .. (asked.Dates ?? [])
-                .Select(static it => new AgreedDate(
-                    it?.Day ?? default,
-                    CaseFile.Clean(it?.What, most: CaseFile.NameMost) ?? ""
-                ))
+                .Select(static it => new AgreedDate(it?.Day ?? default, Texts.Required(() => it!.What) ?? ""))
                 .OrderBy(static it => it.Day),
         ];
         var changes = (
             dates.Length > DatesMost || dates.Any(it => it.What is "" || it.Day < today || it.Day > today.AddYears(5))
                 ? MediationRefusals.Dates
             : dates.Any(it => MediationKind.Names(file, it.What)) ? MediationRefusals.Names
-            : Accord.Propose(file, asked.Text)
+            : Accord.Propose(file, () => asked.Text)
         ) ?? new Changes();
         foreach (var (nth, (day, what)) in dates.Index().Where(_ => changes.Refusal is null))
         {
@@ -263,9 +257,9 @@ public sealed class MediationService(
     }
 
     /// <summary>A side owes no reason. The mediator does.</summary>
-    private static Changes End(CaseFile file, string? reason)
+    private static Changes End(CaseFile file, TakeMediationStep asked)
     {
-        if (CaseFile.Clean(reason, needed: file.Me is null) is not { } text)
+        if (Texts.Read(() => asked.Text, required: file.Me is null) is not { } text)
         {
             return CaseRefusals.Text;
         }

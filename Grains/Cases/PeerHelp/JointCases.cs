@@ -86,7 +86,7 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
                 file.Close(CaseEnding.Ended);
                 return new Changes();
             case JointStep.Propose:
-                return Accord.Propose(file, asked.Text) ?? new Changes();
+                return Accord.Propose(file, () => asked.Text) ?? new Changes();
             case JointStep.Accept:
                 return Accord.Accept(file, asked.Version)
                     ?? new Changes().Must($"insert into peer_outcome (file, helpful) values ({file.Id}, 0)");

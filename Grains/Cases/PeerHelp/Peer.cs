@@ -11,7 +11,12 @@ public enum PeerLevel
 }
 
 /// <summary>What a secretary says of themselves in order to take part.</summary>
-public sealed record PeerCard(PeerLevel Level, string Industry, string[] Offers, string[] Needs);
+public sealed record PeerCard(
+    PeerLevel Level,
+    [Text(30)] string Industry,
+    [Text(30)] string[] Offers,
+    [Text(30)] string[] Needs
+);
 
 /// <param name="Card">Absent: the secretary no longer takes part.</param>
 public sealed record SetPeerCard(string? RequestId, [Optional] PeerCard? Card);
@@ -25,7 +30,12 @@ public sealed record Peer(string Member, string Name, string NodeName, PeerCard 
 /// <param name="Joint">Joint cases with an outcome in the whole hub; absent below 5, like <paramref name="Helpful"/>.</param>
 public sealed record PeersView(PeerCard? Card, PeerLevel Level, Peer[] Items, string? Next, long? Joint, long? Helpful);
 
-public sealed record AskPeer(string? RequestId, string? Member, string? Subject, string? Text);
+public sealed record AskPeer(
+    string? RequestId,
+    string? Member,
+    [Text(CaseFile.NameMost)] string? Subject,
+    [Text(CaseFile.TextMost, Lines = true)] string? Text
+);
 
 /// <summary>The steps that only a joint case has.</summary>
 public enum JointStep
@@ -41,7 +51,7 @@ public enum JointStep
 public sealed record TakeJointStep(
     string? RequestId,
     [property: JsonRequired] JointStep Step,
-    [Optional] string? Text,
+    [Optional, Text(4_000, Lines = true)] string? Text,
     [Optional] int? Version
 );
 

@@ -14,7 +14,6 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
         INodeEnds
 {
     private const int ThingsMost = 5;
-    private const int WordsMost = 30;
     private const int ShownFrom = 5;
 
     /// <summary>The highest secretary's post that the member has in the tree.</summary>
@@ -30,7 +29,11 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
                 PostOf(by) is not { } post ? PeerRefusals.SecretaryOnly
                 : asked.Card is not { } card ? new Changes().May($"delete from peer_card where member = {by.Member}")
                 : !Enum.IsDefined(card.Level)
-                || (CaseFile.Clean(card.Industry, most: WordsMost), Lines(card.Offers), Lines(card.Needs))
+                || (
+                    Texts.Required(() => card.Industry),
+                    Lines(Texts.Each(() => card.Offers)),
+                    Lines(Texts.Each(() => card.Needs))
+                )
                     is not
                     ({ } industry, { } offers, { } needs)
                     ? PeerRefusals.CardFields
@@ -142,15 +145,7 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
         );
 
     private static string? Lines(string[]? things) =>
-        (things ?? [])
-            .Select(static it => CaseFile.Clean(it, needed: false, most: WordsMost))
-            .Where(static it => it is not "")
-            .Distinct()
-            .ToArray()
-            is { Length: <= ThingsMost } all
-        && !all.Contains(null)
-            ? string.Join('\n', all)
-            : null;
+        things?.Distinct().ToArray() is { Length: <= ThingsMost } all ? string.Join('\n', all) : null;
 
     private Task<IReadOnlyList<Row>> Read(Sql which, CancellationToken cancellation) =>
         database.Query<Row>(

@@ -11,8 +11,8 @@ public static class PeerRefusals
 
     public static readonly Refusal CardFields = new(
         "peer.card",
-        "请写明层级和行业。能提供的和需要的各最多 5 项，每项不超过 30 个字。",
-        "Give your level and industry, and up to 5 offers and 5 needs of at most 30 characters each.",
+        "请写明层级和行业。能提供的和需要的各最多 5 项。",
+        "Give your level and industry, and up to 5 offers and 5 needs.",
         400
     );
 

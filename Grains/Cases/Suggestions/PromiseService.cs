@@ -10,14 +10,19 @@ namespace Grains.Cases;
 public sealed record ReplyToOpinion(
     string? RequestId,
     ReplyKind? Kind,
-    [Optional] string? Text,
+    [Optional, Text(RoundLimits.MaxReplyLength, Lines = true)] string? Text,
     [Optional] string? Owner,
     [Optional] DateOnly? Due
 );
 
 /// <param name="Text">Up to 500 characters. Everybody who was in the room reads it.</param>
 /// <param name="Due">Needed when the promise is rescheduled.</param>
-public sealed record SettlePromise(string? RequestId, PromiseOutcome? Outcome, string? Text, [Optional] DateOnly? Due);
+public sealed record SettlePromise(
+    string? RequestId,
+    PromiseOutcome? Outcome,
+    [Text(RoundLimits.MaxReplyLength, Lines = true)] string? Text,
+    [Optional] DateOnly? Due
+);
 
 /// <summary>Replies to the opinions of a round. What is promised becomes a suggestion without an author.</summary>
 public sealed class PromiseService(
@@ -239,7 +244,7 @@ public sealed class PromiseService(
             return RoundRefusals.NoPromise;
         }
 
-        if (PlainText.CodePoints(text) is 0 or > RoundLimits.MaxReplyLength)
+        if (Texts.Required(() => request.Text) is null)
         {
             return RoundRefusals.ReplyText;
         }

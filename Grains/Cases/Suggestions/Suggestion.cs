@@ -7,7 +7,7 @@ namespace Grains.Cases;
 public sealed record MakeSuggestion(
     string? RequestId,
     [Optional] string? Owner,
-    [Optional] string? Text,
+    [Optional, Text(CaseFile.TextMost, Lines = true)] string? Text,
     [Optional] string? Chat,
     [Optional] long? Seq
 );

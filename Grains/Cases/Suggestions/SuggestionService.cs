@@ -23,7 +23,7 @@ public sealed class SuggestionService(
                 it.Member == asked.Owner
             );
             return await suggestions.Existing(asked) is not null ? SuggestionRefusals.Exists
-                : CaseFile.Clean(text) is null ? CaseRefusals.Text
+                : PlainText.CodePoints(text) is 0 or > CaseFile.TextMost ? CaseRefusals.Text
                 : owner is null ? SuggestionRefusals.Owner
                 : await cases.File(CaseCaller.Of(by), SuggestionQueries.Filing(by, text, owner, node), now, file =>
                     new Changes().Must(
@@ -85,7 +85,7 @@ public sealed class SuggestionService(
             : later.AskHandle() is { } refusal ? refusal
             : await database.First<string>($"select merged_into from case_suggestion where file = {id}") is not { } into
                 ? AmendmentRefusals.Nothing
-            : CaseFile.Clean(asked.Reason) is not { } reason ? CaseRefusals.Text
+            : Texts.Required(() => asked.Reason) is not { } reason ? CaseRefusals.Text
             : await cases.Change(CaseCaller.Of(by), into, later.Now, async earlier =>
                 earlier.Row.IsRunning && earlier.Answers.Count == 0
                     ? await Unmerge(later, earlier, reason)

@@ -8,7 +8,7 @@ public sealed record DayRange(int Least, int Most);
 
 /// <summary>Changes how long a kind is kept.</summary>
 /// <param name="Reason">The decision or rule that it follows.</param>
-public sealed record SetRetention(DataKind Kind, int Days, string? Reason, FieldValues? Was = null) : IEdit;
+public sealed record SetRetention(DataKind Kind, int Days, [Text(200)] string? Reason, FieldValues? Was = null) : IEdit;
 
 [method: ExplicitConstructor]
 public sealed record RetentionPolicy(DataKind Kind, int Days, string Reason, DateTimeOffset At);
@@ -18,7 +18,6 @@ public sealed record RetentionPolicy(DataKind Kind, int Days, string Reason, Dat
 /// </summary>
 public sealed class RetentionPolicies(HubDatabase database, CommandRunner commands, TimeProvider clock) : IFeature
 {
-    private const int ReasonCodePoints = 200;
     private const int DaysOfYear = 365;
 
     // Attendance can be disputed and counted again for a year, so it is never reduced earlier.
@@ -65,9 +64,8 @@ public sealed class RetentionPolicies(HubDatabase database, CommandRunner comman
             return clash;
         }
 
-        var reason = PlainText.Clean(edit.Reason);
-        return
-            edit.Days < range.Least || edit.Days > range.Most || PlainText.CodePoints(reason) is 0 or > ReasonCodePoints
+        var reason = Texts.Required(() => edit.Reason);
+        return edit.Days < range.Least || edit.Days > range.Most || reason is null
             ? RetentionRefusals.Policy
             : new Changes()
                 .Audit(RetentionActions.Policy, "retention", $"{asked.Kind} {edit.Days}")

@@ -10,8 +10,8 @@ public static class RetentionRefusals
 
     public static readonly Refusal Policy = new(
         "retention.policy",
-        "请填写允许范围内的天数，并写明依据（200 字以内）。",
-        "Give a number of days within the range, and the reason in up to 200 characters.",
+        "请填写允许范围内的天数，并写明依据。",
+        "Give a number of days within the range, and the reason.",
         400
     );
 

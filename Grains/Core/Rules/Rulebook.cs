@@ -114,17 +114,20 @@ public static class Rulebook
         400
     );
 
+    /// <summary>Said of one field. The request is refused under its command's own rule.</summary>
+    public static readonly Refusal TextTooLong = new("text.too-long", "文字太长。", "The text is too long.", 400);
+
     public static readonly Refusal PostTooLong = new(
         "post.too-long",
-        "内容不能超过 2000 个字。",
-        "A message has at most 2,000 characters.",
+        $"内容不能超过 {PlainText.MaxMessage} 个字。",
+        $"A message has at most {PlainText.MaxMessage} characters.",
         400
     );
 
     public static readonly Refusal PolicyReason = new(
         "policy.reason",
-        "请填写理由和依据，各最多 200 个字。",
-        "A reason and a source are needed, each of at most 200 characters.",
+        "请填写理由和依据。",
+        "A reason and a source are needed.",
         400
     );
 
@@ -144,6 +147,13 @@ public static class Rulebook
                 .Select(static member => (Refusal)member.GetValue(null)!)
                 .OrderBy(static refusal => refusal.Rule, StringComparer.Ordinal),
         ];
+
+    public static Refusal TextTooLongIn(string field, int maxLength, int excess) =>
+        TextTooLong with
+        {
+            Zh = $"“{field}”最多 {maxLength} 个字，现在多了 {excess} 个。",
+            En = $"“{field}” takes at most {maxLength} characters, and has {excess} too many.",
+        };
 
     /// <summary>What is said where a commit is not known to be done.</summary>
     public static Refusal Of(Commit outcome) =>

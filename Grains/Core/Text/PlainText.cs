@@ -12,8 +12,6 @@ public static class PlainText
     /// <summary>Code points of a message, and of its draft.</summary>
     public const int MaxMessage = 2_000;
 
-    private const int MaxLine = 200;
-
     private const int CombiningMost = 8;
     private const int ZeroWidthJoiner = 0x200D;
 
@@ -61,8 +59,8 @@ public static class PlainText
 
     public static int CodePoints(string text) => text.EnumerateRunes().Count();
 
-    /// <summary>A required line of text, cleaned; null if it is empty or too long.</summary>
-    public static string? Line(string? typed, int max = MaxLine) =>
+    /// <summary>A required line that no request declares (<see cref="Texts"/>), cleaned; null if it is empty or too long.</summary>
+    public static string? Line(string? typed, int max) =>
         Clean(typed) is { Length: > 0 } text && CodePoints(text) <= max ? text : null;
 
     /// <summary>

@@ -6,7 +6,7 @@ namespace Grains.Dues;
 
 /// <summary>Ends relief, quarterly payment or a stay abroad that was granted.</summary>
 /// <param name="From">The first month without it. If it is absent, the grant is taken back altogether.</param>
-public sealed record EndDuesGrant(string? RequestId, string? Reason, DateOnly? From = null);
+public sealed record EndDuesGrant(string? RequestId, [Text(200)] string? Reason, DateOnly? From = null);
 
 /// <summary>An officer who may grant a request about dues may also end the grant.</summary>
 public sealed class DuesGrants(
@@ -42,7 +42,7 @@ public sealed class DuesGrants(
                 return rights.Denied;
             }
 
-            if (PlainText.Line(asked.Reason, DuesService.NoteMost) is not { } reason)
+            if (Texts.Required(() => asked.Reason) is not { } reason)
             {
                 return DuesRefusals.Note;
             }

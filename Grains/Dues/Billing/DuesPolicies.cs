@@ -36,13 +36,13 @@ public sealed class DuesPolicies(CommandRunner commands, BooksDirectory director
                 ? it with
                 {
                     Since = it.Since.FirstOfMonth(),
-                    Source = PlainText.Clean(it.Source),
+                    Source = Texts.Required(() => it.Source) ?? "",
                 }
                 : null;
             var before = (await directory.Map()).Policies;
             return policy
                     is not {
-                        Source.Length: > 0 and <= DuesService.NoteMost,
+                        Source.Length: > 0,
                         FarmerFen: >= 20 and <= 100,
                         LeastFen: >= 1 and <= 100,
                         RemitPercent: >= 0 and <= 100,

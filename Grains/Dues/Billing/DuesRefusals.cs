@@ -96,12 +96,7 @@ public static class DuesRefusals
         "Your organisation's account with this payment service needs fixing, and the operators have been told. Choose another way, or pay the finance officer."
     );
 
-    public static readonly Refusal Note = new(
-        "dues.note",
-        "请写明情况，最多 200 个字。",
-        "Please add a note of at most 200 characters.",
-        400
-    );
+    public static readonly Refusal Note = new("dues.note", "请简要写明情况。", "Please add a short note.", 400);
 
     public static readonly Refusal Nothing = new(
         "dues.nothing",

@@ -96,14 +96,14 @@ public sealed record AskDues(
     DateOnly? Since = null,
     int? Months = null,
     int? Quarters = null,
-    string? Note = null,
+    [Text(DuesService.NoteMost)] string? Note = null,
     IncomeKind? Income = null,
     long? Fen = null,
     string? Currency = null,
     string? Receipt = null
 );
 
-public sealed record DecideDues(string? RequestId, bool? Grant, string? Answer = null);
+public sealed record DecideDues(string? RequestId, bool? Grant, [Text(200)] string? Answer = null);
 
 /// <summary>Confirms that reset accounts are in their owners' hands.</summary>
 /// <param name="Ids">Of the checks.</param>
@@ -250,13 +250,12 @@ public sealed class DuesRequests(
             return rights.Denied;
         }
 
-        var answer = PlainText.Clean(asked.Answer);
         var needsAnswer = asked.Grant == false || request.Kind is DuesRequestKind.Case or DuesRequestKind.Dispute;
+        var answer = Texts.Read(() => asked.Answer, required: needsAnswer);
         var refusal =
             asked.Grant is null ? Rulebook.Invalid
             : request.DecidedAt is not null ? FundsRefusals.State
-            : PlainText.CodePoints(answer) > DuesService.NoteMost || (needsAnswer && answer.Length == 0)
-                ? DuesRefusals.Note
+            : answer is null ? DuesRefusals.Note
             : null;
         if (refusal is not null)
         {

@@ -18,7 +18,7 @@ public sealed record PayDues(
     DateOnly? UpTo = null,
     long? Fen = null,
     long? Extra = null,
-    string? Note = null,
+    [Text(DuesService.NoteMost)] string? Note = null,
     string? Host = null,
     PayDevice? Device = null,
     string? WeChatCode = null
@@ -29,7 +29,7 @@ public sealed record TakeCash(
     DateOnly? UpTo = null,
     long? Fen = null,
     long? Extra = null,
-    string? Note = null
+    [Text(DuesService.NoteMost)] string? Note = null
 );
 
 public sealed record MakePayLink(DateOnly? UpTo);

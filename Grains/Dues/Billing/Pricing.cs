@@ -42,7 +42,7 @@ public sealed record ExchangeRate(string Currency, DateOnly Month, long Milliont
 public sealed record DuesPolicy(
     int Version,
     DateOnly Since,
-    string Source,
+    [Text(200)] string Source,
     long FarmerFen,
     long LeastFen,
     bool Yearly,

@@ -3,9 +3,9 @@ namespace Grains.Dues;
 /// <summary>How a policy changes one account of the standard chart, or adds one to it.</summary>
 /// <param name="Name">Empty for the standard name.</param>
 /// <param name="Closed">Officers can't choose it for new entries. What Hub books by itself is not affected.</param>
-public sealed record AccountRule(FundAccount Account, string Name, bool Closed)
+public sealed record AccountRule(FundAccount Account, [Text(AccountRule.NameMost)] string Name, bool Closed)
 {
-    private const int NameMost = 20;
+    internal const int NameMost = 20;
 
     /// <param name="before">
     /// The rules of the last version. An account that it added may have vouchers, so it has to keep a name.

@@ -143,8 +143,8 @@ public sealed record MakeFundEntry(
     FundSource? Source = null,
     FundAccount? Account = null,
     long? Fen = null,
-    string? Memo = null,
-    string? Document = null,
+    [Text(200)] string? Memo = null,
+    [Text(200)] string? Document = null,
     DateOnly? DecidedOn = null,
     string? Minutes = null,
     string? Target = null,
@@ -157,7 +157,7 @@ public sealed record MakeFundEntry(
 /// <summary>Signs, refuses or withdraws a pending entry, or confirms that money in transit has arrived.</summary>
 /// <param name="From">The state in which the signer saw it.</param>
 /// <param name="Reason">Needed to refuse money in transit.</param>
-public sealed record SignFundEntry(string? RequestId, FundState? From, bool? Agree, string? Reason = null);
+public sealed record SignFundEntry(string? RequestId, FundState? From, bool? Agree, [Text(200)] string? Reason = null);
 
 /// <summary>Money that an organisation got for one purpose.</summary>
 [method: ExplicitConstructor]

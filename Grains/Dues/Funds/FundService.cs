@@ -72,8 +72,8 @@ public sealed class FundService(
                 kind is FundKind.Income or FundKind.Reverse
                 || (needs != FundSigner.Nobody && kind is not (FundKind.Return or FundKind.Remit or FundKind.Handover));
             refusal ??=
-                Math.Max(PlainText.CodePoints(it.Memo), PlainText.CodePoints(it.Document)) > DuesService.NoteMost
-                || (needsMemo && it.Memo.Length == 0)
+                Texts.Read(() => asked.Memo, required: needsMemo) is null
+                || Texts.Optional(() => asked.Document) is null
                     ? DuesRefusals.Note
                 : UsesClosedAccount(rights.Map, it) ? FundsRefusals.AccountClosed
                 : it.Once is not null
@@ -135,10 +135,7 @@ public sealed class FundService(
                     .Must($"update fund_entry set signed_name = {by.Name} where id = {id}")
                     .Then(await postings.Post(books, it, now)),
                 (FundState.InTransit, true) => await postings.Arrive(it, now),
-                (FundState.InTransit, false) when asked.Reason is not null => PlainText.Line(
-                    asked.Reason,
-                    DuesService.NoteMost
-                )
+                (FundState.InTransit, false) when asked.Reason is not null => Texts.Required(() => asked.Reason)
                     is { } reason
                     ? await reversals.Refuse(books, it, by, reason, now)
                     : DuesRefusals.Note,

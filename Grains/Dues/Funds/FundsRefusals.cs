@@ -11,8 +11,8 @@ public static class FundsRefusals
 
     public static readonly Refusal Accounts = new(
         "funds.accounts",
-        "每个科目只能列一次，名称最多 20 个字；只有手工记账的收支科目可以停用；增设的科目须保留名称。",
-        "List each account once, with a name of at most 20 characters. Only income and spending accounts that officers choose can be closed. An added account has to keep a name.",
+        "每个科目只能列一次；只有手工记账的收支科目可以停用；增设的科目须保留名称。",
+        "List each account once. Only income and spending accounts that officers choose can be closed. An added account has to keep a name.",
         400
     );
 

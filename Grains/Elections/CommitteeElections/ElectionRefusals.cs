@@ -35,8 +35,8 @@ public static class ElectionRefusals
 
     public static readonly Refusal Reason = new(
         "election.reason",
-        "请填写理由或批复依据，最多 200 个字。",
-        "Give a reason or reference of at most 200 characters.",
+        "请填写理由或批复依据。",
+        "Give a reason or reference.",
         400
     );
 
@@ -162,8 +162,8 @@ public static class ElectionRefusals
 
     public static readonly Refusal Statement = new(
         "election.statement",
-        "自荐的话最多 200 个字。",
-        "Your statement can have at most 200 characters.",
+        "自荐的话太长。",
+        "Your statement is too long.",
         400
     );
 

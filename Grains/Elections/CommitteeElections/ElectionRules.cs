@@ -20,7 +20,7 @@ public sealed record ConsentToCandidates(
     string? RequestId,
     long Version,
     [property: JsonRequired] bool Consents,
-    [Optional] string? Note,
+    [Optional, Text(200)] string? Note,
     [Optional] string[]? Order
 );
 
@@ -36,7 +36,7 @@ public sealed record SharePortfolios(string? RequestId, HeldPost[]? Portfolios, 
 public sealed record ConfirmElection(
     string? RequestId,
     long Version,
-    [Optional] string? Note,
+    [Optional, Text(200)] string? Note,
     [Optional] HeldPost[]? Keep
 );
 

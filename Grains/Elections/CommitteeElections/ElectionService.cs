@@ -123,7 +123,7 @@ public sealed class ElectionService(
             Approver(asked.Version),
             async (election, unit, now) =>
             {
-                if (GiveReason.Clean(asked.Note, required: !asked.Consents || unit.Node.Parent is null) is not { } note)
+                if (Texts.Read(() => asked.Note, required: !asked.Consents || unit.Node.Parent is null) is not { } note)
                 {
                     return ElectionRefusals.Reason;
                 }
@@ -198,7 +198,7 @@ public sealed class ElectionService(
             Approver(asked.Version),
             async (election, unit, now) =>
             {
-                if (GiveReason.Clean(asked.Note, required: unit.Node.Parent is null) is not { } note)
+                if (Texts.Read(() => asked.Note, required: unit.Node.Parent is null) is not { } note)
                 {
                     return ElectionRefusals.Reason;
                 }
@@ -218,7 +218,7 @@ public sealed class ElectionService(
     /// <summary>Also how the level above refuses to confirm a result.</summary>
     public Task<Refusal?> Cancel(Actor by, string id, GiveReason asked) =>
         Step(by, id, asked.RequestId, "cancel", null, ElectionRules.AskCancel, async (election, unit, now) =>
-            GiveReason.Clean(asked.Reason) is not { } reason
+            Texts.Required(() => asked.Reason) is not { } reason
                 ? ElectionRefusals.Reason
                 : await AskNoOpenVote(id)
                     ?? Save(election.Enter(ElectionStage.Cancelled, now) with { Note = reason }, ElectionActions.Cancel)

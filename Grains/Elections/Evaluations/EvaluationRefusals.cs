@@ -56,8 +56,8 @@ public static class EvaluationRefusals
 
     public static readonly Refusal Grade = new(
         "evaluation.grade",
-        "请选择等次并填写理由，最多 200 个字。",
-        "Choose a grade and give a reason of at most 200 characters.",
+        "请选择等次并填写理由。",
+        "Choose a grade and give a reason.",
         400
     );
 

@@ -8,12 +8,17 @@ public sealed record ReviseGrade(
     string? RequestId,
     string? Member,
     Grade? Grade,
-    string? Reason,
+    [Text(200)] string? Reason,
     FieldValues? Was = null
 ) : IEdit;
 
 /// <summary>A new version of the count of the paper forms. The figures are as in <see cref="CloseForms"/>.</summary>
-public sealed record RecountForms(string? RequestId, int? Forms, [Optional] int[][]? Counts, string? Reason);
+public sealed record RecountForms(
+    string? RequestId,
+    int? Forms,
+    [Optional] int[][]? Counts,
+    [Text(200)] string? Reason
+);
 
 /// <summary>Released grades and paper counts change only by a new version. The earlier one stays beside it.</summary>
 [PartOf(OptionalPart.Elections)]
@@ -40,7 +45,7 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
             if (
                 edit.Grade is not { } grade
                 || !Enum.IsDefined(grade)
-                || GiveReason.Clean(edit.Reason) is not { } reason
+                || Texts.Required(() => edit.Reason) is not { } reason
             )
             {
                 return EvaluationRefusals.Grade;
@@ -84,7 +89,7 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
                 return refusal;
             }
 
-            if (GiveReason.Clean(asked.Reason) is not { } reason)
+            if (Texts.Required(() => asked.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }

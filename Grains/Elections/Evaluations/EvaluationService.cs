@@ -30,8 +30,13 @@ public sealed record CloseForms(
 );
 
 /// <summary>Sets a grade, or answers its dispute with the same grade or another.</summary>
-public sealed record SetGrade(string? RequestId, string? Member, Grade? Grade, string? Reason, FieldValues? Was = null)
-    : IEdit;
+public sealed record SetGrade(
+    string? RequestId,
+    string? Member,
+    Grade? Grade,
+    [Text(200)] string? Reason,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <summary>The steps of the yearly evaluation. The audit never holds a grade.</summary>
 [PartOf(OptionalPart.Elections)]
@@ -165,7 +170,7 @@ public sealed class EvaluationService(
             if (
                 edit.Grade is not { } grade
                 || !Enum.IsDefined(grade)
-                || GiveReason.Clean(edit.Reason) is not { } reason
+                || Texts.Required(() => edit.Reason) is not { } reason
             )
             {
                 return EvaluationRefusals.Grade;
@@ -221,7 +226,7 @@ public sealed class EvaluationService(
             var desks = (await offices.Committee(file.Evaluation.Node, now)).Aggregate(new Changes(), (all, post) =>
                 all.Tell(post.Member, ElectionNotices.Changed, id)
             );
-            return GiveReason.Clean(asked.Reason) is not { } reason
+            return Texts.Required(() => asked.Reason) is not { } reason
                 ? ElectionRefusals.Reason
                 : desks
                     .Must(

@@ -5,7 +5,7 @@ namespace Grains.Elections;
 /// <summary>One person on a sheet: either a grade, or <paramref name="Exempt"/>.</summary>
 /// <param name="Reason">优秀 and 合格 may leave it out, and then take the sheet's.</param>
 /// <param name="Exempt">They get no grade, for example because they have left.</param>
-public sealed record SheetLine(Grade? Grade = null, string? Reason = null, bool Exempt = false);
+public sealed record SheetLine(Grade? Grade = null, [Text(200)] string? Reason = null, bool Exempt = false);
 
 /// <summary>Sets many grades at once: all of them, or none.</summary>
 /// <param name="Lines">By member id.</param>
@@ -16,7 +16,7 @@ public sealed record GradeSheet(
     string? RequestId,
     Dictionary<string, SheetLine>? Lines = null,
     bool RestQualified = false,
-    string? Reason = null,
+    [Text(200)] string? Reason = null,
     FieldValues? Was = null
 ) : IEdit;
 
@@ -63,7 +63,7 @@ public sealed class GradeSheets(CommandRunner commands, EvaluationQueries querie
                 return EvaluationRefusals.EmptySheet;
             }
 
-            return Decide(file, sheet, request.Reason, now);
+            return Decide(file, sheet, Texts.Required(() => request.Reason), now);
         });
 
     private static Refusal? CheckAccess(
@@ -119,9 +119,7 @@ public sealed class GradeSheets(CommandRunner commands, EvaluationQueries querie
         entry?.Grade is { } grade ? Enum.IsDefined(grade) && !entry.Exempt : entry is { Exempt: true };
 
     private static string? ReasonOf(SheetLine entry, string? common) =>
-        GiveReason.Clean(
-            entry.Grade is Grade.Excellent or Grade.Qualified && string.IsNullOrWhiteSpace(entry.Reason)
-                ? common
-                : entry.Reason
-        );
+        entry.Grade is Grade.Excellent or Grade.Qualified && string.IsNullOrWhiteSpace(entry.Reason)
+            ? common
+            : Texts.Required(() => entry.Reason);
 }

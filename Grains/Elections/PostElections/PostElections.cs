@@ -12,7 +12,7 @@ public sealed record CallPostElection(string? RequestId, Role? Role, int Nominat
 public sealed record NominateSelf(
     string? RequestId,
     [property: JsonRequired] bool Stands,
-    [Optional] string? Statement
+    [Optional, Text(200)] string? Statement
 );
 
 /// <summary>A secret ballot.</summary>
@@ -93,7 +93,7 @@ public sealed class PostElections(
                 return refusal;
             }
 
-            if (GiveReason.Clean(asked.Statement, required: false) is not { } statement)
+            if (Texts.Optional(() => asked.Statement) is not { } statement)
             {
                 return ElectionRefusals.Statement;
             }
@@ -193,7 +193,7 @@ public sealed class PostElections(
                 (_, { Organises: false }) => ElectionRefusals.Committee,
                 var (election, _) when election.Stage > PostStage.Voting || election.EndsAt <= now =>
                     ElectionRefusals.Stage,
-                var (election, _) when GiveReason.Clean(asked.Reason) is { } reason => Save(
+                var (election, _) when Texts.Required(() => asked.Reason) is { } reason => Save(
                         election with
                         {
                             Stage = PostStage.Cancelled,

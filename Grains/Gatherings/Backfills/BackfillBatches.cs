@@ -33,7 +33,7 @@ public sealed class BackfillBatches(
             return Rulebook.NotFound;
         }
 
-        if (PlanRules.Line(asked.Reason, RoomLimits.ReasonCodePoints) is not { } reason)
+        if (Texts.Required(() => asked.Reason) is not { } reason)
         {
             return VoidRefusals.Reason;
         }

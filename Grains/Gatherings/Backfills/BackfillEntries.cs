@@ -5,7 +5,7 @@ using Storage;
 namespace Grains.Gatherings;
 
 /// <summary>The level above's answer. Declining needs a reason.</summary>
-public sealed record DecideBackfill(string? RequestId, bool Agree, [Optional] string? Reason);
+public sealed record DecideBackfill(string? RequestId, bool Agree, [Optional, Text(200)] string? Reason);
 
 /// <summary>What became of a meeting that was entered.</summary>
 /// <param name="Meeting">Absent while it waits for the level above.</param>
@@ -69,7 +69,7 @@ public sealed class BackfillEntries(
                 return Rulebook.NotFound;
             }
 
-            var reason = PlanRules.Line(asked.Reason, RoomLimits.ReasonCodePoints);
+            var reason = Texts.Required(() => asked.Reason);
             if (
                 (batch.Approval.Check(by) ?? (asked.Agree || reason is not null ? null : BackfillRefusals.Reason)) is
                 { } refusal

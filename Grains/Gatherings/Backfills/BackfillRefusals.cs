@@ -35,12 +35,7 @@ public static class BackfillRefusals
         400
     );
 
-    public static readonly Refusal Reason = new(
-        "backfill.reason",
-        "不同意时请写明原因，最多 200 个字。",
-        "Say why you decline, in at most 200 characters.",
-        400
-    );
+    public static readonly Refusal Reason = new("backfill.reason", "不同意时请写明原因。", "Say why you decline.", 400);
 
     public static readonly Refusal Own = new(
         "backfill.own",

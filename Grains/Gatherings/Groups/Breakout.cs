@@ -9,7 +9,6 @@ public static class Breakout
     public const int MaxGroups = 1_000;
     public const int MaxPeople = VoiceLimits.MaxFreeRoom;
     public const int MaxMinutes = 120;
-    public const int QuestionCodePoints = 200;
     public const int SummaryCodePoints = 2_000;
 
     /// <summary>Somebody who has written nothing for so long lets go of the 小结.</summary>

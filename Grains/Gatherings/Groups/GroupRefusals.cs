@@ -4,8 +4,8 @@ public static class GroupRefusals
 {
     public static readonly Refusal Question = new(
         "groups.question",
-        "请写下讨论的问题，不超过 200 个字。",
-        "Write the question for the groups, in up to 200 characters.",
+        "请写下讨论的问题。",
+        "Write the question for the groups.",
         400
     );
 
@@ -105,8 +105,8 @@ public static class GroupRefusals
 
     public static readonly Refusal SummaryLength = new(
         "summary.length",
-        "小结不能为空，也不能超过 2,000 个字。",
-        "A summary has 1 to 2,000 characters.",
+        $"小结不能为空，也不能超过 {Breakout.SummaryCodePoints} 个字。",
+        $"A summary has 1 to {Breakout.SummaryCodePoints} characters.",
         400
     );
 

@@ -21,7 +21,7 @@ public sealed record GroupSplit(
 public sealed record SplitRequest(
     [property: Id(0)] SplitBy? By,
     [property: Id(1)] int? Size = null,
-    [property: Id(2)] string? Question = null,
+    [property: Id(2)] [Text(200)] string? Question = null,
     [property: Id(3)] int? Minutes = null
 );
 

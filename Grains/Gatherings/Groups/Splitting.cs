@@ -44,7 +44,7 @@ internal sealed class Splitting(Room room)
 
     public Refusal? Split(Actor by, SplitRequest request, PlannedGroup[] groups, Draft draft)
     {
-        var question = PlainText.Clean(request.Question);
+        var question = Texts.Required(() => request.Question);
         if (room.Proceedings.Split is { } running)
         {
             // The answer was lost, and the chair's page asks again.
@@ -55,7 +55,7 @@ internal sealed class Splitting(Room room)
 
         var endsAt = WallTime(draft) + ((request.Minutes ?? 0) * 60_000L);
         var refusal =
-            PlainText.CodePoints(question) is 0 or > Breakout.QuestionCodePoints ? GroupRefusals.Question
+            question is null ? GroupRefusals.Question
             : room.Votes.Open is not null ? VoteRefusals.Running
             : AskGroupsEnd(endsAt, draft);
         if (refusal is not null)
@@ -88,7 +88,7 @@ internal sealed class Splitting(Room room)
             draft,
             room.Proceedings with
             {
-                Split = new GroupSplit(round, question, request.By!.Value, endsAt, by.Member),
+                Split = new GroupSplit(round, question!, request.By!.Value, endsAt, by.Member),
             }
         );
         draft.Audit(by.Member, GroupActions.Split, room.Id, $"{groups.Length}");

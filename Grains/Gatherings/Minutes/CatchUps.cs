@@ -8,7 +8,7 @@ using Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>What the member took from a meeting they missed.</summary>
-public sealed record CatchUpRequest(string? RequestId, string? Text);
+public sealed record CatchUpRequest(string? RequestId, [Text(RoomLimits.TextCodePoints, Lines = true)] string? Text);
 
 /// <summary>A paper to open, or a recording (with <paramref name="Clip"/>) named after its speaker.</summary>
 public sealed record CatchUpMaterial(string Media, string Name, ClipRef? Clip, bool Opened);

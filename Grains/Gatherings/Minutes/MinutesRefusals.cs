@@ -29,8 +29,8 @@ public static class MinutesRefusals
 
     public static readonly Refusal CatchUpText = new(
         "catch-up.text",
-        "体会至少要有 20 个不同的字，最多 2000 字。",
-        "Write at least 20 different characters, and at most 2,000 in all.",
+        "体会至少要有 20 个不同的字，也不能太长。",
+        "Write at least 20 different characters, and not too many.",
         400
     );
 
@@ -61,17 +61,12 @@ public static class MinutesRefusals
 
     public static readonly Refusal Reason = new(
         "minutes.reason",
-        "纪要已签署，修改须写明理由，最多 200 个字。",
-        "The minutes are signed: an amendment needs a reason of at most 200 characters.",
+        "纪要已签署，修改须写明理由。",
+        "The minutes are signed: an amendment needs a reason.",
         400
     );
 
-    public static readonly Refusal Remarks = new(
-        "minutes.remarks",
-        "备注最多 2000 个字。",
-        "Remarks have at most 2,000 characters.",
-        400
-    );
+    public static readonly Refusal Remarks = new("minutes.remarks", "备注太长。", "The remarks are too long.", 400);
 
     public static readonly Refusal DecisionSigned = new(
         "minutes.decision-signed",

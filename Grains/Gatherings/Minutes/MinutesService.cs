@@ -11,8 +11,8 @@ namespace Grains.Gatherings;
 /// <param name="Seen">The keys of the doubts that the signer was shown. With it, any other doubt refuses the signature.</param>
 public sealed record SignMinutes(
     int Version,
-    string? Remarks,
-    [Optional] string? Reason,
+    [Text(MinutesDraft.RemarksCodePoints, Lines = true)] string? Remarks,
+    [Optional, Text(RoomLimits.ReasonCodePoints)] string? Reason,
     [Optional] long[]? Messages,
     string[]? Duties = null,
     GatheringType? Type = null,

@@ -4,7 +4,11 @@ namespace Grains.Gatherings;
 
 /// <summary>Takes a decision that was noted without a vote out of unsigned minutes.</summary>
 /// <param name="Decision">Its id in the minutes.</param>
-public sealed record WithdrawNotedDecision(string? RequestId, string? Decision, string? Reason);
+public sealed record WithdrawNotedDecision(
+    string? RequestId,
+    string? Decision,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
+);
 
 /// <summary>The room's log keeps what was said. The minutes leave the decision out, and say who withdrew it and why.</summary>
 public sealed class NotedDecisions(CommandRunner commands, GatheringQueries gatherings, MinutesService minutes)

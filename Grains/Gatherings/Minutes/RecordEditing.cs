@@ -5,7 +5,12 @@ namespace Grains.Gatherings;
 /// <summary>Writes one field of a record.</summary>
 /// <param name="Key">As in <see cref="RecordField"/>.</param>
 /// <param name="Was">The field's version: the text that the editor last saw in it. Empty for a new field.</param>
-public sealed record EditRecord(string? RequestId, string? Key, string? Text, string? Was);
+public sealed record EditRecord(
+    string? RequestId,
+    string? Key,
+    [Text(AgendaItem.GistCodePoints, Lines = true)] string? Text,
+    string? Was
+);
 
 /// <summary>Drops what was typed since the last signature.</summary>
 public sealed record DiscardCorrection(string? RequestId);

@@ -12,7 +12,10 @@ namespace Grains.Gatherings;
 /// </param>
 [GenerateSerializer, Immutable, Alias("record-field")]
 [method: ExplicitConstructor]
-public sealed record RecordField([property: Id(0)] string Key, [property: Id(1)] string Text)
+public sealed record RecordField(
+    [property: Id(0)] string Key,
+    [property: Id(1)] [Text(AgendaItem.GistCodePoints, Lines = true)] string Text
+)
 {
     /// <summary>The text, if it is somebody's name.</summary>
     [JsonIgnore, NamesInText]
@@ -42,7 +45,7 @@ internal static partial class RecordKeys
     public const string Mark = "mark/";
 
     public const int FieldsMost = 1_000;
-    private const int NameCodePoints = 100;
+    internal const int NameCodePoints = 100;
 
     public static bool Is(this RecordField field, string kind) => field.Key.StartsWith(kind, StringComparison.Ordinal);
 

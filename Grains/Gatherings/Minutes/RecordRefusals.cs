@@ -17,8 +17,8 @@ public static class RecordRefusals
 
     public static readonly Refusal TooLong = new(
         "record.too-long",
-        "地点、姓名和标题最多 100 个字，一段内容或发言最多 2000 个字。",
-        "A place, name or title has at most 100 characters, and a text or speech at most 2,000.",
+        $"地点、姓名和标题最多 {RecordKeys.NameCodePoints} 个字，一段内容或发言最多 {AgendaItem.GistCodePoints} 个字。",
+        $"A place, name or title has at most {RecordKeys.NameCodePoints} characters, and a text or speech at most {AgendaItem.GistCodePoints}.",
         400
     );
 

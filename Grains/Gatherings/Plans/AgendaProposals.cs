@@ -14,10 +14,14 @@ public enum ProposalState
 }
 
 /// <summary>A member proposes an agenda item.</summary>
-public sealed record ProposeItem(string? RequestId, string? Title);
+public sealed record ProposeItem(string? RequestId, [Text(RoomLimits.TopicCodePoints)] string? Title);
 
 /// <summary>Accepts a proposal, or says in <paramref name="Answer"/> why not.</summary>
-public sealed record DecideProposal(string? RequestId, [property: JsonRequired] bool Accept, [Optional] string? Answer);
+public sealed record DecideProposal(
+    string? RequestId,
+    [property: JsonRequired] bool Accept,
+    [Optional, Text(200)] string? Answer
+);
 
 /// <summary>A proposed agenda item. Only its author and the people who decide see it.</summary>
 [method: ExplicitConstructor]
@@ -52,7 +56,7 @@ public sealed class AgendaProposals(
                 return PlanRefusals.Over;
             }
 
-            if (PlanRules.Line(asked.Title, RoomLimits.TopicCodePoints) is not { } title)
+            if (Texts.Required(() => asked.Title) is not { } title)
             {
                 return PlanRefusals.ProposalTitle;
             }
@@ -149,7 +153,7 @@ public sealed class AgendaProposals(
     private Task<Refusal?> Decline(Actor by, AgendaProposal proposal, DecideProposal asked) =>
         commands.Run(by.Member, asked.RequestId, $"decline {proposal.Id}", now =>
             Task.FromResult(
-                PlanRules.Line(asked.Answer, RoomLimits.ReasonCodePoints) is { } answer
+                Texts.Required(() => asked.Answer) is { } answer
                     ? new Changes()
                         .Must(Close(proposal.Id, ProposalState.Declined, answer, now))
                         .Audit(PlanActions.DecideProposal, proposal.Gathering)

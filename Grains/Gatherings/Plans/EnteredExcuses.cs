@@ -4,7 +4,11 @@ using Storage;
 namespace Grains.Gatherings;
 
 /// <summary>Takes back 请假 that an officer entered for a member.</summary>
-public sealed record WithdrawEnteredExcuse(string? RequestId, string? Member, string? Reason);
+public sealed record WithdrawEnteredExcuse(
+    string? RequestId,
+    string? Member,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
+);
 
 /// <summary>The member is told first, so that nobody becomes absent without knowing. Then the room takes the excuse away.</summary>
 public sealed class EnteredExcuses(

@@ -8,12 +8,7 @@ public static class PlanRefusals
         "The meeting has started or was called off, so its plan can't change."
     );
 
-    public static readonly Refusal Reason = new(
-        "plan.reason",
-        "请写明原因，最多 200 个字。",
-        "Give a reason of up to 200 characters.",
-        400
-    );
+    public static readonly Refusal Reason = new("plan.reason", "请写明原因。", "Give a reason.", 400);
 
     public static readonly Refusal Times = new(
         "plan.times",
@@ -28,12 +23,7 @@ public static class PlanRefusals
         "This meeting is already part of a series."
     );
 
-    public static readonly Refusal ProposalTitle = new(
-        "proposal.title",
-        "请填写议题，最多 100 个字。",
-        "Name the item in up to 100 characters.",
-        400
-    );
+    public static readonly Refusal ProposalTitle = new("proposal.title", "请填写议题。", "Name the item.", 400);
 
     public static readonly Refusal ProposalMembers = new(
         "proposal.members",

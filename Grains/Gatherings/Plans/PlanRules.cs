@@ -69,13 +69,6 @@ public static class PlanRules
         every == Recurrence.Weekly
             ? first.AddDays(7 * nth)
             : first.ToOffset(calendar.Offset).AddMonths(nth).ToUniversalTime();
-
-    /// <summary>The cleaned text, or null if it is empty or too long.</summary>
-    internal static string? Line(string? typed, int max)
-    {
-        var text = PlainText.Clean(typed);
-        return text.Length > 0 && PlainText.CodePoints(text) <= max ? text : null;
-    }
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>

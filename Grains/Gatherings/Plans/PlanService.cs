@@ -13,7 +13,7 @@ public sealed record RepeatMeeting(
     int Times,
     WeekdayRule? On = null,
     bool WorkingDays = false,
-    string[]? Topics = null
+    [Text(RoomLimits.TopicCodePoints)] string[]? Topics = null
 );
 
 /// <summary>Replies, series and cancellations.</summary>

@@ -38,7 +38,7 @@ internal sealed class Planning(Room room)
             return Refuse(GatheringRefusals.MeetingPlace);
         }
 
-        if (PlanRules.Line(edit.Topic, RoomLimits.TopicCodePoints) is not { } topic)
+        if (PlainText.Line(edit.Topic, RoomLimits.TopicCodePoints) is not { } topic)
         {
             return Refuse(GatheringRefusals.TopicMissing);
         }
@@ -112,7 +112,7 @@ internal sealed class Planning(Room room)
             return Done with { At = draft.At };
         }
 
-        var reason = PlanRules.Line(cancel.Reason, RoomLimits.ReasonCodePoints);
+        var reason = PlainText.Line(cancel.Reason, RoomLimits.ReasonCodePoints);
         if ((AskChange(cancel.By, draft.At) ?? (reason is null ? PlanRefusals.Reason : null)) is { } refusal)
         {
             return Refuse(refusal);

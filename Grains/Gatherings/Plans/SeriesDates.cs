@@ -47,7 +47,7 @@ public sealed class SeriesDates(WorkingDays days, HubCalendar calendar) : IFeatu
             request.Topics is { Length: > 0 } topics
             && (
                 topics.Length != request.Times - 1
-                || topics.Any(static it => PlanRules.Line(it, RoomLimits.TopicCodePoints) is null)
+                || topics.Any(static it => PlainText.Line(it, RoomLimits.TopicCodePoints) is null)
             )
             ? PlanRefusals.Topics
             : null;
@@ -79,7 +79,7 @@ public sealed class SeriesDates(WorkingDays days, HubCalendar calendar) : IFeatu
             return (year.Length > 0 ? $"{day.Year}年" : "")
                 + (isNumeral ? $"{Numerals[day.Month - 1]}月" : $"{day.Month}月");
         });
-        return PlanRules.Line(renamed, RoomLimits.TopicCodePoints) ?? topic;
+        return PlainText.Line(renamed, RoomLimits.TopicCodePoints) ?? topic;
     }
 
     private SeriesDate Nth(GatheringCharter first, RepeatMeeting request, int nth)

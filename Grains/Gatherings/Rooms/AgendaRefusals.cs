@@ -52,8 +52,8 @@ public static class AgendaRefusals
 
     public static readonly Refusal Agenda = new(
         "agenda.form",
-        "议程最多 20 项，每项 1 到 100 个字。",
-        "An agenda has up to 20 items of 1 to 100 characters each.",
+        $"议程最多 {AgendaItem.Most} 项，每项 1 到 {AgendaItem.TitleCodePoints} 个字。",
+        $"An agenda has up to {AgendaItem.Most} items of 1 to {AgendaItem.TitleCodePoints} characters each.",
         400
     );
 
@@ -79,8 +79,8 @@ public static class AgendaRefusals
 
     public static readonly Refusal GistTooLong = new(
         "agenda.gist",
-        "每项要点最多 2000 个字。",
-        "The notes on an item can have up to 2,000 characters.",
+        "要点太长。",
+        "The notes on this item are too long.",
         400
     );
 

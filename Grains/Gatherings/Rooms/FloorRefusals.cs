@@ -31,8 +31,8 @@ public static class FloorRefusals
 
     public static readonly Refusal QuestionText = new(
         "question.text",
-        "请填写问题，最多 200 个字。",
-        "A question needs text, at most 200 characters.",
+        $"请填写问题，最多 {RoomLimits.QuestionCodePoints} 个字。",
+        $"A question needs text, at most {RoomLimits.QuestionCodePoints} characters.",
         400
     );
 
@@ -51,8 +51,8 @@ public static class FloorRefusals
 
     public static readonly Refusal QuestionAnswer = new(
         "question.answer",
-        "答复最多 500 个字。",
-        "An answer has at most 500 characters.",
+        $"答复最多 {RoomLimits.AnswerCodePoints} 个字。",
+        $"An answer has at most {RoomLimits.AnswerCodePoints} characters.",
         400
     );
 }

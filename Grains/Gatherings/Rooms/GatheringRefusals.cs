@@ -76,12 +76,7 @@ public static class GatheringRefusals
         "Virtual branches and life groups can't hold a trial."
     );
 
-    public static readonly Refusal GuestName = new(
-        "guest.name",
-        "请填写姓名，最多 20 个字。",
-        "Enter your name, up to 20 characters.",
-        400
-    );
+    public static readonly Refusal GuestName = new("guest.name", "请填写姓名。", "Enter your name.", 400);
 
     public static readonly Refusal GuestCode = new(
         "guest.code",
@@ -104,8 +99,8 @@ public static class GatheringRefusals
 
     public static readonly Refusal MeetingPlace = new(
         "gathering.place",
-        "地点最多 100 个字。",
-        "The place can have up to 100 characters.",
+        $"地点最多 {RoomLimits.PlaceCodePoints} 个字。",
+        $"The place can have up to {RoomLimits.PlaceCodePoints} characters.",
         400
     );
 
@@ -124,8 +119,8 @@ public static class GatheringRefusals
 
     public static readonly Refusal TopicMissing = new(
         "gathering.topic",
-        "请填写主题，最多 100 个字。",
-        "A topic is needed, at most 100 characters.",
+        $"请填写主题，最多 {RoomLimits.TopicCodePoints} 个字。",
+        $"A topic is needed, at most {RoomLimits.TopicCodePoints} characters.",
         400
     );
 
@@ -191,8 +186,8 @@ public static class GatheringRefusals
 
     public static readonly Refusal ExcuseReason = new(
         "gathering.excuse-reason",
-        "请填写请假事由，最多 200 个字。",
-        "An excuse needs a reason of at most 200 characters.",
+        $"请填写请假事由，最多 {RoomLimits.ReasonCodePoints} 个字。",
+        $"An excuse needs a reason of at most {RoomLimits.ReasonCodePoints} characters.",
         400
     );
 

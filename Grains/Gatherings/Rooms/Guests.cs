@@ -24,7 +24,7 @@ public sealed record GuestHere(Actor By) : RoomCommand(By)
 public sealed class Guests(HubDatabase database) : IFeature
 {
     public const int Most = 500;
-    private const int NameCodePoints = 20;
+    public const int NameCodePoints = 20;
     private const string Prefix = "x-";
 
     public static bool IsGuest(string member) => member.StartsWith(Prefix, StringComparison.Ordinal);

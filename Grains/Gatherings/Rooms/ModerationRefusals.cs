@@ -4,8 +4,8 @@ public static class ModerationRefusals
 {
     public static readonly Refusal HideReason = new(
         "hide.reason",
-        "请填写隐藏理由，最多 200 个字。",
-        "Hiding needs a reason of at most 200 characters.",
+        $"请填写隐藏理由，最多 {RoomLimits.ReasonCodePoints} 个字。",
+        $"Hiding needs a reason of at most {RoomLimits.ReasonCodePoints} characters.",
         400
     );
 
@@ -18,8 +18,8 @@ public static class ModerationRefusals
 
     public static readonly Refusal MuteReason = new(
         "mute.reason",
-        "请填写禁言理由，最多 200 个字。",
-        "Muting needs a reason of at most 200 characters.",
+        $"请填写禁言理由，最多 {RoomLimits.ReasonCodePoints} 个字。",
+        $"Muting needs a reason of at most {RoomLimits.ReasonCodePoints} characters.",
         400
     );
 
@@ -32,8 +32,8 @@ public static class ModerationRefusals
 
     public static readonly Refusal FlagReason = new(
         "flag.reason",
-        "请填写举报理由，最多 200 个字。",
-        "Flagging needs a reason of at most 200 characters.",
+        $"请填写举报理由，最多 {RoomLimits.ReasonCodePoints} 个字。",
+        $"Flagging needs a reason of at most {RoomLimits.ReasonCodePoints} characters.",
         400
     );
 
@@ -65,8 +65,8 @@ public static class ModerationRefusals
 
     public static readonly Refusal AppealText = new(
         "appeal.text",
-        "请填写申诉理由，最多 500 个字。",
-        "An appeal needs a reason of at most 500 characters.",
+        $"请填写申诉理由，最多 {RoomLimits.AppealCodePoints} 个字。",
+        $"An appeal needs a reason of at most {RoomLimits.AppealCodePoints} characters.",
         400
     );
 
@@ -85,8 +85,8 @@ public static class ModerationRefusals
 
     public static readonly Refusal AppealNote = new(
         "appeal.note",
-        "不予恢复须写明理由，最多 200 个字。",
-        "Denying an appeal needs a reason of at most 200 characters.",
+        $"不予恢复须写明理由，最多 {RoomLimits.ReasonCodePoints} 个字。",
+        $"Denying an appeal needs a reason of at most {RoomLimits.ReasonCodePoints} characters.",
         400
     );
 

@@ -89,8 +89,8 @@ public static class PostRefusals
 
     public static readonly Refusal DecisionEmpty = new(
         "decision.text",
-        "请填写决定内容，最多 500 个字。",
-        "A decision needs text, at most 500 characters.",
+        $"请填写决定内容，最多 {RoomLimits.DecisionCodePoints} 个字。",
+        $"A decision needs text, at most {RoomLimits.DecisionCodePoints} characters.",
         400
     );
 
@@ -103,8 +103,8 @@ public static class PostRefusals
 
     public static readonly Refusal RulesText = new(
         "rules.text",
-        "请填写发言规则，最多 1000 个字。",
-        "Posting rules need text, at most 1,000 characters.",
+        $"请填写发言规则，最多 {RoomLimits.RulesCodePoints} 个字。",
+        $"Posting rules need text, at most {RoomLimits.RulesCodePoints} characters.",
         400
     );
 

@@ -104,7 +104,7 @@ public sealed record Proceedings(
 /// <param name="AboutPerson">涉及个人: it is not recorded.</param>
 [GenerateSerializer, Immutable, Alias("agenda-item")]
 public sealed record AgendaItem(
-    [property: Id(0)] string Title,
+    [property: Id(0)] [Text(AgendaItem.TitleCodePoints)] string Title,
     [property: Id(1)] string? Study = null,
     [property: Id(2)] bool? AboutPerson = null
 )
@@ -122,9 +122,7 @@ public sealed record AgendaItem(
                 .Take(Most + 1)
                 .Select(static item => new AgendaItem(PlainText.Clean(item?.Title), item?.Study, item?.AboutPerson)),
         ];
-        return
-            cleaned.Length <= Most
-            && cleaned.All(static item => PlainText.CodePoints(item.Title) is > 0 and <= TitleCodePoints)
+        return cleaned.Length <= Most && cleaned.All(static item => Texts.Required(() => item.Title) is not null)
             ? cleaned
             : null;
     }

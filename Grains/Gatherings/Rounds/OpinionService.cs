@@ -8,13 +8,13 @@ public sealed record MergeOpinions(string? RequestId, string[]? Opinions);
 public sealed record PickOpinion(string? RequestId, bool On);
 
 /// <param name="Reason">Up to 200 characters. Everybody in the room can read it.</param>
-public sealed record RuleOnOpinion(string? RequestId, string? Reason);
+public sealed record RuleOnOpinion(string? RequestId, [Text(200)] string? Reason);
 
 public sealed record UndoOnOpinion(string? RequestId);
 
 /// <param name="Key">The one under which the device gave the opinion.</param>
 /// <param name="Text">Up to 500 characters.</param>
-public sealed record DisputeHiding(string? Opinion, string? Key, string? Text);
+public sealed record DisputeHiding(string? Opinion, string? Key, [Text(500, Lines = true)] string? Text);
 
 /// <summary>What officers do with opinions, outside the room's turns. The caller has checked that they are the gathering's officers.</summary>
 public sealed class OpinionService(
@@ -62,7 +62,7 @@ public sealed class OpinionService(
     public Task<Refusal?> Hide(Actor by, string gathering, string id, RuleOnOpinion request) =>
         Change(by, gathering, id, request.RequestId, "hide", (sheet, opinion) =>
         {
-            if (ReasonOf(request) is not { } why)
+            if (Texts.Required(() => request.Reason) is not { } why)
             {
                 return RoundRefusals.Reason;
             }
@@ -105,7 +105,7 @@ public sealed class OpinionService(
                 return RoundRefusals.SameOfficer;
             }
 
-            return ReasonOf(request) is { } why
+            return Texts.Required(() => request.Reason) is { } why
                 ? Set(gathering, id, RoundActions.Uphold, $"upheld_why = {why}")
                 : RoundRefusals.Reason;
         });
@@ -122,8 +122,8 @@ public sealed class OpinionService(
             return Rulebook.NotFound;
         }
 
-        var text = PlainText.Clean(request.Text, lines: true);
-        if (PlainText.CodePoints(text) is 0 or > RoomLimits.AppealCodePoints)
+        var text = Texts.Required(() => request.Text);
+        if (text is null)
         {
             return ModerationRefusals.AppealText;
         }
@@ -190,12 +190,6 @@ public sealed class OpinionService(
             : ids.Any(sheet.HasReply) ? RoundRefusals.Replied
             : null
         );
-
-    private static string? ReasonOf(RuleOnOpinion request) =>
-        PlainText.Clean(request.Reason) is var why
-        && PlainText.CodePoints(why) is > 0 and <= RoomLimits.ReasonCodePoints
-            ? why
-            : null;
 
     private static Changes Set(string gathering, string id, string action, Sql values) =>
         new Changes()

@@ -4,8 +4,8 @@ public static class RoundRefusals
 {
     public static readonly Refusal Question = new(
         "round.question",
-        "请写一个问题，最多 100 字。",
-        "Write a question of up to 100 characters.",
+        $"请写一个问题，最多 {RoundLimits.MaxQuestionLength} 字。",
+        $"Write a question of up to {RoundLimits.MaxQuestionLength} characters.",
         400
     );
 
@@ -51,8 +51,8 @@ public static class RoundRefusals
 
     public static readonly Refusal Text = new(
         "opinion.text",
-        "请写下你的意见，最多 140 字。",
-        "Write an opinion of up to 140 characters.",
+        $"请写下你的意见，最多 {RoundLimits.MaxOpinionLength} 字。",
+        $"Write an opinion of up to {RoundLimits.MaxOpinionLength} characters.",
         400
     );
 
@@ -93,12 +93,7 @@ public static class RoundRefusals
         "You can only judge an opinion that was dealt to you."
     );
 
-    public static readonly Refusal Reason = new(
-        "opinion.reason",
-        "请写明理由，最多 200 字。",
-        "Give a reason of up to 200 characters.",
-        400
-    );
+    public static readonly Refusal Reason = new("opinion.reason", "请写明理由。", "Give a reason.", 400);
 
     public static readonly Refusal MergeUp = new(
         "opinion.merge-up",
@@ -127,8 +122,8 @@ public static class RoundRefusals
 
     public static readonly Refusal ReplyText = new(
         "opinion.reply-text",
-        "请写明答复的内容或理由，最多 500 字。",
-        "Say what will be done, or why not, in up to 500 characters.",
+        "请写明答复的内容或理由。",
+        "Say what will be done, or why not.",
         400
     );
 

@@ -9,10 +9,5 @@ public static class SearchRefusals
         400
     );
 
-    public static readonly Refusal Long = new(
-        "search.long",
-        "要找的内容最多 100 个字。",
-        "Search for at most 100 characters.",
-        400
-    );
+    public static readonly Refusal Long = new("search.long", "要找的内容太长。", "The search is too long.", 400);
 }

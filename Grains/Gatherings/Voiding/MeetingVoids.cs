@@ -5,7 +5,7 @@ using Storage;
 namespace Grains.Gatherings;
 
 /// <summary>Voids a meeting that is over. Everybody on its roster can read the reason.</summary>
-public sealed record VoidMeeting(string? RequestId, string? Reason);
+public sealed record VoidMeeting(string? RequestId, [Text(200)] string? Reason);
 
 /// <summary>Takes a voiding back.</summary>
 public sealed record RestoreMeeting(string? RequestId);
@@ -61,7 +61,7 @@ public sealed class MeetingVoids(
                 return refusal;
             }
 
-            if (PlanRules.Line(asked.Reason, RoomLimits.ReasonCodePoints) is not { } reason)
+            if (Texts.Required(() => asked.Reason) is not { } reason)
             {
                 return VoidRefusals.Reason;
             }

@@ -2,12 +2,7 @@ namespace Grains.Gatherings;
 
 public static class VoidRefusals
 {
-    public static readonly Refusal Reason = new(
-        "void.reason",
-        "请填写作废原因，最多 200 个字。",
-        "Please say why it is void, in at most 200 characters.",
-        400
-    );
+    public static readonly Refusal Reason = new("void.reason", "请填写作废原因。", "Please say why it is void.", 400);
 
     public static readonly Refusal NotHeld = new(
         "void.not-held",

@@ -48,7 +48,7 @@ public sealed record AskExclusion(string? RequestId, string? Member, [property: 
 public sealed record DecideExclusion(
     string? RequestId,
     [property: JsonRequired] ExclusionState State,
-    string? Reason = null
+    [Text(200)] string? Reason = null
 );
 
 /// <summary>
@@ -125,7 +125,7 @@ public sealed class Exclusions(
                 ? refusal
                 : Notify(place)
                     .Must(
-                        $"update exclusion set state = {asked.State}, decided_at = {now}, reason = {VoteText.Line(asked.Reason) ?? ""} where id = {id} and state = {found.State}"
+                        $"update exclusion set state = {asked.State}, decided_at = {now}, reason = {Texts.Required(() => asked.Reason) ?? ""} where id = {id} and state = {found.State}"
                     )
                     .Audit(VoteActions.DecideExclusion, found.Node, $"{id} {asked.State}");
         });
@@ -224,7 +224,7 @@ public sealed class Exclusions(
                 : VoteRefusals.ExclusionDecided,
             not (ExclusionState.Consented or ExclusionState.Declined) => Rulebook.Invalid,
             _ when ApprovalOf(found, place).Check(by) is { } refusal => refusal,
-            ExclusionState.Declined when VoteText.Line(asked.Reason) is null => VoteRefusals.Reason,
+            ExclusionState.Declined when Texts.Required(() => asked.Reason) is null => VoteRefusals.Reason,
             _ => null,
         };
 

@@ -47,9 +47,9 @@ public sealed record VoteRequest(
     [property: Id(1)] string Topic,
     [property: Id(2), JsonRequired] VoteMethod Method,
     [property: Id(3)] string Subject = "",
-    [property: Id(4)] string Title = "",
+    [property: Id(4)] [Text(200)] string Title = "",
     [property: Id(5)] string[]? Scrutineers = null,
-    [property: Id(6)] string Note = "",
+    [property: Id(6)] [Text(500, Lines = true)] string Note = "",
     [property: Id(7)] int Months = 0
 );
 

@@ -16,14 +16,14 @@ namespace Grains.Gatherings;
 public sealed record EnterLate(
     string? RequestId,
     [property: JsonRequired] GatheringType Type,
-    string? Topic,
+    [Text(RoomLimits.TopicCodePoints)] string? Topic,
     long HeldAt,
     int Minutes,
     string[]? Present,
-    string? Place = null,
+    [Text(RoomLimits.PlaceCodePoints)] string? Place = null,
     AgendaItem[]? Agenda = null,
     string[]? Excused = null,
-    string[]? Decisions = null,
+    [Text(RoomLimits.DecisionCodePoints)] string[]? Decisions = null,
     RecordField[]? Fields = null,
     PastMeetingFacts? Ledger = null,
     int? ForYear = null,
@@ -242,10 +242,10 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
     }
 
     private static string ReasonOf(string member, EnterLate asked) =>
-        PlanRules.Line(
-            asked.Ledger?.Reasons?.FirstOrDefault(it => it?.Member == member)?.Reason,
-            RoomLimits.ReasonCodePoints
-        ) ?? Excuse.NoReason;
+        PlainText.Clean(asked.Ledger?.Reasons?.FirstOrDefault(it => it?.Member == member)?.Reason)
+            is { Length: > 0 } reason
+            ? TableText.Shorten(reason, RoomLimits.ReasonCodePoints - 1)
+            : Excuse.NoReason;
 
     private GatheringCharter Charter(Actor by, NodeRow place, EnterLate asked) =>
         (
@@ -307,15 +307,14 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
 
     private static Refusal? Check(EnterLate asked) =>
         asked.Type is GatheringType.Flash or GatheringType.JointActivity ? VoteRefusals.LateKind
-        : VoteText.Line(asked.Topic, RoomLimits.TopicCodePoints) is null ? GatheringRefusals.TopicMissing
-        : PlainText.CodePoints(PlainText.Clean(asked.Place)) > RoomLimits.PlaceCodePoints
-            ? GatheringRefusals.MeetingPlace
+        : Texts.Required(() => asked.Topic) is null ? GatheringRefusals.TopicMissing
+        : Texts.Optional(() => asked.Place) is null ? GatheringRefusals.MeetingPlace
         : AgendaItem.Checked(asked.Agenda ?? []) is not { } agenda
         || agenda.Any(static item => item.Study is not null)
         || asked.Ledger?.DecisionItems?.Any(it => it < 0 || it > agenda.Length) == true
             ? AgendaRefusals.Agenda
         : asked.Decisions?.Length > DecisionsMost
-        || asked.Decisions?.Any(static it => VoteText.Line(it, RoomLimits.DecisionCodePoints) is null) == true
+        || asked.Decisions?.Any(static it => PlainText.Line(it, RoomLimits.DecisionCodePoints) is null) == true
             ? PostRefusals.DecisionEmpty
         : asked.Minutes < ShortestMinutes || asked.Minutes > asked.Type.LongestLength().TotalMinutes
             ? GatheringRefusals.LengthOutOfRange

@@ -52,8 +52,8 @@ public sealed record SetMeetingPolicy(
     string? RequestId,
     long Version,
     MeetingPolicy Policy,
-    string? Reason,
-    string? Source,
+    [Text(200)] string? Reason,
+    [Text(200)] string? Source,
     DateOnly Since
 );
 
@@ -106,7 +106,10 @@ public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database
                 return refusal;
             }
 
-            if (VoteText.Line(asked.Reason) is not { } reason || VoteText.Line(asked.Source) is not { } source)
+            if (
+                Texts.Required(() => asked.Reason) is not { } reason
+                || Texts.Required(() => asked.Source) is not { } source
+            )
             {
                 return Rulebook.PolicyReason;
             }

@@ -10,7 +10,7 @@ public sealed class Motions : IVoteTopic, IFeature
 
     public Task<Proposal> Propose(Meeting meeting, VoteRequest asked) =>
         Task.FromResult<Proposal>(
-            VoteText.Line(asked.Title) switch
+            Texts.Required(() => asked.Title) switch
             {
                 null => VoteRefusals.Title,
                 _ when asked.Subject.Length > 0 => Rulebook.Invalid,

@@ -10,7 +10,7 @@ namespace Grains.Gatherings;
 public sealed record PhoneConsent(long Version, string Reason, DateOnly? Until);
 
 /// <summary>Grants the permission or, without a last day, withdraws it.</summary>
-public sealed record AllowPhones(string? RequestId, string? Reason, DateOnly? Until = null);
+public sealed record AllowPhones(string? RequestId, [Text(200)] string? Reason, DateOnly? Until = null);
 
 /// <summary>
 /// No rule makes an online ballot valid in a meeting, so secret votes are on paper unless the level above says
@@ -38,7 +38,7 @@ public sealed class PhonePermissions(
                 return refusal;
             }
 
-            if (VoteText.Line(asked.Reason) is not { } reason)
+            if (Texts.Required(() => asked.Reason) is not { } reason)
             {
                 return VoteRefusals.Reason;
             }

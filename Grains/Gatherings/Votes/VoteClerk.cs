@@ -96,7 +96,7 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
         !RequestId.IsValid(asked.Id) || asked is not { Topic: not null, Subject.Length: <= RequestId.MaxLength }
             ? Rulebook.Invalid
         : !room.TakesVotes ? GatheringRefusals.NotOpen
-        : PlainText.CodePoints(asked.Note) > RoomLimits.DecisionCodePoints ? VoteRefusals.Title
+        : Texts.Optional(() => asked.Note) is null ? VoteRefusals.Title
         : room.Votes.Open is not null ? VoteRefusals.Running
         : room.Proceedings.Split is not null ? GroupRefusals.NoVote
         : room.Votes.All.Length >= MostVotes ? VoteRefusals.TooMany
@@ -119,7 +119,7 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
         {
             VoteState.Void => VoteAnswer.Done,
             VoteState.Closed => VoteRefusals.Over,
-            _ => VoteText.Line(typed) is { } reason
+            _ => PlainText.Line(typed, RoomLimits.ReasonCodePoints) is { } reason
                 ? new Voting(room, draft).Void(box, by.Member, reason)
                 : new VoteAnswer(VoteRefusals.Reason, "reason"),
         };

@@ -30,8 +30,8 @@ public static class VoteRefusals
 
     public static readonly Refusal Title = new(
         "vote.title",
-        "请填写表决事项，最多 200 个字；说明最多 500 个字。",
-        "Enter the motion in at most 200 characters. A note can have up to 500.",
+        "请简要填写表决事项和说明。",
+        "Enter the motion, and keep it and its note short.",
         400
     );
 
@@ -175,12 +175,7 @@ public static class VoteRefusals
         400
     );
 
-    public static readonly Refusal Reason = new(
-        "vote.reason",
-        "请填写理由，最多 200 个字。",
-        "Enter a reason of at most 200 characters.",
-        400
-    );
+    public static readonly Refusal Reason = new("vote.reason", "请填写理由。", "Enter a reason.", 400);
 
     public static readonly Refusal Scrutineers = new(
         "vote.scrutineers",

@@ -26,7 +26,6 @@ public sealed record MessagePolicy(
     DateTimeOffset Since
 )
 {
-    public const int TextCodePoints = 200;
     public const int UsualFounded = 2;
     public const int FoundedMost = 10;
     public const int ProofMonthsMost = 36;
@@ -60,8 +59,8 @@ public sealed record SetMessagePolicy(
     [Optional] int? ProofMonths,
     [Optional] int? OutsideDays,
     [Optional] int? FactorOver,
-    string? Reason,
-    string? Source,
+    [Text(200)] string? Reason,
+    [Text(200)] string? Source,
     long Since
 );
 
@@ -87,15 +86,13 @@ public sealed class MessagePolicies(HubDatabase database, CommandRunner commands
         commands.Run(by.Member, asked.RequestId, $"message-policy/{asked.Version}", async now =>
         {
             var (reason, source, last) = (
-                PlainText.Clean(asked.Reason ?? ""),
-                PlainText.Clean(asked.Source ?? ""),
+                Texts.Required(() => asked.Reason),
+                Texts.Required(() => asked.Source),
                 await Latest()
             );
             var refusal = Rights.AskPolicy(by)
                 ?? (
-                    PlainText.CodePoints(reason) is 0 or > MessagePolicy.TextCodePoints
-                    || PlainText.CodePoints(source) is 0 or > MessagePolicy.TextCodePoints
-                        ? Rulebook.PolicyReason
+                    reason is null || source is null ? Rulebook.PolicyReason
                     : asked.Founded is < 0 or > MessagePolicy.FoundedMost
                     || asked.Sms < 0
                     || asked.ProofMonths is < 1 or > MessagePolicy.ProofMonthsMost

@@ -55,7 +55,10 @@ public enum AmendmentKind
 }
 
 /// <summary>Takes back a step. Whoever reads the step also reads the reason.</summary>
-public sealed record TakeStepBack(string? RequestId, string? Reason);
+public sealed record TakeStepBack(
+    string? RequestId,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
+);
 
 /// <summary>A correction, as it is listed beside what it corrects.</summary>
 /// <param name="Was">The text that stood there before; may be empty.</param>

@@ -4,8 +4,8 @@ public static class AmendmentRefusals
 {
     public static readonly Refusal Reason = new(
         "amendment.reason",
-        "请写明更正或撤回的原因，最多 500 个字。",
-        "Say why you correct it or take it back, in at most 500 characters.",
+        "请写明更正或撤回的原因。",
+        "Say why you correct it or take it back.",
         400
     );
 

@@ -8,7 +8,7 @@ namespace Grains.Organisation;
 /// </summary>
 internal sealed record DecisionRecord
 {
-    private const int MaxReasonLength = 500;
+    internal const int MaxReasonLength = 500;
 
     private readonly AmendmentKind? _kind;
     private readonly RemedyKind? _remedy;

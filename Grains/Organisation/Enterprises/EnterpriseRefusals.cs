@@ -11,15 +11,15 @@ public static class EnterpriseRefusals
 
     public static readonly Refusal Name = new(
         "enterprise.name",
-        "请填写企业名称，最多 60 个字。",
-        "An enterprise needs a name, at most 60 characters.",
+        "请填写企业名称。",
+        "An enterprise needs a name.",
         400
     );
 
     public static readonly Refusal Fields = new(
         "enterprise.fields",
-        "地区和行业最多 30 个字，职工人数为 0 到 1000 万。",
-        "Region and industry have at most 30 characters, staff is 0 to 10 million.",
+        "请简要填写地区和行业，职工人数为 0 到 1000 万。",
+        "Keep region and industry short. Staff is 0 to 10 million.",
         400
     );
 

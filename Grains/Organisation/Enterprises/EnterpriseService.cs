@@ -8,9 +8,9 @@ namespace Grains.Organisation;
 public sealed record RegisterEnterprise(
     string? RequestId,
     string? Id,
-    string? Name,
-    string? Region,
-    string? Industry,
+    [Text(RosterPath.NameMost)] string? Name,
+    [Text(EnterpriseService.FieldMost)] string? Region,
+    [Text(EnterpriseService.FieldMost)] string? Industry,
     int? Staff,
     string? Node,
     UnitKind? Kind = null,
@@ -20,9 +20,9 @@ public sealed record RegisterEnterprise(
 /// <summary>Another name, place, industry or size. What was is kept in the history. A kind or a mark that is left out stays.</summary>
 public sealed record AmendEnterprise(
     string? RequestId,
-    string? Name,
-    string? Region,
-    string? Industry,
+    [Text(RosterPath.NameMost)] string? Name,
+    [Text(EnterpriseService.FieldMost)] string? Region,
+    [Text(EnterpriseService.FieldMost)] string? Industry,
     int? Staff,
     UnitKind? Kind = null,
     bool? Large = null,
@@ -34,7 +34,12 @@ public sealed record CoverEnterprise(string? RequestId, string? Node);
 
 /// <summary>Somebody of the enterprise is declared as a member of the Party or on the way to it.</summary>
 /// <param name="Number">Registration number, if the person has one: the declaration is then linked to the member.</param>
-public sealed record DeclareMember(string? RequestId, string? Name, Category? Category, [Optional] string? Number);
+public sealed record DeclareMember(
+    string? RequestId,
+    [Text(RosterPath.NameMost)] string? Name,
+    Category? Category,
+    [Optional] string? Number
+);
 
 /// <param name="Id">The declaration.</param>
 /// <param name="OtherCause">It has nothing to do with a change of contract that waits for an answer.</param>
@@ -213,7 +218,7 @@ public sealed class EnterpriseService(
             async (enterprise, change) =>
             {
                 if (
-                    PlainText.CodePoints(name) is 0 or > RosterPath.NameMost
+                    Texts.Required(() => asked.Name) is null
                     || asked.Category is not { } category
                     || !Enum.IsDefined(category)
                     || category is Category.SeatHolder or Category.Guest or Category.Instructor

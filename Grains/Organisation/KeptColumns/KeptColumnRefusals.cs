@@ -16,8 +16,8 @@ public static class KeptColumnRefusals
 
     public static readonly Refusal Length = new(
         "columns.length",
-        "列名最多 50 个字，内容最多 500 个字。",
-        "A heading has at most 50 characters, and a value at most 500.",
+        "列名或内容太长。",
+        "The heading or the value is too long.",
         400
     );
 

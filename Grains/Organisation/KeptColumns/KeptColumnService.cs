@@ -3,11 +3,19 @@ using Storage;
 namespace Grains.Organisation;
 
 /// <param name="Text">Empty drops the value.</param>
-public sealed record CorrectKeptValue(string? RequestId, string? Heading, string? Text, FieldValues? Was = null)
-    : IEdit;
+public sealed record CorrectKeptValue(
+    string? RequestId,
+    string? Heading,
+    [Text(KeptValue.TextMost)] string? Text,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <param name="NewHeading">Empty drops the column with all its values.</param>
-public sealed record CorrectKeptColumn(string? RequestId, string? Heading, string? NewHeading);
+public sealed record CorrectKeptColumn(
+    string? RequestId,
+    string? Heading,
+    [Text(KeptValue.HeadingMost)] string? NewHeading
+);
 
 /// <param name="Keeper">
 /// The highest organisation of the member whose rolls the caller keeps, where they may change whole columns. Absent where

@@ -4,7 +4,7 @@ namespace Grains.Organisation;
 
 /// <summary>Changes who may see that the member belongs to the organisation; the member's own command.</summary>
 /// <param name="Conflicts">Names of people who may not see the member's in any list.</param>
-public sealed record SetPrivacy(string? RequestId, Audience? Audience, string?[]? Conflicts);
+public sealed record SetPrivacy(string? RequestId, Audience? Audience, [Text(40)] string?[]? Conflicts);
 
 /// <summary>What members have chosen about who sees them.</summary>
 public sealed class PrivacyService(CommandRunner commands, HubDatabase database, UnconfirmedAccounts accounts)
@@ -53,16 +53,9 @@ public sealed class PrivacyService(CommandRunner commands, HubDatabase database,
             return Rulebook.Invalid;
         }
 
-        string[] names =
-        [
-            .. typed
-                .Select(static name => PlainText.Clean(name!))
-                .Where(static name => name.Length > 0)
-                .Distinct(StringComparer.Ordinal),
-        ];
         if (
-            names.Length > PrivacySettings.ConflictsMost
-            || names.Any(static name => PlainText.CodePoints(name) > PrivacySettings.NameCodePoints)
+            Texts.Each(() => asked.Conflicts)?.Distinct().ToArray()
+            is not { Length: <= PrivacySettings.ConflictsMost } names
         )
         {
             return PrivacyRefusals.Names;

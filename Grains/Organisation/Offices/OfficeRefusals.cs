@@ -45,15 +45,15 @@ public static class OfficeRefusals
 
     public static readonly Refusal Reason = new(
         "office.reason",
-        "请填写免职理由，最多 200 个字。",
-        "Ending a post needs a reason of at most 200 characters.",
+        "请填写免职理由。",
+        "Ending a post needs a reason.",
         400
     );
 
     public static readonly Refusal Elected = new(
         "office.elected",
-        "这个职务应由选举产生。直接任命须写明理由，最多 200 个字。",
-        "This post is normally elected. A direct appointment needs a reason of at most 200 characters.",
+        "这个职务应由选举产生。直接任命须写明理由。",
+        "This post is normally elected. A direct appointment needs a reason.",
         400
     );
 
@@ -72,8 +72,8 @@ public static class OfficeRefusals
 
     public static readonly Refusal VotePolicyReason = new(
         "vote-policy.reason",
-        "请填写理由，最多 200 个字。",
-        "A reason of at most 200 characters is needed.",
+        "请填写理由。",
+        "A reason is needed.",
         400
     );
 

@@ -34,7 +34,7 @@ public static class OfficeRules
                     ?? (
                         running.Any(o => o.Role == role && o.Member == holder.Member) ? OfficeRefusals.Held
                         : AskSeat(asked, running) is { } taken ? taken
-                        : GiveReason.Clean(asked.Reason, required: Rights.IsElected(role, node.Kind)) is null
+                        : Texts.Read(() => asked.Reason, required: Rights.IsElected(role, node.Kind)) is null
                             ? OfficeRefusals.Elected
                         : null
                     )
@@ -62,7 +62,7 @@ public static class OfficeRules
 
     /// <summary>Null: the post may be ended by this person, its holder or who may appoint to it.</summary>
     /// <param name="running">The post, if it runs.</param>
-    public static Refusal? AskEnd(Actor by, EndOffice asked, NodeRow? node, OfficeLine? running, string reason)
+    public static Refusal? AskEnd(Actor by, EndOffice asked, NodeRow? node, OfficeLine? running)
     {
         if (asked.Role is not { } role || string.IsNullOrEmpty(asked.Member))
         {
@@ -77,8 +77,7 @@ public static class OfficeRules
             : running is null
                 ? own && !Rights.Belongs(by, node.Path) ? Rulebook.NotFound
                     : OfficeRefusals.Ended
-            : PlainText.CodePoints(reason) > OfficeService.ReasonCodePoints || (!own && reason.Length == 0)
-                ? OfficeRefusals.Reason
+            : Texts.Read(() => asked.Reason, required: !own) is null ? OfficeRefusals.Reason
             : null;
     }
 

@@ -15,7 +15,7 @@ public sealed record Appoint(
     string? Member,
     Role? Role,
     int Years,
-    [Optional] string? Reason,
+    [Optional, Text(200)] string? Reason,
     DateOnly? BeganOn = null,
     string? Replaces = null,
     bool? OtherCause = null
@@ -27,7 +27,7 @@ public sealed record EndOffice(
     string? RequestId,
     string? Member,
     Role? Role,
-    [Optional] string? Reason,
+    [Optional, Text(200)] string? Reason,
     [Optional] bool OtherCause
 );
 
@@ -72,7 +72,6 @@ public sealed class OfficeService(
 {
     public const int YearsLeast = 1;
     public const int YearsMost = 5;
-    public const int ReasonCodePoints = 200;
 
     /// <summary>Terms that end within this time stand on the due list.</summary>
     public static readonly TimeSpan DueAhead = TimeSpan.FromDays(90);
@@ -134,7 +133,7 @@ public sealed class OfficeService(
             var running = (await Running(node, now)).FirstOrDefault(line =>
                 line.Member == asked.Member && line.Role == asked.Role
             );
-            if (OfficeRules.AskEnd(by, asked, place, running, PlainText.Clean(asked.Reason ?? "")) is { } refusal)
+            if (OfficeRules.AskEnd(by, asked, place, running) is { } refusal)
             {
                 return refusal;
             }

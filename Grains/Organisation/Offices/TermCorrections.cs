@@ -9,7 +9,7 @@ public sealed record CorrectTerm(
     Role? Role,
     DateOnly? BeganOn,
     int Years,
-    string? Reason = null,
+    [Text(200)] string? Reason = null,
     FieldValues? Was = null
 ) : IEdit;
 
@@ -63,7 +63,7 @@ public sealed class TermCorrections(
                 return unfit;
             }
 
-            if (GiveReason.Clean(asked.Reason, required: false) is not { } reason)
+            if (Texts.Optional(() => asked.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }

@@ -10,7 +10,6 @@ namespace Grains.Organisation;
 [method: ExplicitConstructor]
 public sealed record VotePolicy(long Version, long Allowed, string Reason, DateTimeOffset Since, DateTimeOffset Until)
 {
-    public const int ReasonCodePoints = 200;
     public static readonly TimeSpan Longest = TimeSpan.FromDays(366);
 
     public bool HoldsAt(DateTimeOffset now) => Allowed != 0 && Since <= now && now < Until;
@@ -22,7 +21,7 @@ public sealed record SetVotePolicy(
     string? RequestId,
     long Version,
     bool Allowed,
-    string? Reason,
+    [Text(200)] string? Reason,
     long Since,
     long Until
 );
@@ -39,7 +38,7 @@ public sealed class VotePolicyService(CommandRunner commands, HubDatabase databa
                 await Latest(node, default),
                 PlainText.Clean(asked.Reason ?? "")
             );
-            if (Ask(by, asked, place, last?.Version ?? 0, reason, now.ToUnixTimeMilliseconds()) is { } refusal)
+            if (Ask(by, asked, place, last?.Version ?? 0, now.ToUnixTimeMilliseconds()) is { } refusal)
             {
                 return refusal;
             }
@@ -74,12 +73,12 @@ public sealed class VotePolicyService(CommandRunner commands, HubDatabase databa
             cancellation
         );
 
-    private static Refusal? Ask(Actor by, SetVotePolicy asked, NodeRow? node, long version, string reason, long now) =>
+    private static Refusal? Ask(Actor by, SetVotePolicy asked, NodeRow? node, long version, long now) =>
         node is null || !node.Path.StartsWith("/b-", StringComparison.Ordinal) ? Rulebook.NotFound
         : DataRights.AskVotes(by, node.Kind, node.Path) is { } notYours
             ? Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path) ? notYours
                 : Rulebook.NotFound
-        : PlainText.CodePoints(reason) is 0 or > VotePolicy.ReasonCodePoints ? OfficeRefusals.VotePolicyReason
+        : Texts.Required(() => asked.Reason) is null ? OfficeRefusals.VotePolicyReason
         : !Moments.Is(asked.Since)
         || !Moments.Is(asked.Until)
         || (

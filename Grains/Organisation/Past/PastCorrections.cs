@@ -6,7 +6,7 @@ namespace Grains.Organisation;
 public sealed record CorrectPastEntry(
     string? RequestId,
     DateOnly? LastDay,
-    string? Reason,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason,
     DateOnly? FirstDay = null,
     DateOnly? NextDay = null,
     FieldValues? Was = null

@@ -24,8 +24,8 @@ public static class PastRefusals
 
     public static readonly Refusal Person = new(
         "past.person",
-        "请选择本支部的一位党员，或填写已离开的人的姓名，最多 50 个字。",
-        "Choose somebody of this branch, or give the name of somebody who has left, in at most 50 characters.",
+        "请选择本支部的一位党员，或填写已离开的人的姓名。",
+        "Choose somebody of this branch, or give the name of somebody who has left.",
         400
     );
 

@@ -16,7 +16,7 @@ public sealed record EnterPastStay(
     string? RequestId,
     DateOnly? LastDay,
     string? Member = null,
-    string? Name = null,
+    [Text(50)] string? Name = null,
     string? Elsewhere = null,
     string? Group = null,
     DateOnly? FirstDay = null,
@@ -46,7 +46,6 @@ public sealed class PastService(
     HubCalendar calendar
 ) : IFeature
 {
-    private const int MaxNameLength = 50;
     private const int FirstRegion = 100_000;
 
     public Task<Refusal?> Enter(Actor by, string node, EnterPastStay request) =>
@@ -199,9 +198,8 @@ public sealed class PastService(
         DateTimeOffset now
     )
     {
-        var typed = PlainText.Clean(request.Name);
         if (
-            PlainText.CodePoints(typed) is 0 or > MaxNameLength
+            Texts.Required(() => request.Name) is not { } typed
             || RosterWords.ToName(TableText.Tidy(typed)) is not { } name
         )
         {

@@ -2,12 +2,7 @@ namespace Grains.Organisation;
 
 public static class RemedyRefusals
 {
-    public static readonly Refusal Reason = new(
-        "remedy.reason",
-        "请写明理由，最多 200 个字。",
-        "Please give a reason of at most 200 characters.",
-        400
-    );
+    public static readonly Refusal Reason = new("remedy.reason", "请写明理由。", "Please give a reason.", 400);
 
     public static readonly Refusal Replaced = new(
         "remedy.replaced",

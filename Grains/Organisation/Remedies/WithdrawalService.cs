@@ -1,7 +1,7 @@
 namespace Grains.Organisation;
 
 /// <param name="Key">As the list of the member's decisions gives it.</param>
-public sealed record WithdrawDecision(string? RequestId, string? Key, string? Reason);
+public sealed record WithdrawDecision(string? RequestId, string? Key, [Text(200)] string? Reason);
 
 /// <summary>A decision about a member that the reader may withdraw.</summary>
 /// <param name="What">A name, or a word of the feature such as a post or a step.</param>
@@ -30,7 +30,7 @@ public sealed class WithdrawalService(
                 return Rulebook.NotFound;
             }
 
-            if (GiveReason.Clean(asked.Reason) is not { } reason)
+            if (Texts.Required(() => asked.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }

@@ -5,7 +5,12 @@ namespace Grains.Organisation;
 /// <summary>Puts somebody who was entered in the wrong branch into the right one.</summary>
 /// <param name="Branch">Another branch, or one of its groups.</param>
 /// <param name="IsNamesake">Somebody of the same name in that branch is a different person.</param>
-public sealed record CorrectBranch(string? RequestId, string? Branch, string? Reason, [Optional] bool IsNamesake);
+public sealed record CorrectBranch(
+    string? RequestId,
+    string? Branch,
+    [Text(200)] string? Reason,
+    [Optional] bool IsNamesake
+);
 
 /// <summary>What sets a wrong entry apart from a transfer. Otherwise it is a change of the roster like any other.</summary>
 public sealed class BranchCorrections(HubDatabase database, IOrganisationStore organisation) : IFeature

@@ -5,8 +5,8 @@ namespace Grains.Organisation;
 /// <summary>Reads what an officer has typed into a person's file, in the same forms as a roster's cells.</summary>
 internal static class EditedValues
 {
-    private const int NameMost = 50;
-    private const int DepartmentMost = 100;
+    internal const int NameMost = 50;
+    internal const int DepartmentMost = 100;
     private const int TypedMost = 200;
 
     /// <summary>The fields that were given, as they are stored, and what is wrong with the first malformed one.</summary>

@@ -4,8 +4,8 @@ public static class RosterChangeRefusals
 {
     public static readonly Refusal Name = new(
         "roll.name",
-        "姓名不能为空，最多 50 个字，不能含数字或符号。",
-        "A name has 1 to 50 characters, without digits or symbols.",
+        "请填写姓名，不能含数字或符号。",
+        "A name is needed, without digits or symbols.",
         400
     );
 
@@ -50,17 +50,12 @@ public static class RosterChangeRefusals
 
     public static readonly Refusal Department = new(
         "roll.department",
-        "部门最多 100 个字，不能含有身份证号。",
-        "A department has at most 100 characters, and no identity-card number.",
+        "部门不能太长，也不能含有身份证号。",
+        "Keep the department short, and without an identity-card number.",
         400
     );
 
-    public static readonly Refusal Reason = new(
-        "roll.reason",
-        "请写明原因，最多 200 个字。",
-        "A reason is needed, of at most 200 characters.",
-        400
-    );
+    public static readonly Refusal Reason = new("roll.reason", "请写明原因。", "A reason is needed.", 400);
 
     public static readonly Refusal People = new(
         "roll.people",

@@ -27,7 +27,7 @@ public sealed class RosterChangeService(
             }
 
             var (refusal, values) = EditedValues.Of(asked, entry, calendar.DateOf(now));
-            var reason = GiveReason.Clean(asked.Reason, required: false);
+            var reason = Texts.Optional(() => asked.Reason);
             var changes = values
                 .Select(it => RosterChange.Of(entry, it.Kind, it.Value, reason ?? "", by, now))
                 .Where(static it => it.Was != it.Wanted)
@@ -68,7 +68,7 @@ public sealed class RosterChangeService(
                 return Rulebook.NotFound;
             }
 
-            if (GiveReason.Clean(request.Reason) is not { } reason)
+            if (Texts.Required(() => request.Reason) is not { } reason)
             {
                 return RosterChangeRefusals.Reason;
             }
@@ -106,7 +106,7 @@ public sealed class RosterChangeService(
                 return Rulebook.Invalid;
             }
 
-            if (GiveReason.Clean(asked.Reason, required: why == EndReason.Other) is not { } reason)
+            if (Texts.Read(() => asked.Reason, required: why == EndReason.Other) is not { } reason)
             {
                 return RosterChangeRefusals.Reason;
             }
@@ -131,7 +131,7 @@ public sealed class RosterChangeService(
 
     public Task<CommandOutcome> Remove(Actor by, RemoveMembers asked) =>
         ForEach(by, asked.RequestId, "remove", asked.Members, async (people, now) =>
-            GiveReason.Clean(asked.Reason) is not { } reason
+            Texts.Required(() => asked.Reason) is not { } reason
                 ? RosterChangeRefusals.Reason
                 : await Make(
                     by,
@@ -150,7 +150,7 @@ public sealed class RosterChangeService(
             }
 
             return people is not [var duplicate, var kept] ? RosterChangeRefusals.Same
-                : GiveReason.Clean(asked.Reason) is not { } reason ? RosterChangeRefusals.Reason
+                : Texts.Required(() => asked.Reason) is not { } reason ? RosterChangeRefusals.Reason
                 : duplicate.IsInUse && !kept.IsInUse ? RosterChangeRefusals.KeepUsed
                 : await Make(
                     by,

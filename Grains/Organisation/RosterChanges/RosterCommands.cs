@@ -6,13 +6,13 @@ namespace Grains.Organisation;
 /// <param name="Confirmed">The day of 转正. Empty for unknown.</param>
 public sealed record EditMember(
     string? RequestId,
-    string? Name = null,
+    [Text(EditedValues.NameMost)] string? Name = null,
     string? Phone = null,
     string? Joined = null,
-    string? Department = null,
+    [Text(EditedValues.DepartmentMost)] string? Department = null,
     Category? Category = null,
     Relation? Relation = null,
-    string? Reason = null,
+    [Text(200)] string? Reason = null,
     FieldValues? Was = null,
     string? Arrived = null,
     string? Confirmed = null
@@ -30,20 +30,20 @@ public sealed record EndMemberships(
     string[]? Members,
     EndReason? Why,
     DateOnly? Day,
-    [Optional] string? Reason
+    [Optional, Text(200)] string? Reason
 );
 
 /// <summary>Takes people who were entered by mistake off the roster.</summary>
-public sealed record RemoveMembers(string? RequestId, string[]? Members, string? Reason);
+public sealed record RemoveMembers(string? RequestId, string[]? Members, [Text(200)] string? Reason);
 
 /// <summary>Merges a duplicate record into the one that is kept.</summary>
-public sealed record MergeMember(string? RequestId, string? Into, string? Reason);
+public sealed record MergeMember(string? RequestId, string? Into, [Text(200)] string? Reason);
 
 /// <summary>Confirms or declines a change that waits. An officer who declines gives a reason.</summary>
-public sealed record DecideRosterChange(string? RequestId, bool? Confirm, [Optional] string? Reason);
+public sealed record DecideRosterChange(string? RequestId, bool? Confirm, [Optional, Text(200)] string? Reason);
 
 /// <summary>Withdraws a change that waits, or undoes one that holds.</summary>
-public sealed record UndoRosterChange(string? RequestId, [Optional] string? Reason);
+public sealed record UndoRosterChange(string? RequestId, [Optional, Text(200)] string? Reason);
 
 /// <summary>Undoes an import as its preview says.</summary>
 /// <param name="Remove">Those of the people listed for a decision who are to go as well.</param>

@@ -25,7 +25,7 @@ public sealed class RosterDecisions(
             var isConcerned = change.People.Contains(by.Member);
             var people = await entries.Of(change.People);
             var entry = people[change.Member];
-            var reason = GiveReason.Clean(asked.Reason, required: asked.Confirm == false && !isConcerned);
+            var reason = Texts.Read(() => asked.Reason, required: asked.Confirm == false && !isConcerned);
             if (!isConcerned && !Rights.IsOfficerOf(by, home.Path))
             {
                 return Rulebook.NotFound;
@@ -69,7 +69,7 @@ public sealed class RosterDecisions(
             }
 
             var entry = (await entries.Of([change.Member]))[change.Member];
-            var reason = GiveReason.Clean(asked.Reason, required: false);
+            var reason = Texts.Optional(() => asked.Reason);
             if (
                 (await AskUndo(by, change, entry) ?? (reason is null ? RosterChangeRefusals.Reason : null)) is
                 { } refusal

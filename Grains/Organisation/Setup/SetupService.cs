@@ -7,7 +7,7 @@ namespace Grains.Organisation;
 /// <summary>
 /// Names the organisation: a <see cref="NodeKind.Branch"/> on its own, or a <see cref="NodeKind.Committee"/> with branches.
 /// </summary>
-public sealed record NameOrganisation(string? Name, NodeKind? Kind);
+public sealed record NameOrganisation([Text(RosterPath.NameMost)] string? Name, NodeKind? Kind);
 
 /// <summary>Somebody who may become the first secretary.</summary>
 /// <param name="IsNamed">The roster names them as the organisation's secretary.</param>

@@ -32,7 +32,7 @@ public sealed record ApiToken(
 /// <summary>Makes a token that acts for the caller, or a bot.</summary>
 /// <param name="Days">How long it lasts: up to 365.</param>
 /// <param name="Node">Makes a bot for this node's chat. A bot only posts: it reads nothing that members say.</param>
-public sealed record NewToken(string? Name, TokenScope[]? Scopes, int Days, string? Node = null);
+public sealed record NewToken([Text(20)] string? Name, TokenScope[]? Scopes, int Days, string? Node = null);
 
 /// <summary>A secret that is shown this once.</summary>
 public sealed record ShownOnce(string Secret);
@@ -48,7 +48,6 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
 
     /// <summary>Lets scanners for leaked secrets recognise one.</summary>
     private const string Prefix = "hub_";
-    private const int NameCodePoints = 20;
     private static readonly TimeSpan TouchEvery = TimeSpan.FromMinutes(1);
 
     private static Sql Tokens =>
@@ -76,9 +75,9 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
 
     public async Task<(Refusal? Refusal, ShownOnce? Token)> Add(Actor by, NewToken asked)
     {
-        var (name, now) = (PlainText.Clean(asked.Name), clock.Now());
+        var (name, now) = (Texts.Required(() => asked.Name), clock.Now());
         if (
-            PlainText.CodePoints(name) is 0 or > NameCodePoints
+            name is null
             || asked is not { Scopes: [_, ..] scopes, Days: > 0 and <= DaysMost }
             || !scopes.All(Enum.IsDefined)
         )

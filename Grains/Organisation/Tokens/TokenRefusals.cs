@@ -18,8 +18,8 @@ public static class TokenRefusals
 
     public static readonly Refusal Form = new(
         "token.form",
-        "请填写名称（最多 20 个字），至少选一项权限，有效期最长 365 天。",
-        "Give it a name of up to 20 characters, at least one permission, and a life of up to 365 days.",
+        "请填写名称，至少选一项权限，有效期最长 365 天。",
+        "Give it a name, at least one permission, and a life of up to 365 days.",
         400
     );
 

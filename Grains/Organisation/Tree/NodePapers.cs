@@ -6,7 +6,7 @@ namespace Grains.Organisation;
 /// <summary>The document that approves a move, merge or dissolution. The change itself takes effect when it is entered.</summary>
 /// <param name="Day">Its date, not after today.</param>
 /// <param name="Number">文号, at most 60 characters.</param>
-public sealed record NodePaper(DateOnly? Day = null, string? Number = null);
+public sealed record NodePaper(DateOnly? Day = null, [Text(60)] string? Number = null);
 
 /// <summary>Puts the document of a past change right, or with an empty one takes it away.</summary>
 /// <param name="Change">The <c>seq</c> of the change in the node's history.</param>
@@ -16,7 +16,6 @@ public sealed record CorrectNodePaper(string? RequestId, long Change, NodePaper?
 public sealed class NodePapers(CommandRunner commands, HubDatabase database, NodeArchive archive, HubCalendar calendar)
     : IFeature
 {
-    private const int NumberMost = 60;
     private const int FirstYear = 1921;
 
     public Task<Refusal?> Correct(Actor by, string id, CorrectNodePaper asked) =>
@@ -60,13 +59,13 @@ public sealed class NodePapers(CommandRunner commands, HubDatabase database, Nod
     /// <summary>Part of the commit of the change.</summary>
     internal Changes Note(string node, NodePaper? paper, TreeEvent change)
     {
-        var (day, number) = (paper?.Day, PlainText.Clean(paper?.Number));
+        var (day, number) = (paper?.Day, Texts.Optional(() => paper!.Number));
         if (day > calendar.DateOf(change.At) || day?.Year < FirstYear)
         {
             return TreeRefusals.PaperDay;
         }
 
-        if (PlainText.CodePoints(number) > NumberMost)
+        if (number is null)
         {
             return TreeRefusals.PaperNumber;
         }

@@ -4,7 +4,7 @@ using Storage;
 namespace Grains.Organisation;
 
 /// <summary>Takes back a merge or dissolution.</summary>
-public sealed record RestoreNode(string? RequestId, string? Reason);
+public sealed record RestoreNode(string? RequestId, [Text(200)] string? Reason);
 
 /// <summary>
 /// Brings back an organisation that was ended by mistake, with the people, nodes and posts that have not moved since. What
@@ -38,7 +38,7 @@ public sealed class NodeRestoring(
                 return refusal;
             }
 
-            if (GiveReason.Clean(asked.Reason) is not { } reason)
+            if (Texts.Required(() => asked.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }

@@ -8,14 +8,15 @@ namespace Grains.Organisation;
 public sealed record FoundNode(
     string? RequestId,
     NodeKind? Kind,
-    string? Name,
+    [Text(RosterPath.NameMost)] string? Name,
     string? Parent,
     string? SectorParent = null,
-    string? Region = null,
+    [Text(TreeService.RegionMost)] string? Region = null,
     string? Enterprise = null
 );
 
-public sealed record RenameNode(string? RequestId, string? Name, FieldValues? Was = null) : IEdit;
+public sealed record RenameNode(string? RequestId, [Text(RosterPath.NameMost)] string? Name, FieldValues? Was = null)
+    : IEdit;
 
 /// <summary>Moves the node with everything below it.</summary>
 public sealed record MoveNode(string? RequestId, string? Parent, NodePaper? Paper = null);

@@ -11,8 +11,8 @@ public static class TreeRefusals
 
     public static readonly Refusal Name = new(
         "tree.name",
-        "请填写组织名称，最多 60 个字，不含 / 和 >。",
-        "A name is needed, at most 60 characters, without / and >.",
+        "请填写组织名称，不含 / 和 >。",
+        "A name is needed, without / and >.",
         400
     );
 
@@ -76,8 +76,8 @@ public static class TreeRefusals
 
     public static readonly Refusal PaperNumber = new(
         "tree.paper-number",
-        "文号最多 60 个字。",
-        "A document number has at most 60 characters.",
+        "文号太长。",
+        "The document number is too long.",
         400
     );
 

@@ -47,8 +47,7 @@ public sealed class TreeService(
         Func<string, TreeEvent, Task<Changes>>? then = null
     )
     {
-        var (name, region) = (TreeRules.Name(asked.Name), PlainText.Clean(asked.Region));
-        region = region.Length > RegionMost ? "" : region;
+        var (name, region) = (TreeRules.Name(asked.Name), Texts.Optional(() => asked.Region));
         var subject = $"found {asked.Kind} {asked.Parent} {asked.SectorParent} {region} {asked.Enterprise} {name}";
         return Run(by, asked.RequestId, TreeActions.Found, subject, async change =>
         {
@@ -66,7 +65,7 @@ public sealed class TreeService(
             var refusal = TreeRules.AskBelow(by, parent.Path)
                 ?? (
                     name.Length == 0 ? TreeRefusals.Name
-                    : !TreeRules.InTree(kind) ? Rulebook.Invalid
+                    : !TreeRules.InTree(kind) || region is null ? Rulebook.Invalid
                     : !RosterPath.MayStand(kind, parent.Kind) ? TreeRefusals.Kind
                     : TreeRules.Depth(parent.Path) + 1 > TreeRules.DepthMost ? TreeRefusals.Depth
                     : sector.Length > 0 ? TreeRules.AskSector(by, kind, await tree.One(sector))

@@ -107,9 +107,6 @@ public static class VirtualBranchLimits
     public const int NameCodePoints = 40;
     public const int TopicCodePoints = 40;
     public const int AboutCodePoints = 500;
-    public const int ReasonCodePoints = 200;
-    public const int TextCodePoints = 10_000;
-    public const int TitleCodePoints = 60;
     public const int CandidatesMost = 50;
 
     /// <summary>How rarely a sign of life of the secretary is written down.</summary>

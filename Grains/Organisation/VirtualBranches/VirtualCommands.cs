@@ -15,9 +15,9 @@ public abstract record VirtualCommand([property: Id(0)] string? RequestId);
 [GenerateSerializer, Immutable, Alias("found-virtual")]
 public sealed record FoundVirtual(
     string? RequestId,
-    [property: Id(0)] string? Name,
-    [property: Id(1)] string? Topic,
-    [property: Id(2)] string? About,
+    [property: Id(0)] [Text(VirtualBranchLimits.NameCodePoints)] string? Name,
+    [property: Id(1)] [Text(VirtualBranchLimits.TopicCodePoints)] string? Topic,
+    [property: Id(2)] [Text(VirtualBranchLimits.AboutCodePoints, Lines = true)] string? About,
     [Optional] [property: Id(3)] string? County,
     [property: Id(4)] bool OpenJoining,
     [property: Id(5)] long Rules,
@@ -49,9 +49,9 @@ public sealed record SignTexts(string? RequestId, [property: Id(0)] long Rules, 
 [GenerateSerializer, Immutable, Alias("change-virtual")]
 public sealed record ChangeVirtual(
     string? RequestId,
-    [property: Id(0)] string? Name,
-    [property: Id(1)] string? Topic,
-    [property: Id(2)] string? About,
+    [property: Id(0)] [Text(VirtualBranchLimits.NameCodePoints)] string? Name,
+    [property: Id(1)] [Text(VirtualBranchLimits.TopicCodePoints)] string? Topic,
+    [property: Id(2)] [Text(VirtualBranchLimits.AboutCodePoints, Lines = true)] string? About,
     [property: Id(3)] bool OpenJoining,
     [property: Id(4)] bool MemberSummons,
     [property: Id(5)] FieldValues? Was = null
@@ -78,7 +78,7 @@ public sealed record CastVote(string? RequestId, [property: Id(0)] string? Candi
 public sealed record MoveCounty(
     string? RequestId,
     [Optional] [property: Id(0)] string? County,
-    [property: Id(1)] string? Reason
+    [property: Id(1)] [Text(200)] string? Reason
 ) : VirtualCommand(RequestId);
 
 /// <summary>The officers in charge suspend it, let it go on, or dissolve it; each with a reason.</summary>
@@ -86,5 +86,5 @@ public sealed record MoveCounty(
 public sealed record SuperviseVirtual(
     string? RequestId,
     [property: Id(0), JsonIgnore] VirtualState To,
-    [property: Id(1)] string? Reason
+    [property: Id(1)] [Text(200)] string? Reason
 ) : VirtualCommand(RequestId);

@@ -4,33 +4,13 @@ public static class VirtualRefusals
 {
     public static readonly Refusal Id = new("virtual.id", "编号格式有误。", "The id is malformed.", 400);
 
-    public static readonly Refusal Name = new(
-        "virtual.name",
-        "请填写名称，最多 40 个字。",
-        "A name is needed, at most 40 characters.",
-        400
-    );
+    public static readonly Refusal Name = new("virtual.name", "请填写名称。", "A name is needed.", 400);
 
-    public static readonly Refusal Topic = new(
-        "virtual.topic",
-        "请填写主题，最多 40 个字。",
-        "A topic is needed, at most 40 characters.",
-        400
-    );
+    public static readonly Refusal Topic = new("virtual.topic", "请填写主题。", "A topic is needed.", 400);
 
-    public static readonly Refusal About = new(
-        "virtual.about",
-        "介绍最多 500 个字。",
-        "The description has at most 500 characters.",
-        400
-    );
+    public static readonly Refusal About = new("virtual.about", "介绍太长。", "The description is too long.", 400);
 
-    public static readonly Refusal Reason = new(
-        "virtual.reason",
-        "请写明理由，最多 200 个字。",
-        "A reason is needed, at most 200 characters.",
-        400
-    );
+    public static readonly Refusal Reason = new("virtual.reason", "请写明理由。", "A reason is needed.", 400);
 
     public static readonly Refusal Leader = new(
         "virtual.leader",

@@ -137,10 +137,9 @@ internal sealed partial class VirtualRules(
 
     private Changes Move(Actor by, MoveCounty move)
     {
-        var reason = PlainText.Clean(move.Reason);
+        var reason = Texts.Read(() => move.Reason, required: !Leads(by));
         return !row.IsUnder(by) && !(Leads(by) && row.Kind == NodeKind.Virtual) ? VirtualRefusals.LeaderOnly
-            : PlainText.CodePoints(reason) > VirtualBranchLimits.ReasonCodePoints || (reason.Length == 0 && !Leads(by))
-                ? VirtualRefusals.Reason
+            : reason is null ? VirtualRefusals.Reason
             : move.County == row.County ? new Changes().Answer("moved")
             : Done(by, "moved", VirtualActions.MoveCounty, $"{row.County ?? "queue"} > {move.County ?? "queue"}")
                 .Save(row, row with { County = move.County })
@@ -154,8 +153,8 @@ internal sealed partial class VirtualRules(
 
     private Changes Supervise(Actor by, SuperviseVirtual supervise)
     {
-        var reason = PlainText.Clean(supervise.Reason);
-        if (!row.IsUnder(by) || PlainText.CodePoints(reason) is 0 or > VirtualBranchLimits.ReasonCodePoints)
+        var reason = Texts.Required(() => supervise.Reason);
+        if (!row.IsUnder(by) || reason is null)
         {
             return row.IsUnder(by) ? VirtualRefusals.Reason : VirtualRefusals.LeaderOnly;
         }

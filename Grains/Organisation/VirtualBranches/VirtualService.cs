@@ -6,10 +6,10 @@ namespace Grains.Organisation;
 public sealed record PublishText(
     string? Document,
     long Version,
-    string? TitleZh,
-    string? TitleEn,
-    string? TextZh,
-    string? TextEn,
+    [Text(60)] string? TitleZh,
+    [Text(60)] string? TitleEn,
+    [Text(10_000, Lines = true)] string? TextZh,
+    [Text(10_000, Lines = true)] string? TextEn,
     [Optional] long? EffectiveAt
 );
 
@@ -52,14 +52,9 @@ public sealed class VirtualService(
 
         var now = clock.Now();
         var current = (await queries.Texts(DateTimeOffset.MaxValue)).FirstOrDefault(t => t.Document == asked.Document);
-        string[] titles = [PlainText.Clean(asked.TitleZh), PlainText.Clean(asked.TitleEn)];
-        string[] bodies = [PlainText.Clean(asked.TextZh, lines: true), PlainText.Clean(asked.TextEn, lines: true)];
-        if (
-            current is null
-            || asked.Version != current.Version + 1
-            || titles.Any(static t => PlainText.CodePoints(t) is 0 or > VirtualBranchLimits.TitleCodePoints)
-            || bodies.Any(static t => PlainText.CodePoints(t) is 0 or > VirtualBranchLimits.TextCodePoints)
-        )
+        string?[] titles = [Texts.Required(() => asked.TitleZh), Texts.Required(() => asked.TitleEn)];
+        string?[] bodies = [Texts.Required(() => asked.TextZh), Texts.Required(() => asked.TextEn)];
+        if (current is null || asked.Version != current.Version + 1 || titles.Contains(null) || bodies.Contains(null))
         {
             return VirtualRefusals.Text;
         }
@@ -75,7 +70,7 @@ public sealed class VirtualService(
                     insert into signed_text (document, version, title_zh, title_en, text_zh, text_en, sha256,
                         effective_at, published_by)
                     values ({current.Document}, {asked.Version}, {titles[0]}, {titles[1]}, {bodies[0]}, {bodies[1]},
-                        {SignedText.Hash(bodies[0], bodies[1])}, {from}, {by.Member})
+                        {SignedText.Hash(bodies[0]!, bodies[1]!)}, {from}, {by.Member})
                     """
                 )
                 .Audit(VirtualActions.Publish, current.Document, $"version {asked.Version}"),

@@ -11,7 +11,7 @@ public sealed record EnterCardDues(string? RequestId, string? Month, long? Fen);
 
 /// <summary>The host takes a wrong note off the card. The right one can then be entered.</summary>
 /// <param name="Month">yyyy-MM.</param>
-public sealed record RemoveCardDues(string? RequestId, string? Month, string? Reason);
+public sealed record RemoveCardDues(string? RequestId, string? Month, [Text(200)] string? Reason);
 
 /// <summary>Dues that are noted on a card by hand. A note gives no receipt and reaches no books.</summary>
 public sealed class CardDues(CommandRunner commands, HubDatabase database, CardService cards, HubCalendar calendar)
@@ -35,7 +35,7 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
                 return refusal;
             }
 
-            if (GiveReason.Clean(asked.Reason) is not { } reason)
+            if (Texts.Required(() => asked.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }

@@ -68,13 +68,19 @@ public sealed record CardMonth(string Month, int Held, int Attended, bool Paid, 
     public bool Noted { get; init; }
 }
 
-public sealed record AskCard(string? RequestId, string? Id, string? Host, DateOnly? Until, [Optional] string? Note);
+public sealed record AskCard(
+    string? RequestId,
+    string? Id,
+    string? Host,
+    DateOnly? Until,
+    [Optional, Text(200)] string? Note
+);
 
 /// <summary>The home branch gives it.</summary>
 public sealed record GiveCard(string? RequestId);
 
 /// <summary>Refuses a request or ends a running card. By an officer of the home branch with a reason; by the member without.</summary>
-public sealed record EndCard(string? RequestId, [Optional] string? Why);
+public sealed record EndCard(string? RequestId, [Optional, Text(200)] string? Why);
 
 /// <summary>
 /// The member's relation moves to <paramref name="Node"/>: cards there end, the others have a new home.
@@ -154,7 +160,7 @@ public sealed class CardService(
             var host = await organisation.Node(asked.Host!, default);
             var home = await organisation.Node(by.Branch.Id, default);
             var earlier = await OfMember(by.Member);
-            var note = PlainText.Clean(asked.Note);
+            var note = Texts.Optional(() => asked.Note);
             var until = new DateTimeOffset(
                 day.AddDays(1).ToDateTime(TimeOnly.MinValue),
                 calendar.Offset
@@ -163,7 +169,7 @@ public sealed class CardService(
                 standing.Relation != Relation.Registered ? CardRefusals.Registered
                 : host is null || !TreeRules.TakesMembers(host.Kind) || host.Branch().Id == by.Branch.Id
                     ? CardRefusals.Host
-                : PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? TransferRefusals.Text
+                : note is null ? TransferRefusals.Text
                 : earlier.Any(c => c.Host == host.Id && c.State is CardState.Requested or CardState.Running)
                     ? CardRefusals.Running
                 : until <= now || until > Latest(earlier, host.Id, now).AddDays(1) ? CardRefusals.Until
@@ -181,7 +187,7 @@ public sealed class CardService(
                 home?.Name ?? "",
                 host!.Id,
                 host.Name,
-                note,
+                note!,
                 now,
                 until,
                 CardState.Requested
@@ -218,11 +224,11 @@ public sealed class CardService(
     public Task<Refusal?> End(Actor by, string id, EndCard asked) =>
         Decide(by, id, asked.RequestId, nameof(EndCard), async (card, now) =>
         {
-            var (own, why) = (by.Member == card.Member, PlainText.Clean(asked.Why));
+            var own = by.Member == card.Member;
+            var why = Texts.Read(() => asked.Why, required: !own);
             return !own && !ApprovalOf(card).Admits(by) ? TransferRefusals.Hands
                 : card.State is CardState.Ended or CardState.Refused ? new Changes()
-                : PlainText.CodePoints(why) > TransferLimits.NoteCodePoints || (!own && why.Length == 0)
-                    ? TransferRefusals.Reason
+                : why is null ? TransferRefusals.Reason
                 : await Save(
                     Over(
                         card,

@@ -2,12 +2,7 @@ namespace Grains.Registry;
 
 public static class CensusRefusals
 {
-    public static readonly Refusal Title = new(
-        "census.title",
-        "请填写摸排的名称，最多 60 个字。",
-        "Please enter a title of at most 60 characters.",
-        400
-    );
+    public static readonly Refusal Title = new("census.title", "请填写摸排的名称。", "Please enter a title.", 400);
 
     public static readonly Refusal ClosesAt = new(
         "census.closes-at",

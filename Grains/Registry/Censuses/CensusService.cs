@@ -41,7 +41,7 @@ public enum CensusList
 
 /// <summary>Asks all Party members of a subtree where their formal relation is.</summary>
 /// <param name="Id"><c>c-</c> and 22 signs, chosen by the sender: the same again answers the same.</param>
-public sealed record OpenCensus(string? Id, string? Node, string? Title, long ClosesAt);
+public sealed record OpenCensus(string? Id, string? Node, [Text(60)] string? Title, long ClosesAt);
 
 /// <summary>Answers for oneself, or as an officer for a member; the last answer counts.</summary>
 /// <param name="Member">Absent for oneself. A member whose name is withheld goes by the key that the list told.</param>
@@ -125,7 +125,6 @@ public sealed class CensusService(
 ) : IFeature, IDesk, IDisposable
 {
     public const int ApplyMost = 200;
-    private const int TitleCodePoints = 60;
     internal const string Kind = "census";
     private const string KeyPrefix = "x-";
 
@@ -146,7 +145,7 @@ public sealed class CensusService(
 
     public async Task<Refusal?> Open(Actor by, NodeRow node, OpenCensus asked)
     {
-        var (now, title) = (clock.Now(), PlainText.Clean(asked.Title));
+        var (now, title) = (clock.Now(), Texts.Required(() => asked.Title));
         if (Rights.AskOfficer(by, node.Path) is { } refusal)
         {
             return refusal;
@@ -170,7 +169,7 @@ public sealed class CensusService(
             return Rulebook.Invalid;
         }
 
-        if (PlainText.CodePoints(title) is 0 or > TitleCodePoints)
+        if (title is null)
         {
             return CensusRefusals.Title;
         }

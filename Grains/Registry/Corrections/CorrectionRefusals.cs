@@ -16,12 +16,7 @@ public static class CorrectionRefusals
         400
     );
 
-    public static readonly Refusal Reason = new(
-        "correction.reason",
-        "请写明理由，最多 500 个字。",
-        "A reason is needed, at most 500 characters.",
-        400
-    );
+    public static readonly Refusal Reason = new("correction.reason", "请写明理由。", "A reason is needed.", 400);
 
     public static readonly Refusal Phone = new(
         "correction.phone",

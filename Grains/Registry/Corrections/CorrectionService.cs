@@ -22,7 +22,7 @@ public sealed class CorrectionService(
     WorkingDays workingDays
 ) : IFeature, IDueSource, IDesk, IDeskDeadlines
 {
-    private const int ReasonMost = 500;
+    internal const int ReasonMost = 500;
     internal const string Notice = "correction";
 
     /// <summary>The law gives fifteen working days; the hub reminds well before.</summary>

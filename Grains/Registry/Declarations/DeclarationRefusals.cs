@@ -2,24 +2,14 @@ namespace Grains.Registry;
 
 public static class DeclarationRefusals
 {
-    public static readonly Refusal Name = new(
-        "declare.name",
-        "请填写真实姓名，最多 40 个字。",
-        "Please give your real name, at most 40 characters.",
-        400
-    );
+    public static readonly Refusal Name = new("declare.name", "请填写真实姓名。", "Please give your real name.", 400);
 
-    public static readonly Refusal Place = new(
-        "declare.place",
-        "请填写所在地，最多 100 个字。",
-        "Please say where you are, in at most 100 characters.",
-        400
-    );
+    public static readonly Refusal Place = new("declare.place", "请填写所在地。", "Please say where you are.", 400);
 
     public static readonly Refusal Text = new(
         "declare.text",
-        "单位和说明最多 200 个字。",
-        "Employer and remarks have at most 200 characters each.",
+        "单位或说明太长。",
+        "The employer or the remarks are too long.",
         400
     );
 
@@ -69,12 +59,7 @@ public static class DeclarationRefusals
         400
     );
 
-    public static readonly Refusal Answer = new(
-        "declare.answer",
-        "请填写答复，最多 500 个字。",
-        "An answer of at most 500 characters is needed.",
-        400
-    );
+    public static readonly Refusal Answer = new("declare.answer", "请填写答复。", "An answer is needed.", 400);
 
     public static readonly Refusal Full = new(
         "declare.full",

@@ -6,9 +6,7 @@ namespace Grains.Registry;
 /// <summary>What a declaration must say, and what an officer may make of it: pure.</summary>
 public static class DeclarationRules
 {
-    private const int NameCodePoints = 40;
-    private const int PlaceCodePoints = 100;
-    private const int TextCodePoints = 200;
+    internal const int NameCodePoints = 40;
     private const int PhoneMost = 20;
     private static readonly DateOnly First = new(1921, 7, 1);
 
@@ -43,8 +41,8 @@ public static class DeclarationRules
             joined is null && asked.Joined is { Length: > 0 } ? Rulebook.Invalid
             : PlainText.CodePoints(said.Name) is < 2 or > NameCodePoints || said.Name.Any(char.IsAsciiDigit)
                 ? DeclarationRefusals.Name
-            : PlainText.CodePoints(said.Place) is 0 or > PlaceCodePoints ? DeclarationRefusals.Place
-            : PlainText.CodePoints(said.Employer) > TextCodePoints || PlainText.CodePoints(said.Note) > TextCodePoints
+            : Texts.Required(() => asked.Place) is null ? DeclarationRefusals.Place
+            : Texts.Optional(() => asked.Employer) is null || Texts.Optional(() => asked.Note) is null
                 ? DeclarationRefusals.Text
             : said.Phone is { } phone && !IsPlainPhone(phone) ? DeclarationRefusals.Phone
             : !Enum.IsDefined(said.Category) || (said.Region is not null && !IsRegion(said.Region)) ? Rulebook.Invalid

@@ -23,14 +23,14 @@ public enum DeclarationState
 public sealed record Declare(
     [Optional] string? Receipt,
     [Optional] string? RequestId,
-    string? Name,
+    [Text(DeclarationRules.NameCodePoints)] string? Name,
     [property: JsonRequired] Category Category,
     [Optional] string? Joined,
     [Optional] string? Region,
-    string? Place,
-    string? Employer,
+    [Text(100)] string? Place,
+    [Text(200)] string? Employer,
     [Optional] string? Phone,
-    string? Note,
+    [Text(200, Lines = true)] string? Note,
     [Optional] string? Grid
 )
 {
@@ -47,7 +47,7 @@ public sealed record AcceptDeclaration(
 );
 
 /// <summary>Answers without taking in.</summary>
-public sealed record AnswerDeclaration(string? RequestId, string? Text);
+public sealed record AnswerDeclaration(string? RequestId, [Text(500, Lines = true)] string? Text);
 
 /// <summary>A declaration as it stands. Nothing that it says is believed until an officer has seen it.</summary>
 /// <param name="Member">Who declared, where they have a session; null for a new person.</param>
@@ -122,7 +122,6 @@ public sealed class DeclarationService(
     /// <summary>Declarations without a session that may wait at one desk: a flood fills no more than this.</summary>
     private const int WaitingMost = 2_000;
     private const int LinesMost = 100;
-    private const int AnswerCodePoints = 500;
 
     /// <summary>
     /// Under which numbers are issued where neither the branch nor the person names a county: no region of its own.
@@ -246,9 +245,9 @@ public sealed class DeclarationService(
         commands.Run(by.Member, asked.RequestId, $"{id}/answer", async now =>
         {
             var declaration = await Find(id);
-            var text = PlainText.Clean(asked.Text, lines: true);
+            var text = Texts.Required(() => asked.Text);
             return DeclarationRules.AskSettle(by, declaration) is { } refusal ? refusal
-                : PlainText.CodePoints(text) is 0 or > AnswerCodePoints ? DeclarationRefusals.Answer
+                : text is null ? DeclarationRefusals.Answer
                 : Settle(by, declaration!, DeclarationState.Answered, text, now, null, null);
         });
 

@@ -15,7 +15,7 @@ public sealed record AdmissionReview(Candidate[] Introducers, DateOnly? Reviewed
 public sealed record NameIntroducers(string? RequestId, string[]? Introducers);
 
 /// <summary>Records that the 预审 is complete.</summary>
-public sealed record RecordReview(string? RequestId, DateOnly Day, string? Evidence);
+public sealed record RecordReview(string? RequestId, DateOnly Day, [Text(200)] string? Evidence);
 
 /// <summary>The branch names a candidate's introducers, and the level above records the 预审.</summary>
 public sealed class AdmissionReviews(
@@ -85,7 +85,7 @@ public sealed class AdmissionReviews(
                 return DevelopmentRefusals.Day;
             }
 
-            return VoteText.Line(asked.Evidence) is not { } evidence
+            return Texts.Required(() => asked.Evidence) is not { } evidence
                 ? DevelopmentRefusals.Evidence
                 : new Changes().Must(
                     $"""

@@ -88,17 +88,12 @@ public static class DevelopmentRefusals
 
     public static readonly Refusal Evidence = new(
         "development.evidence",
-        "请填写依据：会议或闪聚编号，或纸质材料的名称，最多 200 个字。",
-        "Please name the evidence (a meeting, a gathering or a paper) in at most 200 characters.",
+        "请填写依据：会议或闪聚编号，或纸质材料的名称。",
+        "Please name the evidence: a meeting, a gathering or a paper.",
         400
     );
 
-    public static readonly Refusal Reason = new(
-        "development.reason",
-        "请填写理由，最多 200 个字。",
-        "A reason of at most 200 characters is needed.",
-        400
-    );
+    public static readonly Refusal Reason = new("development.reason", "请填写理由。", "A reason is needed.", 400);
 
     public static readonly Refusal Undated = new(
         "development.undated",

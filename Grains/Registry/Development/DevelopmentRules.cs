@@ -9,7 +9,6 @@ public static class DevelopmentRules
 
     /// <summary>No branch and no committee has fewer voters.</summary>
     private const int SmallestBody = 3;
-    private const int TextCodePoints = 200;
     private const int ExtensionMonthsMost = 12;
 
     /// <summary>
@@ -31,9 +30,9 @@ public static class DevelopmentRules
     {
         var day = step.Day;
         var refusal =
-            PlainText.CodePoints(step.Evidence) is 0 or > TextCodePoints && step.Step != DevelopmentStep.SteppedBack
+            Texts.Required(() => step.Evidence) is null && step.Step != DevelopmentStep.SteppedBack
                 ? DevelopmentRefusals.Evidence
-            : PlainText.CodePoints(step.Reason) > TextCodePoints ? DevelopmentRefusals.Reason
+            : Texts.Optional(() => step.Reason) is null ? DevelopmentRefusals.Reason
             : day > today || day < file.Since ? DevelopmentRefusals.Day
             : AskOrder(file, step) ?? AskTime(file, step);
         return refusal is null

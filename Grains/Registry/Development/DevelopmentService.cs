@@ -45,8 +45,8 @@ public sealed record TakeStep(
     string? RequestId,
     [property: JsonRequired] DevelopmentStep Step,
     [property: JsonRequired] DateOnly Day,
-    string Evidence = "",
-    string Reason = "",
+    [Text(200)] string Evidence = "",
+    [Text(200)] string Reason = "",
     int Months = 0,
     PaperHistory? Paper = null
 )

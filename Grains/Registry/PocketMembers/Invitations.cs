@@ -18,7 +18,7 @@ public enum InvitationAnswer
 public sealed record InviteMember(string? RequestId, [Optional] string? Target);
 
 /// <param name="Place">With <see cref="InvitationAnswer.Elsewhere"/>: where the member is registered, if they want to say.</param>
-public sealed record AnswerInvitation(string? RequestId, InvitationAnswer? Answer, [Optional] string? Place);
+public sealed record AnswerInvitation(string? RequestId, InvitationAnswer? Answer, [Optional, Text(100)] string? Place);
 
 /// <summary>A transfer that is filled in and waits for its member.</summary>
 /// <param name="Transfer">The id that the case gets.</param>
@@ -106,10 +106,10 @@ public sealed class Invitations(
 
         return await commands.Run(by.Member, asked.RequestId, $"{transfer}/{asked.Answer}", async at =>
         {
-            var place = asked.Answer == InvitationAnswer.Elsewhere ? PlainText.Clean(asked.Place) : "";
+            var place = asked.Answer == InvitationAnswer.Elsewhere ? Texts.Optional(() => asked.Place) : "";
             return await Open(by.Member, at) is not { } it || it.Transfer != transfer ? Rulebook.NotFound
                 : asked.Answer is not { } answer || !Enum.IsDefined(answer) ? Rulebook.Invalid
-                : PlainText.CodePoints(place) > TransferLimits.PlaceCodePoints ? TransferRefusals.Text
+                : place is null ? TransferRefusals.Text
                 : new Changes()
                     .Must(
                         $"update outreach set answer = {answer}, answered_at = {at}, note = {place} where id = {it.Id} and (answer is null or answer = 'Later')"

@@ -5,7 +5,11 @@ namespace Grains.Registry;
 
 /// <summary>Takes back a recorded visit or call, or an invitation to transfer in.</summary>
 /// <param name="At">When it was recorded, in Unix milliseconds, as the list shows it.</param>
-public sealed record WithdrawOutreach(string? RequestId, long At, string? Reason);
+public sealed record WithdrawOutreach(
+    string? RequestId,
+    long At,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
+);
 
 /// <summary>It no longer counts, and the member can be sought again at once.</summary>
 public sealed class OutreachAmendments(

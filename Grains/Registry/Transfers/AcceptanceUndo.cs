@@ -5,7 +5,7 @@ using Storage;
 namespace Grains.Registry;
 
 /// <summary>Takes back the acceptance of a transfer.</summary>
-public sealed record UndoAcceptance(string? RequestId, string? Reason);
+public sealed record UndoAcceptance(string? RequestId, [Text(200)] string? Reason);
 
 /// <summary>
 /// The side that accepted a transfer by mistake puts its people back where they were, with the posts that the move ended.
@@ -35,7 +35,7 @@ public sealed class AcceptanceUndo(
                 return refusal;
             }
 
-            if (GiveReason.Clean(asked.Reason) is not { } reason)
+            if (Texts.Required(() => asked.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }

@@ -138,9 +138,9 @@ public sealed class PocketService(
                 return Rulebook.NotFound;
             }
 
-            var note = PlainText.Clean(asked.Note);
+            var note = Texts.Optional(() => asked.Note);
             return asked.Way is not { } way || !Enum.IsDefined(way) || way == OutreachWay.Invitation ? Rulebook.Invalid
-                : PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? TransferRefusals.Text
+                : note is null ? TransferRefusals.Text
                 : !Rights.IsPartyMember(standing.Category) || !Relations.Contains(standing.Relation)
                     ? TransferRefusals.Pocket
                 : await transfers.WasSoughtLately(member, now) ? TransferRefusals.PocketSoon

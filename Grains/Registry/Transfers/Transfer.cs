@@ -285,7 +285,7 @@ public sealed record TransferPaper(
 );
 
 /// <summary>For the two sides of a case.</summary>
-public sealed record ContactLine([property: JsonRequired] ContactField Field, string Text);
+public sealed record ContactLine([property: JsonRequired] ContactField Field, [Text(100)] string Text);
 
 /// <summary>Opens a case for oneself; <paramref name="Submit"/> sends it off at once, which is the member's second tap, unless it is false.</summary>
 /// <param name="Target">The branch wanted; null where it is outside and <paramref name="Place"/> names it.</param>
@@ -294,15 +294,21 @@ public sealed record BeginTransfer(
     string? RequestId,
     string? Id,
     [Optional] string? Target,
-    [Optional] string? Place,
+    [Optional, Text(100)] string? Place,
     TransferReason? Reason,
-    [Optional] string? Note,
+    [Optional, Text(200)] string? Note,
     [Optional] bool? Submit,
     [Optional] ContactLine[]? Contact
 );
 
 /// <summary>Moves everyone on a node's roster to another node, as one case.</summary>
-public sealed record BeginUnit(string? RequestId, string? Id, string? Source, string? Target, [Optional] string? Note);
+public sealed record BeginUnit(
+    string? RequestId,
+    string? Id,
+    string? Source,
+    string? Target,
+    [Optional, Text(200)] string? Note
+);
 
 /// <summary>What a member or an officer asks of a case that is there.</summary>
 public abstract record TransferCommand(string? RequestId);
@@ -322,7 +328,7 @@ public sealed record AdvanceTransfer(
 ) : TransferCommand(RequestId);
 
 /// <summary>Gives it back to the source, with the reason that nobody may leave out.</summary>
-public sealed record ReturnTransfer(string? RequestId, string? Why) : TransferCommand(RequestId);
+public sealed record ReturnTransfer(string? RequestId, [Text(200)] string? Why) : TransferCommand(RequestId);
 
 /// <summary>The member does not want it any more.</summary>
 public sealed record WithdrawTransfer(string? RequestId) : TransferCommand(RequestId);
@@ -336,11 +342,15 @@ public sealed record PutPaper(string? RequestId, PaperSlot? Slot, string? Media)
 }
 
 /// <summary>An officer of either side has looked at a paper.</summary>
-public sealed record CheckPaper(string? RequestId, PaperSlot? Slot, bool? Accepted, [Optional] string? Why)
-    : TransferCommand(RequestId);
+public sealed record CheckPaper(
+    string? RequestId,
+    PaperSlot? Slot,
+    bool? Accepted,
+    [Optional, Text(TransferLimits.NoteCodePoints)] string? Why
+) : TransferCommand(RequestId);
 
 /// <summary>An officer went to see or call somebody whose letter was never presented, or whose relation is not registered.</summary>
-public sealed record ReachOut(string? RequestId, OutreachWay? Way, [Optional] string? Note)
+public sealed record ReachOut(string? RequestId, OutreachWay? Way, [Optional, Text(200)] string? Note)
     : TransferCommand(RequestId);
 
 /// <summary>Limits of transfers that the rules set (rules §7).</summary>

@@ -17,8 +17,8 @@ public static class TransferRefusals
 
     public static readonly Refusal Text = new(
         "transfer.text",
-        "单位名称和每项联系方式最多 100 个字，说明最多 200 个字，介绍信编号最多 40 个字符。",
-        "Names and each contact detail can have 100 characters, notes 200 and letter numbers 40.",
+        "请检查单位名称、联系方式、说明和介绍信编号。",
+        "Check the unit's name, the contact details, the note and the letter's number.",
         400
     );
 
@@ -67,8 +67,8 @@ public static class TransferRefusals
 
     public static readonly Refusal Reason = new(
         "transfer.reason",
-        "退回须写明理由，最多 200 个字。",
-        "Returning it needs a reason of at most 200 characters.",
+        "退回须写明理由。",
+        "Returning it needs a reason.",
         400
     );
 

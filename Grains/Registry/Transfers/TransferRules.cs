@@ -42,7 +42,7 @@ internal sealed partial class TransferRules(
                 (advance.Letter ?? "").Trim(),
                 advance.Days ?? TransferLimits.LetterDays
             ),
-            ReturnTransfer back => Return(by, PlainText.Clean(back.Why)),
+            ReturnTransfer back => Return(by, Texts.Required(() => back.Why)),
             WithdrawTransfer => Withdraw(by),
             PutPaper { Slot: { } slot, Media: { } media } put when Enum.IsDefined(slot) => Put(
                 by,
@@ -54,7 +54,7 @@ internal sealed partial class TransferRules(
                 accepted,
                 PlainText.Clean(check.Why)
             ),
-            ReachOut { Way: { } way } reach => Reach(by, way, PlainText.Clean(reach.Note), reach.RequestId!),
+            ReachOut { Way: { } way } reach => Reach(by, way, Texts.Optional(() => reach.Note), reach.RequestId!),
             _ => Rulebook.Invalid,
         };
 
@@ -202,11 +202,11 @@ internal sealed partial class TransferRules(
         return yes[^1] == TransferState.TargetBranchAccepted ? Accept(next, by, place) : Pass(next, by, place, yes);
     }
 
-    private Changes Return(Actor by, string why) =>
+    private Changes Return(Actor by, string? why) =>
         it.State == TransferState.Returned ? new Changes()
         : !TransferPath.IsRunning(it.State) || HasExpired ? TransferRefusals.Closed
         : AskHands(by) is { } hands ? hands
-        : PlainText.CodePoints(why) is 0 or > TransferLimits.NoteCodePoints ? TransferRefusals.Reason
+        : why is null ? TransferRefusals.Reason
         : End(TransferState.Returned, "returned", by, it.DeskName ?? "", why);
 
     private Changes Withdraw(Actor by)
@@ -270,14 +270,11 @@ internal sealed partial class TransferRules(
                 """
             );
 
-    private Changes Reach(Actor by, OutreachWay way, string note, string request)
+    private Changes Reach(Actor by, OutreachWay way, string? note, string request)
     {
         var pocket =
             it is { IssuedAt: not null, ReceivedAt: null, State: TransferState.InTransit or TransferState.Expired };
-        return !Enum.IsDefined(way)
-            || way == OutreachWay.Invitation
-            || PlainText.CodePoints(note) > TransferLimits.NoteCodePoints
-                ? TransferRefusals.Text
+        return !Enum.IsDefined(way) || way == OutreachWay.Invitation || note is null ? TransferRefusals.Text
             : !TransferRights.Holds(by, it.Source) && !TransferRights.Holds(by, it.SourceOffice)
                 ? TransferRefusals.Hands
             : !pocket || it.Member is null ? TransferRefusals.Pocket

@@ -69,18 +69,18 @@ public sealed class TransferService(
                     : Rulebook.Conflict;
             }
 
-            var (place, note) = (PlainText.Clean(asked.Place), PlainText.Clean(asked.Note));
+            var (place, note) = (Texts.Optional(() => asked.Place), Texts.Optional(() => asked.Note));
             var contact = Array.FindAll(
                 Array.ConvertAll(asked.Contact ?? [], static line => line with { Text = PlainText.Clean(line.Text) }),
                 static line => line.Text.Length > 0
             );
             if (
-                PlainText.CodePoints(place) > TransferLimits.PlaceCodePoints
-                || PlainText.CodePoints(note) > TransferLimits.NoteCodePoints
+                place is null
+                || note is null
                 || !Enum.IsDefined(reason)
                 || contact.DistinctBy(static line => line.Field).Count() < contact.Length
                 || Array.Exists(contact, static line =>
-                    PlainText.CodePoints(line.Text) > TransferLimits.PlaceCodePoints || !Enum.IsDefined(line.Field)
+                    Texts.Optional(() => line.Text) is null || !Enum.IsDefined(line.Field)
                 )
             )
             {
@@ -172,7 +172,7 @@ public sealed class TransferService(
                     : Rulebook.Conflict;
             }
 
-            var note = PlainText.Clean(asked.Note);
+            var note = Texts.Optional(() => asked.Note);
             var (source, target) = (await queries.Line(asked.Source), await queries.Line(asked.Target));
             if (source.Count == 0 || source[0].Id != asked.Source || !TransferRights.Covers(by, source[0].Path))
             {
@@ -182,7 +182,7 @@ public sealed class TransferService(
             var roster = await queries.Roster(asked.Source!);
             var refusal =
                 !TransferRights.SendsUnits(by, source) ? TransferRefusals.Hands
-                : PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? TransferRefusals.Text
+                : note is null ? TransferRefusals.Text
                 : !TakesIn(target, asked.Target) || asked.Target == asked.Source ? TransferRefusals.Target
                 : roster.Count is 0 or > TransferLimits.UnitMost ? TransferRefusals.Unit
                 : await queries.Held(asked.Source!) > 0 ? TransferRefusals.Running
@@ -203,7 +203,7 @@ public sealed class TransferService(
                 TargetName = TransferMap.NameOf(target),
                 TargetOffice = OfficeOf(target),
                 Reason = TransferReason.Other,
-                Note = note,
+                Note = note!,
                 OpenedAt = now,
                 OpenedBy = by.Member,
                 Count = roster.Count,

@@ -51,14 +51,14 @@ public enum HostState
 }
 
 /// <summary>A task or a time, with places of its own. Times are Unix milliseconds.</summary>
-public sealed record ActivityOption(string Title, long StartsAt, long EndsAt, int Places);
+public sealed record ActivityOption([Text(60)] string Title, long StartsAt, long EndsAt, int Places);
 
 /// <summary>It has no field for the households that are helped: they are never named.</summary>
 public sealed record ActivityPlan(
     [property: JsonRequired] ActivityKind Kind,
-    string Title,
-    string About,
-    string Place,
+    [Text(60)] string Title,
+    [Text(4_000, Lines = true)] string About,
+    [Text(60)] string Place,
     bool MembersOnly,
     ActivityOption[] Options
 );
@@ -67,7 +67,7 @@ public sealed record ActivityPlan(
 public sealed record ActivityRequest(string? RequestId);
 
 /// <summary>A step that has to be explained.</summary>
-public sealed record ReasonedRequest(string? RequestId, string? Reason);
+public sealed record ReasonedRequest(string? RequestId, [Text(4_000, Lines = true)] string? Reason);
 
 /// <summary>A step in the name of one of the caller's units.</summary>
 public sealed record UnitRequest(string? RequestId, string? Unit);

@@ -4,8 +4,8 @@ public static class ActivityRefusals
 {
     public static readonly Refusal Text = new(
         "activity.text",
-        "名称和地点要填写，各不超过 60 个字；说明不超过 4000 个字。",
-        "Fill in the required texts: names and places have at most 60 characters, descriptions at most 4,000.",
+        "请填写名称、地点和说明等必填的文字。",
+        "Fill in the required texts, such as the name, the place and the description.",
         400
     );
 
@@ -54,12 +54,7 @@ public static class ActivityRefusals
         "People have signed up, so their places must remain and it cannot become members only."
     );
 
-    public static readonly Refusal Reason = new(
-        "activity.reason",
-        "请写明理由，最多 4000 个字。",
-        "Give a reason, in at most 4,000 characters.",
-        400
-    );
+    public static readonly Refusal Reason = new("activity.reason", "请写明理由。", "Give a reason.", 400);
 
     public static readonly Refusal NotOpen = new(
         "activity.not-open",

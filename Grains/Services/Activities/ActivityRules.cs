@@ -13,13 +13,6 @@ internal static partial class ActivityRules
     private static readonly TimeSpan Ahead = TimeSpan.FromDays(366);
     private static readonly TimeSpan Longest = TimeSpan.FromDays(7);
 
-    /// <summary>The cleaned line; null where it is too long, or empty although it is needed.</summary>
-    public static string? Line(string? typed, bool needed = true) => Within(PlainText.Clean(typed), TitleMost, needed);
-
-    /// <inheritdoc cref="Line" />
-    public static string? Text(string? typed, bool needed = true) =>
-        Within(PlainText.Clean(typed, lines: true), TextMost, needed);
-
     /// <summary>The plan with its texts cleaned, or what is wrong with it.</summary>
     public static (ActivityPlan Plan, Refusal? Refusal) Check(ActivityPlan? plan, DateTimeOffset now)
     {
@@ -32,10 +25,10 @@ internal static partial class ActivityRules
         }
 
         if (
-            (Line(plan.Title), Text(plan.About, needed: false), Line(plan.Place))
+            (Texts.Required(() => plan.Title), Texts.Optional(() => plan.About), Texts.Required(() => plan.Place))
                 is not
                 ({ } title, { } about, { } place)
-            || options.Any(static it => Line(it.Title, needed: false) is null)
+            || options.Any(static it => Texts.Optional(() => it.Title) is null)
         )
         {
             return (plan, ActivityRefusals.Text);
@@ -71,9 +64,6 @@ internal static partial class ActivityRules
         && it.EndsAt - it.StartsAt <= Longest.TotalMilliseconds
         && it.StartsAt > (now - Ahead).Ms()
         && it.StartsAt < (now + Ahead).Ms();
-
-    private static string? Within(string text, int most, bool needed) =>
-        PlainText.CodePoints(text) > most || (needed && text.Length == 0) ? null : text;
 
     [GeneratedRegex(@"[0-9]{17}[0-9Xx]|单元\s*[0-9]{3,4}")]
     private static partial Regex Household();

@@ -131,7 +131,7 @@ public sealed class ActivityService(
             var declines = row.State == ActivityState.Proposed && row.Proposer != by.Member;
             Sql involved = $"select id from member where id <> {by.Member} and id in ({Involved(id)})";
             return !row.Runs(now) ? ActivityRefusals.Over
-                : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
+                : Texts.Required(() => asked.Reason) is not { } reason ? ActivityRefusals.Reason
                 : row.Becomes(declines ? ActivityState.Declined : ActivityState.Cancelled)
                     .Must($"update activity set reason = {reason}, called_off_at = {now} where id = {id}")
                     .Audit(ActivityActions.Cancel, row.Node, id)

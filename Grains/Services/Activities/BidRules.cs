@@ -3,7 +3,7 @@ using Dapper;
 namespace Grains.Services;
 
 [method: ExplicitConstructor]
-public sealed record BidCriterion(string Name, int Weight);
+public sealed record BidCriterion([Text(60)] string Name, int Weight);
 
 /// <summary>One juror's marks for one bid, one for each criterion.</summary>
 public sealed record BidMarks(string Unit, string Juror, int[] Marks);

@@ -4,10 +4,10 @@ using Storage;
 namespace Grains.Services;
 
 /// <param name="Text">Absent to withdraw the bid.</param>
-public sealed record PlaceBid(string? RequestId, string? Unit, [Optional] string? Text);
+public sealed record PlaceBid(string? RequestId, string? Unit, [Optional, Text(4_000, Lines = true)] string? Text);
 
 /// <param name="Reason">Needed for any bid but the first, and sent to all bidders.</param>
-public sealed record AwardBid(string? RequestId, string? Unit, [Optional] string? Reason);
+public sealed record AwardBid(string? RequestId, string? Unit, [Optional, Text(4_000, Lines = true)] string? Reason);
 
 /// <summary>
 /// 竞办: sealed bids, their opening at the deadline, and the award. The marks in between are the <see cref="Jury"/>'s.
@@ -44,7 +44,7 @@ public sealed class Bidding(
             return row is not { State: ActivityState.Seeking, Way: HostingWay.Bid } || row.DueAt <= now
                     ? ActivityRefusals.BidClosed
                 : asked.Text is null ? changes
-                : ActivityRules.Text(asked.Text) is not { } text ? ActivityRefusals.Text
+                : Texts.Required(() => asked.Text) is not { } text ? ActivityRefusals.Text
                 : changes.Must(
                     $"insert into activity_bid (activity, node, text, at) values ({id}, {asked.Unit}, {text}, {now})"
                 );
@@ -61,7 +61,7 @@ public sealed class Bidding(
             var standing = await database.First<long?>(
                 $"select standing from activity_bid where activity = {id} and node = {asked.Unit ?? ""}"
             );
-            var reason = ActivityRules.Text(asked.Reason, needed: standing != 1);
+            var reason = Texts.Read(() => asked.Reason, required: standing != 1);
             Sql bidders = $"select node from activity_bid where activity = {id}";
             return !row.Runs(now) ? ActivityRefusals.Over
                 : row.State != ActivityState.Judged ? ActivityRefusals.Changed
@@ -105,7 +105,7 @@ public sealed class Bidding(
 
     internal static Changes Call(ActivityRow row, SeekHost asked, DateTimeOffset now) =>
         asked.Criteria is not { } criteria
-        || criteria.Any(static it => ActivityRules.Line(it?.Name) is null)
+        || criteria.Any(static it => Texts.Required(() => it.Name) is null)
         || !BidRules.AreSound(criteria)
             ? ActivityRefusals.BidCriteria
         : asked.Deadline is not { } deadline
@@ -116,7 +116,7 @@ public sealed class Bidding(
         : new Changes()
             .Must($"update activity set due_at = {deadline} where id = {row.Id}")
             .Insert($"activity_criterion (activity, nth, name, weight)", criteria.Index(), it =>
-                $"{row.Id}, {it.Index}, {ActivityRules.Line(it.Item.Name)}, {it.Item.Weight}"
+                $"{row.Id}, {it.Index}, {Texts.Required(() => it.Item.Name)}, {it.Item.Weight}"
             );
 
     /// <summary>Clears away an earlier round.</summary>

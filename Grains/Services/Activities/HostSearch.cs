@@ -13,7 +13,7 @@ public sealed record SeekHost(
     [Optional] long? Deadline
 );
 
-public sealed record DeclineHosting(string? RequestId, string? Unit, string? Reason);
+public sealed record DeclineHosting(string? RequestId, string? Unit, [Text(4_000, Lines = true)] string? Reason);
 
 /// <summary>The ways to find a host. Bids have a service of their own.</summary>
 public sealed class HostSearch(
@@ -102,7 +102,7 @@ public sealed class HostSearch(
                 return Rulebook.NotFound;
             }
 
-            var reason = ActivityRules.Text(asked.Reason);
+            var reason = Texts.Required(() => asked.Reason);
             if (
                 (
                     !row.Runs(now) ? ActivityRefusals.Over

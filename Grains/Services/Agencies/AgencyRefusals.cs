@@ -11,8 +11,8 @@ public static class AgencyRefusals
 
     public static readonly Refusal Values = new(
         "agency.values",
-        "名称最多 40 个字，材料最多 20 项，通常用时 1 到 365 天，会办部门须在目录里。",
-        "A name has up to 40 characters, and a service up to 20 papers, a usual time of 1 to 365 days and partners from the directory.",
+        "请填写名称；材料最多 20 项，通常用时 1 到 365 天，会办部门须在目录里。",
+        "A name is needed. A service has up to 20 papers, a usual time of 1 to 365 days and partners from the directory.",
         400
     );
 

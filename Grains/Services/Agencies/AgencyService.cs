@@ -5,12 +5,12 @@ using Storage;
 namespace Grains.Services;
 
 /// <summary>A new entry, at the end of the node's directory.</summary>
-public sealed record AddAgency(string? RequestId, string? Node, AgencyKind? Kind, string? Name);
+public sealed record AddAgency(string? RequestId, string? Node, AgencyKind? Kind, [Text(40)] string? Name);
 
 /// <param name="MovesUp">It changes places with the one of its kind before it.</param>
 public sealed record ChangeAgency(
     string? RequestId,
-    [Optional] string? Name,
+    [Optional, Text(40)] string? Name,
     [Optional] bool MovesUp,
     [Optional] bool Removed,
     FieldValues? Was = null
@@ -20,8 +20,8 @@ public sealed record ChangeAgency(
 public sealed record SetAgencyService(
     string? RequestId,
     [Optional] string? Id,
-    string? Name,
-    string?[]? Papers,
+    [Text(40)] string? Name,
+    [Text(100)] string?[]? Papers,
     int UsualDays,
     string?[]? Partners,
     [Optional] bool Removed,
@@ -32,8 +32,8 @@ public sealed record SetAgencyService(
 public sealed record SetAgencyContact(
     string? RequestId,
     [Optional] string? Id,
-    string? Name,
-    string? Phone,
+    [Text(40)] string? Name,
+    [Text(40)] string? Phone,
     [Optional] bool Removed,
     FieldValues? Was = null
 ) : IEdit;
@@ -47,7 +47,6 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
     /// Entries of a directory, and services and contacts of an entry: a directory is always read whole.
     /// </summary>
     private const int Most = 50;
-    private const int NameMost = 40;
     private const int PapersMost = 20;
     private const int DaysMost = 365;
 
@@ -59,7 +58,7 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
                 return AgencyRefusals.Keeper;
             }
 
-            if (asked.Kind is not { } kind || !Enum.IsDefined(kind) || Name(asked.Name) is not { } name)
+            if (asked.Kind is not { } kind || !Enum.IsDefined(kind) || Texts.Required(() => asked.Name) is not { } name)
             {
                 return AgencyRefusals.Values;
             }
@@ -87,7 +86,7 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
                     .May($"delete from agency_contact where agency = {id}")
             : asked.MovesUp ? await MoveUp(agency)
             : Edits.Merge(asked, asked with { Name = agency.Name }, out var edit) is { } clash ? clash
-            : Name(edit.Name) is { } name
+            : Texts.Required(() => edit.Name) is { } name
                 ? new Changes().Must($"update agency set name = {name} where id = {id} and name = {agency.Name}")
             : AgencyRefusals.Values);
 
@@ -125,19 +124,12 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
                 return clash;
             }
 
-            string[] papers =
-            [
-                .. (edit.Papers ?? [])
-                    .Select(static it => PlainText.Clean(it))
-                    .Where(static it => it.Length > 0)
-                    .Distinct(),
-            ];
+            var papers = Texts.Each(() => edit.Papers)?.Distinct().ToArray();
             var partners = (edit.Partners ?? []).Where(it => it != id).Distinct().ToArray();
             if (
-                Name(edit.Name) is not { } name
+                Texts.Required(() => edit.Name) is not { } name
                 || edit.UsualDays is < 1 or > DaysMost
-                || papers.Length > PapersMost
-                || papers.Any(static it => PlainText.CodePoints(it) > CaseFile.NameMost)
+                || papers is not { Length: <= PapersMost }
                 || partners.Length >= Parts.Most
                 || partners.Except(serving).Any()
             )
@@ -173,7 +165,7 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
                 : Edits.Merge(asked, asked with { Name = contact?.Name, Phone = contact?.Phone }, out var edit)
                     is { } clash
                     ? clash
-                : (Name(edit.Name), CaseFile.Clean(edit.Phone, needed: false, NameMost)) is not ({ } name, { } phone)
+                : (Texts.Required(() => edit.Name), Texts.Optional(() => edit.Phone)) is not ({ } name, { } phone)
                     ? AgencyRefusals.Values
                 : asked.Id is null && agency.Contacts.Length >= Most ? AgencyRefusals.Full
                 : new Changes()
@@ -237,8 +229,6 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
             )
             .May($"update agency set node = {heir} where node = {node}")
             .May($"update service_request set node = {heir} where node = {node}");
-
-    private static string? Name(string? typed) => CaseFile.Clean(typed, most: NameMost);
 
     private Task<Refusal?> Keep(
         Actor by,

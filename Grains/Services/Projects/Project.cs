@@ -32,16 +32,16 @@ public enum ProjectEntryKind
     Withdrawn,
 }
 
-public sealed record ProjectStep(DateOnly Day, string Title);
+public sealed record ProjectStep(DateOnly Day, [Text(60)] string Title);
 
 /// <param name="Sites">Where it takes place.</param>
 /// <param name="Places">For people who want to help; 0: nobody signs up.</param>
 /// <param name="Steps">With steps it is a long-running project, which ends with the last one.</param>
 public sealed record ProjectPlan(
-    string Title,
-    string About,
-    string Sites,
-    string Partners,
+    [Text(60)] string Title,
+    [Text(4_000, Lines = true)] string About,
+    [Text(4_000, Lines = true)] string Sites,
+    [Text(4_000, Lines = true)] string Partners,
     int Places,
     ProjectStep[] Steps
 );

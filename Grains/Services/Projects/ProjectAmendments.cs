@@ -6,12 +6,12 @@ namespace Grains.Services;
 /// <summary>Corrects what a project says. One with wrong steps is withdrawn and offered anew.</summary>
 public sealed record CorrectProject(
     string? RequestId,
-    string? Title,
-    string? About,
-    string? Sites,
-    string? Partners,
+    [Text(60)] string? Title,
+    [Text(4_000, Lines = true)] string? About,
+    [Text(4_000, Lines = true)] string? Sites,
+    [Text(4_000, Lines = true)] string? Partners,
     int Places,
-    string? Reason,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason,
     FieldValues? Was = null
 ) : IEdit;
 
@@ -44,10 +44,10 @@ public sealed class ProjectAmendments(
             )
                 is { } clash
                 ? clash
-            : ActivityRules.Line(edit.Title) is not { } title
-            || ActivityRules.Text(edit.About) is not { } about
-            || ActivityRules.Text(edit.Sites, needed: false) is not { } sites
-            || ActivityRules.Text(edit.Partners, needed: false) is not { } partners
+            : Texts.Required(() => edit.Title) is not { } title
+            || Texts.Required(() => edit.About) is not { } about
+            || Texts.Optional(() => edit.Sites) is not { } sites
+            || Texts.Optional(() => edit.Partners) is not { } partners
                 ? ActivityRefusals.Text
             : edit.Places is < 0 or > ActivityRules.PlacesMost ? ProjectRefusals.Places
             : edit.Places < row.Taken ? ProjectRefusals.PlacesTaken

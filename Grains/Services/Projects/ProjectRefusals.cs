@@ -36,8 +36,8 @@ public static class ProjectRefusals
 
     public static readonly Refusal Report = new(
         "project.report",
-        "请写明进展（最多 4000 个字），并附 1 至 9 张照片。",
-        "Describe the progress in at most 4,000 characters, and add 1 to 9 pictures.",
+        "请写明进展，并附 1 至 9 张照片。",
+        "Describe the progress, and add 1 to 9 pictures.",
         400
     );
 

@@ -10,14 +10,14 @@ public sealed record OfferProject(string? RequestId, string? Node, ProjectPlan? 
 /// <param name="Done">It is the last report.</param>
 public sealed record ReportProgress(
     string? RequestId,
-    string? Text,
+    [Text(4_000, Lines = true)] string? Text,
     string[]? Pictures,
     bool Step = false,
     bool Done = false
 );
 
 /// <param name="Free">Else the unit keeps it.</param>
-public sealed record DecideProject(string? RequestId, bool Free, string? Reason);
+public sealed record DecideProject(string? RequestId, bool Free, [Text(4_000, Lines = true)] string? Reason);
 
 public sealed record JoinProject(string? RequestId, bool Joins);
 
@@ -45,15 +45,15 @@ public sealed class ProjectService(
             return Task.FromResult(
                 !Hosts.ActsFor(by, asked.Node) ? Rulebook.NotFound
                 : asked.Plan is not { Steps: { } steps } plan
-                || ActivityRules.Line(plan.Title) is not { } title
-                || ActivityRules.Text(plan.About) is not { } about
-                || ActivityRules.Text(plan.Sites, needed: false) is not { } sites
-                || ActivityRules.Text(plan.Partners, needed: false) is not { } partners
+                || Texts.Required(() => plan.Title) is not { } title
+                || Texts.Required(() => plan.About) is not { } about
+                || Texts.Optional(() => plan.Sites) is not { } sites
+                || Texts.Optional(() => plan.Partners) is not { } partners
                     ? ActivityRefusals.Text
                 : plan.Places is < 0 or > ActivityRules.PlacesMost ? ProjectRefusals.Places
                 : steps.Length > StepsMost
                 || steps.Any(it =>
-                    ActivityRules.Line(it?.Title) is null || it!.Day <= today || it.Day > today.AddYears(YearsMost)
+                    Texts.Required(() => it.Title) is null || it!.Day <= today || it.Day > today.AddYears(YearsMost)
                 )
                 || steps.DistinctBy(static it => it.Day).Count() < steps.Length
                     ? ProjectRefusals.Steps
@@ -66,7 +66,7 @@ public sealed class ProjectService(
                             sites,
                             partners,
                             plan.Places,
-                            [.. steps.Select(static it => it with { Title = ActivityRules.Line(it.Title)! })]
+                            [.. steps.Select(static it => it with { Title = Texts.Required(() => it.Title)! })]
                         ),
                         now
                     )
@@ -112,7 +112,7 @@ public sealed class ProjectService(
 
             var (today, pictures) = (calendar.DateOf(now), asked.Pictures ?? []);
             if (
-                ActivityRules.Text(asked.Text) is not { } text
+                Texts.Required(() => asked.Text) is not { } text
                 || pictures.Length is 0 or > PicturesMost
                 || !pictures.All(RequestId.IsValid)
                 || pictures.Length
@@ -147,7 +147,7 @@ public sealed class ProjectService(
                 is not { } row
             || !row.IsHeldBy(by)
                 ? Rulebook.NotFound
-            : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
+            : Texts.Required(() => asked.Reason) is not { } reason ? ActivityRefusals.Reason
             : row.Becomes(ProjectState.Free, ProjectEntryKind.Returned, reason, now)
                 .Audit(ProjectActions.Return, row.Unit!, id)
                 .Then(await due.Tell(row, ActivityNews.ProjectReturned, now, reason)));
@@ -161,7 +161,7 @@ public sealed class ProjectService(
             || !row.IsAbove(by)
                 ? Rulebook.NotFound
             : row.State != ProjectState.Overdue ? ProjectRefusals.Changed
-            : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
+            : Texts.Required(() => asked.Reason) is not { } reason ? ActivityRefusals.Reason
             : (
                 asked.Free
                     ? row.Becomes(ProjectState.Free, ProjectEntryKind.Freed, reason, now)
@@ -177,7 +177,7 @@ public sealed class ProjectService(
             || !Hosts.Organises(by, row.Path)
                 ? Rulebook.NotFound
             : row.State is ProjectState.Done or ProjectState.Withdrawn ? ProjectRefusals.Changed
-            : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
+            : Texts.Required(() => asked.Reason) is not { } reason ? ActivityRefusals.Reason
             : row.Becomes(ProjectState.Withdrawn, ProjectEntryKind.Withdrawn, reason, now)
                 .Audit(ProjectActions.Withdraw, row.Node, id)
                 .Then(await due.Tell(row, ActivityNews.ProjectWithdrawn, now, reason)));

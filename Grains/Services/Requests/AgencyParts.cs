@@ -5,7 +5,12 @@ using Storage.Queries;
 namespace Grains.Services;
 
 /// <summary>What a contact sends about a part: an answer, or without one a message to the broker.</summary>
-public sealed record AnswerPart(string? RequestId, string? Case, [Optional] string? Text, PartAnswer? Answer = null);
+public sealed record AnswerPart(
+    string? RequestId,
+    string? Case,
+    [Optional, Text(4_000, Lines = true)] string? Text,
+    PartAnswer? Answer = null
+);
 
 /// <summary>A part as its agency may know it.</summary>
 /// <param name="Filer">Only where the filer has ticked that.</param>
@@ -76,7 +81,7 @@ public sealed class AgencyParts(HubDatabase database, CaseService cases, CaseSto
                                         null
                                     )
                                 )
-                                : Parts.Answer(file, file.Me!, asked.Answer, asked.Text)
+                                : Parts.Answer(file, file.Me!, asked.Answer, () => asked.Text)
                         ) ?? new Changes()
                     )
             );

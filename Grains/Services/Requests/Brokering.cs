@@ -4,7 +4,7 @@ using Storage;
 namespace Grains.Services;
 
 /// <param name="Text">All that these agencies read of the request.</param>
-public sealed record SendParts(string? RequestId, string?[]? Agencies, string? Text);
+public sealed record SendParts(string? RequestId, string?[]? Agencies, [Text(4_000, Lines = true)] string? Text);
 
 /// <summary>An answer that came by phone.</summary>
 /// <param name="Who">Gave it, for the agency.</param>
@@ -13,12 +13,12 @@ public sealed record EnterPartAnswer(
     string? RequestId,
     string? Agency,
     PartAnswer? Answer,
-    [Optional] string? Text,
-    string? Who,
+    [Optional, Text(4_000, Lines = true)] string? Text,
+    [Text(100)] string? Who,
     long At
 );
 
-public sealed record DropPart(string? RequestId, string? Agency, string? Reason);
+public sealed record DropPart(string? RequestId, string? Agency, [Text(4_000, Lines = true)] string? Reason);
 
 /// <param name="Named">Agencies may see the filer's name from now on.</param>
 public sealed record NameFiler(string? RequestId, bool Named);
@@ -80,7 +80,7 @@ public sealed class Brokering(
                 return ServiceRefusals.PartAgencies;
             }
 
-            if (CaseFile.Clean(asked.Text) is not { } text)
+            if (Texts.Required(() => asked.Text) is not { } text)
             {
                 return CaseRefusals.Text;
             }
@@ -102,7 +102,7 @@ public sealed class Brokering(
             // Forms know minutes only. An answer older than the last one must not replace it.
             var since = Parts.Answers(file, part).Select(static it => it.Entry).LastOrDefault()?.At ?? file.Row.FiledAt;
             if (
-                CaseFile.Clean(asked.Who, most: CaseFile.NameMost) is not { } who
+                Texts.Required(() => asked.Who) is not { } who
                 || asked.At > file.Now.ToUnixTimeMilliseconds()
                 || asked.At < since.Ms() - (since.Ms() % TimeSpan.MillisecondsPerMinute)
             )
@@ -116,7 +116,7 @@ public sealed class Brokering(
                 Readers.All,
                 FormattableString.Invariant($"{part.Name} {who}，{at.ToOffset(days.Calendar.Offset):yyyy-MM-dd HH:mm}")
             );
-            return Parts.Answer(file, part, asked.Answer, asked.Text);
+            return Parts.Answer(file, part, asked.Answer, () => asked.Text);
         });
 
     public Task<Refusal?> Drop(Actor by, string id, DropPart asked) =>
@@ -127,7 +127,7 @@ public sealed class Brokering(
                 return ServiceRefusals.PartAnswered;
             }
 
-            if (CaseFile.Clean(asked.Reason) is not { } reason)
+            if (Texts.Required(() => asked.Reason) is not { } reason)
             {
                 return CaseRefusals.Text;
             }

@@ -1,3 +1,4 @@
+using System.Linq.Expressions;
 using Grains.Cases;
 using Storage;
 
@@ -67,7 +68,7 @@ public static class Parts
     /// Settles the part with the agency's answer, or says why not. An agency may change its mind while the request
     /// runs.
     /// </summary>
-    internal static Refusal? Answer(CaseFile file, CaseParty part, PartAnswer? answer, string? typed)
+    internal static Refusal? Answer(CaseFile file, CaseParty part, PartAnswer? answer, Expression<Func<string?>> typed)
     {
         var outcome = answer switch
         {
@@ -82,7 +83,7 @@ public static class Parts
             return CaseRefusals.MovedOn;
         }
 
-        if (outcome is null || CaseFile.Clean(typed, needed: outcome != Yes) is not { } text)
+        if (outcome is null || Texts.Read(typed, required: outcome != Yes) is not { } text)
         {
             return ServiceRefusals.PartAnswer;
         }

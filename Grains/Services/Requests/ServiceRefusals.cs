@@ -39,8 +39,8 @@ public static class ServiceRefusals
 
     public static readonly Refusal PartAnswer = new(
         "part.answer",
-        "请选择答复。除了「同意」，都要写明条件、理由或应当找谁，最多 4000 个字。",
-        "Choose an answer. Unless it is a plain yes, say on what condition, why not or whom to ask, in at most 4,000 characters.",
+        "请选择答复。除了「同意」，都要写明条件、理由或应当找谁。",
+        "Choose an answer. Unless it is a plain yes, say on what condition, why not or whom to ask.",
         400
     );
 

@@ -13,8 +13,8 @@ namespace Grains.Services;
 public sealed record FileServiceRequest(
     [Optional] string? RequestId,
     [Optional] string? Service,
-    [Optional] string? Subject,
-    string? Text,
+    [Optional, Text(CaseFile.NameMost)] string? Subject,
+    [Text(CaseFile.TextMost, Lines = true)] string? Text,
     [Optional] bool Named,
     [Optional] string? Unit,
     [Optional] string? Question,
@@ -23,7 +23,11 @@ public sealed record FileServiceRequest(
 
 /// <summary>Somebody without an account.</summary>
 /// <param name="Code">Made by the counter's device, and handed to them.</param>
-public sealed record CounterVisitor(string? Name, [Optional] string? Phone, string? Code)
+public sealed record CounterVisitor(
+    [Text(CaseFile.NameMost)] string? Name,
+    [Optional, Text(100)] string? Phone,
+    string? Code
+)
 {
     /// <summary>What is stored of the code; null where it is none.</summary>
     [JsonIgnore]
@@ -77,14 +81,11 @@ public sealed class ServiceRequests(
     private async Task<Changes> Decide(Actor by, FileServiceRequest asked, DateTimeOffset now)
     {
         var (refusal, filing) = await Plan(by, asked, now);
-        var (filer, phone) = (
-            filing?.Parties[0],
-            CaseFile.Clean(asked.Visitor?.Phone, needed: false, CaseFile.NameMost)
-        );
+        var (filer, phone) = (filing?.Parties[0], Texts.Optional(() => asked.Visitor!.Phone));
         refusal ??=
-            CaseFile.Clean(asked.Text) is null ? CaseRefusals.Text
+            Texts.Required(() => asked.Text) is null ? CaseRefusals.Text
             : asked.Visitor is not null
-            && (filer!.Secret is null || phone is null || CaseFile.Clean(filer.Name, most: CaseFile.NameMost) is null)
+            && (filer!.Secret is null || phone is null || Texts.Required(() => asked.Visitor.Name) is null)
                 ? ServiceRefusals.Visitor
             : null;
         if (refusal is not null)

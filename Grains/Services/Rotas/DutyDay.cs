@@ -5,7 +5,7 @@ namespace Grains.Services;
 
 /// <summary>When and where an agency is on duty on a day.</summary>
 /// <param name="Starts">In minutes of the day, as <paramref name="Ends"/>.</param>
-public sealed record DutyHours(int Starts, int Ends, int SlotMinutes, string Place)
+public sealed record DutyHours(int Starts, int Ends, int SlotMinutes, [Text(60)] string Place)
 {
     private const int SlotLeast = 5;
 
@@ -18,7 +18,7 @@ public sealed record DutyHours(int Starts, int Ends, int SlotMinutes, string Pla
                 SlotMinutes: >= SlotLeast
             }
         && hours.Ends - hours.Starts >= hours.SlotMinutes
-        && ActivityRules.Line(hours.Place) is { } place
+        && Texts.Required(() => hours.Place) is { } place
             ? hours with
             {
                 Place = place,

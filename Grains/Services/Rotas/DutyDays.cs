@@ -17,7 +17,7 @@ public sealed record SwapDuty(
     string? RequestId,
     string? With,
     [property: JsonRequired] bool Agrees,
-    [Optional] string? Who
+    [Optional, Text(60)] string? Who
 );
 
 /// <summary>What an agency does with single days: it adds, cancels and swaps them.</summary>
@@ -77,7 +77,7 @@ public sealed class DutyDays(
         commands.Run(by.Id, asked.RequestId, $"cancel {id}", async now => await duties.SpokenFor(by, id) is not { } row
                 ? Rulebook.NotFound
             : !row.IsOpenAt(now) ? AppointmentRefusals.DutyOver
-            : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
+            : Texts.Required(() => asked.Reason) is not { } reason ? ActivityRefusals.Reason
             : (await Cancel(row, reason, now)).Audit(RotaActions.Cancel, row.Node, id).Then(by.LinkUsed()));
 
     /// <summary>
@@ -117,7 +117,7 @@ public sealed class DutyDays(
                 return RotaRefusals.Swap;
             }
 
-            return (by.Contact?.Name ?? ActivityRules.Line(asked.Who)) is not { } who ? RotaRefusals.Who
+            return (by.Contact?.Name ?? Texts.Required(() => asked.Who)) is not { } who ? RotaRefusals.Who
                 : other.SwapWith != own.Id
                     ? changes
                         .Must(

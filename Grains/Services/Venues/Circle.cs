@@ -11,11 +11,11 @@ namespace Grains.Services;
 public sealed record CirclePolicy(long Version, DateOnly Day, int Metres, string Source);
 
 /// <param name="Version">The last one that the officer has seen; 0 for none.</param>
-public sealed record SetCirclePolicy(string? RequestId, long Version, int Metres, string? Source);
+public sealed record SetCirclePolicy(string? RequestId, long Version, int Metres, [Text(60)] string? Source);
 
 public sealed record SetRegisteredPlace(
     string? RequestId,
-    string? Address,
+    [Text(60)] string? Address,
     Coordinates? Position,
     FieldValues? Was = null
 ) : IEdit;
@@ -160,7 +160,7 @@ public sealed class Circle(
                 registered_place where node = {node}
                     and (address <> {known ?? ""} or latitude <> {latitude} or longitude <> {longitude})
                 """;
-            return (ActivityRules.Line(edit.Address), Position.Of(edit.Position)) is not ({ } address, { } at)
+            return (Texts.Required(() => edit.Address), Position.Of(edit.Position)) is not ({ } address, { } at)
                 ? VenueRefusals.Place
                 : new Changes()
                     .Must($"update node set name = name where id = {node} and not {Sql.AnyRow(changed)}")
@@ -173,7 +173,7 @@ public sealed class Circle(
         commands.Run(by.Member, asked.RequestId, $"circle-policy {asked.Version}", async now => Rights.AskPolicy(by)
                 is { } refusal
                 ? refusal
-            : asked.Metres is < MetresLeast or > MetresMost || ActivityRules.Line(asked.Source) is not { } source
+            : asked.Metres is < MetresLeast or > MetresMost || Texts.Required(() => asked.Source) is not { } source
                 ? VenueRefusals.Circle
             : asked.Version != (await Policies()).Count ? VenueRefusals.Changed
             : new Changes()

@@ -29,9 +29,9 @@ public enum BookingState
 /// <param name="Approves">A booking needs approval.</param>
 public sealed record VenuePlan(
     VenueKind Kind,
-    string Name,
-    string Address,
-    string Phone,
+    [Text(60)] string Name,
+    [Text(60)] string Address,
+    [Text(60)] string Phone,
     int Seats,
     int Opens,
     int Closes,

@@ -7,7 +7,7 @@ namespace Grains.Services;
 public sealed record BookVenue(
     string? RequestId,
     string? Unit,
-    string? Purpose,
+    [Text(60)] string? Purpose,
     [property: JsonRequired] long From,
     [property: JsonRequired] long To,
     int Times = 1,
@@ -15,11 +15,19 @@ public sealed record BookVenue(
 );
 
 /// <param name="Reason">Is needed to decline.</param>
-public sealed record DecideBooking(string? RequestId, [property: JsonRequired] bool Approve, [Optional] string? Reason);
+public sealed record DecideBooking(
+    string? RequestId,
+    [property: JsonRequired] bool Approve,
+    [Optional, Text(4_000, Lines = true)] string? Reason
+);
 
 /// <param name="From">The one time of a series that is given up; without it, all that have not begun.</param>
 /// <param name="Reason">Is needed where the venue cancels.</param>
-public sealed record CancelBooking(string? RequestId, [Optional] long? From, [Optional] string? Reason);
+public sealed record CancelBooking(
+    string? RequestId,
+    [Optional] long? From,
+    [Optional, Text(4_000, Lines = true)] string? Reason
+);
 
 /// <summary>
 /// Books venues. Whether a time is free and how many bookings a unit has is decided inside the transaction.
@@ -55,9 +63,9 @@ public sealed class VenueBookings(
                 return Rulebook.NotFound;
             }
 
-            if ((ActivityRules.Line(asked.Purpose), TimesOf(asked, now)) is not ({ } purpose, { } times))
+            if ((Texts.Required(() => asked.Purpose), TimesOf(asked, now)) is not ({ } purpose, { } times))
             {
-                return ActivityRules.Line(asked.Purpose) is null ? VenueRefusals.Purpose : VenueRefusals.Time;
+                return Texts.Required(() => asked.Purpose) is null ? VenueRefusals.Purpose : VenueRefusals.Time;
             }
 
             // A second tap under another request id asks for what the person has already.
@@ -112,7 +120,7 @@ public sealed class VenueBookings(
             || !row.Approval.Admits(by)
                 ? Rulebook.NotFound
             : row.State != BookingState.Held || row.HeldUntil <= now ? VenueRefusals.Decided.After(row.DeciderName)
-            : ActivityRules.Text(asked.Reason, needed: !asked.Approve) is not { } reason ? ActivityRefusals.Reason
+            : Texts.Read(() => asked.Reason, required: !asked.Approve) is not { } reason ? ActivityRefusals.Reason
             : row.Becomes(asked.Approve ? BookingState.Booked : BookingState.Declined, by.Member, reason)
                 .Audit(VenueActions.Decide, row.Node, row.Venue)
                 .Then(
@@ -133,7 +141,7 @@ public sealed class VenueBookings(
                 return Rulebook.NotFound;
             }
 
-            return ActivityRules.Text(asked.Reason, needed: !row.IsOurs(by)) is not { } reason ? ActivityRefusals.Reason
+            return Texts.Read(() => asked.Reason, required: !row.IsOurs(by)) is not { } reason ? ActivityRefusals.Reason
                 : await Release(
                     row,
                     it => it.From > now && it.From.Ms() == (asked.From ?? it.From.Ms()),

@@ -4,15 +4,15 @@ public static class VenueRefusals
 {
     public static readonly Refusal Plan = new(
         "venue.plan",
-        "请填写名称、地址（各不超过 60 个字）、开放时间和正确的经纬度。",
-        "Fill in a name and an address of at most 60 characters each, the hours, and a valid latitude and longitude.",
+        "请填写名称、地址、开放时间和正确的经纬度。",
+        "Fill in a name, an address, the hours, and a valid latitude and longitude.",
         400
     );
 
     public static readonly Refusal Place = new(
         "venue.place",
-        "请填写登记地址（不超过 60 个字）和正确的经纬度。",
-        "Fill in the registered address, in at most 60 characters, and a valid latitude and longitude.",
+        "请填写登记地址和正确的经纬度。",
+        "Fill in the registered address, and a valid latitude and longitude.",
         400
     );
 
@@ -33,8 +33,8 @@ public static class VenueRefusals
 
     public static readonly Refusal Closure = new(
         "venue.closure",
-        "请从今天或以后选择关闭的日期，并写明原因（不超过 60 个字）。",
-        "Choose days from today on, and give a reason of at most 60 characters.",
+        "请从今天或以后选择关闭的日期，并写明原因。",
+        "Choose days from today on, and give a reason.",
         400
     );
 
@@ -45,12 +45,7 @@ public static class VenueRefusals
         400
     );
 
-    public static readonly Refusal Purpose = new(
-        "venue.purpose",
-        "请写明用途，不超过 60 个字。",
-        "Say what it is for, in at most 60 characters.",
-        400
-    );
+    public static readonly Refusal Purpose = new("venue.purpose", "请写明用途。", "Say what it is for.", 400);
 
     public static readonly Refusal Time = new(
         "venue.time",

@@ -16,7 +16,7 @@ public sealed record CloseVenue(
     string? RequestId,
     [Optional] DateOnly? From,
     [Optional] DateOnly? Until,
-    [Optional] string? Reason,
+    [Optional, Text(60)] string? Reason,
     bool ForGood = false,
     string? Lifts = null
 );
@@ -87,7 +87,7 @@ public sealed class VenueService(
                 first < today
                 || last < first
                 || (last ?? first) > today.AddYears(ClosedYearsMost)
-                || ActivityRules.Line(asked.Reason) is not { } reason
+                || Texts.Required(() => asked.Reason) is not { } reason
             )
             {
                 return VenueRefusals.Closure;
@@ -180,11 +180,7 @@ public sealed class VenueService(
         plan is { Seats: >= 0 and <= SeatsMost, Opens: >= 0, Closes: <= DayMinutes }
         && plan.Opens < plan.Closes
         && Position.Of(plan.Position) is not null
-        && (
-            ActivityRules.Line(plan.Name),
-            ActivityRules.Line(plan.Address),
-            ActivityRules.Line(plan.Phone, needed: false)
-        )
+        && (Texts.Required(() => plan.Name), Texts.Required(() => plan.Address), Texts.Optional(() => plan.Phone))
             is ({ } name, { } address, { } phone)
             ? plan with
             {

@@ -15,10 +15,17 @@ public sealed record VolunteerQuota(string Node, string Name, long Version, int 
 public sealed record StintPolicy(long Version, int Year, int Minutes, string Source);
 
 /// <param name="Version">The last one that the officer has seen; 0 for none.</param>
-public sealed record SetQuota(string? RequestId, string? Node, long Version, int Year, int Stints, string? Source);
+public sealed record SetQuota(
+    string? RequestId,
+    string? Node,
+    long Version,
+    int Year,
+    int Stints,
+    [Text(60)] string? Source
+);
 
 /// <param name="Version">The last one that the officer has seen; 0 for none.</param>
-public sealed record SetStintPolicy(string? RequestId, long Version, int Year, int Minutes, string? Source);
+public sealed record SetStintPolicy(string? RequestId, long Version, int Year, int Minutes, [Text(60)] string? Source);
 
 /// <param name="Quotas">Every version, of the nodes that the reader has a post at or above.</param>
 /// <param name="Units">The first of those for which the reader can set one, among the names that were searched for.</param>
@@ -80,7 +87,7 @@ public sealed class Quotas(
 
             var year = calendar.DateOf(now).Year;
             var first = QuotaOf(node.Path, await InForce(year)) is null ? year : year + 1;
-            return asked.Stints is < 0 or > StintsMost || ActivityRules.Line(asked.Source) is not { } source
+            return asked.Stints is < 0 or > StintsMost || Texts.Required(() => asked.Source) is not { } source
                     ? StintRefusals.QuotaFigures
                 : asked.Year < first || asked.Year > year + 1 ? StintRefusals.QuotaYear
                 : asked.Version
@@ -100,7 +107,7 @@ public sealed class Quotas(
         commands.Run(by.Member, asked.RequestId, $"stint-policy {asked.Version}", async now => Rights.AskPolicy(by)
                 is { } refusal
                 ? refusal
-            : asked.Minutes is < MinutesLeast or > MinutesMost || ActivityRules.Line(asked.Source) is not { } source
+            : asked.Minutes is < MinutesLeast or > MinutesMost || Texts.Required(() => asked.Source) is not { } source
                 ? StintRefusals.QuotaFigures
             : asked.Year != calendar.DateOf(now).Year + 1 ? StintRefusals.QuotaYear
             : asked.Version != (await PolicyOf(int.MaxValue)).Version ? StintRefusals.QuotaChanged

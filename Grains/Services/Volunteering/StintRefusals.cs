@@ -4,8 +4,8 @@ public static class StintRefusals
 {
     public static readonly Refusal Facts = new(
         "stint.facts",
-        "请写明做了什么（最多 60 个字）、过去一年内的日期，以及不含路途的时长（最多 16 小时）。",
-        "Say what was done in at most 60 characters, on a day of the past year, and for how long without travel (16 hours at most).",
+        "请写明做了什么、过去一年内的日期，以及不含路途的时长（最多 16 小时）。",
+        "Say what was done, on a day of the past year, and for how long without travel (16 hours at most).",
         400
     );
 
@@ -50,8 +50,8 @@ public static class StintRefusals
 
     public static readonly Refusal QuotaFigures = new(
         "quota.figures",
-        "每年 0 至 24 次，每次至少 0.5 至 8 小时，并写明依据（60 个字以内）。",
-        "Choose 0 to 24 stints a year and a least length of 0.5 to 8 hours, and name the source in at most 60 characters.",
+        "每年 0 至 24 次，每次至少 0.5 至 8 小时，并写明依据。",
+        "Choose 0 to 24 stints a year and a least length of 0.5 to 8 hours, and name the source.",
         400
     );
 

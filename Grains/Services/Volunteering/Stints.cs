@@ -39,7 +39,7 @@ public sealed record Stint(
 }
 
 /// <param name="Minutes">Without travel.</param>
-public sealed record StintFacts(DateOnly Day, int Minutes, bool FrontLine, string Work);
+public sealed record StintFacts(DateOnly Day, int Minutes, bool FrontLine, [Text(60)] string Work);
 
 /// <summary>A member asks a host to confirm what they did.</summary>
 public sealed record ReportStint(string? RequestId, string? Host, StintFacts? Facts);
@@ -48,7 +48,7 @@ public sealed record ReportStint(string? RequestId, string? Host, StintFacts? Fa
 public sealed record EnterStints(string? RequestId, string? Subject, string[]? Members, StintFacts? Facts);
 
 /// <param name="Reason">Needed to refuse it, or to take a confirmation back.</param>
-public sealed record DecideStint(string? RequestId, bool Confirm, [Optional] string? Reason);
+public sealed record DecideStint(string? RequestId, bool Confirm, [Optional, Text(4_000, Lines = true)] string? Reason);
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
 public static class VolunteeringActions
@@ -142,7 +142,7 @@ public sealed class Stints(
             : ApprovalOf(stint.Member, stint.Host).Check(by) is { } refusal ? refusal
             : stint.State != StintState.Reported && (asked.Confirm || stint.State != StintState.Confirmed)
                 ? StintRefusals.Decided
-            : ActivityRules.Text(asked.Reason, needed: !asked.Confirm) is not { } reason ? ActivityRefusals.Reason
+            : Texts.Read(() => asked.Reason, required: !asked.Confirm) is not { } reason ? ActivityRefusals.Reason
             : Becomes(stint, asked.Confirm ? StintState.Confirmed : StintState.Refused)
                 .Must(
                     $"update stint set answer = {reason}, decided_by = {by.Member}, decided_at = {now} where id = {id}"
@@ -221,7 +221,7 @@ public sealed class Stints(
         facts is { Minutes: >= 1 and <= MinutesMost }
         && facts.Day <= calendar.DateOf(now)
         && facts.Day > calendar.DateOf(now).AddYears(-1)
-        && ActivityRules.Line(facts.Work) is { } work
+        && Texts.Required(() => facts.Work) is { } work
             ? facts with
             {
                 Work = work,

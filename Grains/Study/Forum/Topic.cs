@@ -7,7 +7,12 @@ using Storage.Journal;
 namespace Grains.Study;
 
 /// <param name="Node">The topic is for this node and everything below it.</param>
-public sealed record OpenTopic(string? RequestId, string? Node, string? Title, string? Text);
+public sealed record OpenTopic(
+    string? RequestId,
+    string? Node,
+    [Text(RoomLimits.TopicCodePoints)] string? Title,
+    [Text(4_000, Lines = true)] string? Text
+);
 
 /// <summary>A topic of the forum.</summary>
 /// <param name="Title">Empty once its first text is hidden or taken back.</param>

@@ -2,12 +2,7 @@ namespace Grains.Study;
 
 public static class TopicRefusals
 {
-    public static readonly Refusal Text = new(
-        "topic.text",
-        "请填写标题（100 字以内）和内容（4000 字以内）。",
-        "Write a title of up to 100 characters and a text of up to 4,000.",
-        400
-    );
+    public static readonly Refusal Text = new("topic.text", "请填写标题和内容。", "Write a title and a text.", 400);
 
     public static readonly Refusal TopicsToday = new(
         "topic.too-many",

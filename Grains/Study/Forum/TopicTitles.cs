@@ -6,8 +6,12 @@ using Storage;
 namespace Grains.Study;
 
 /// <summary>Corrects the title of a topic.</summary>
-public sealed record CorrectTopicTitle(string? RequestId, string? Title, string? Reason, FieldValues? Was = null)
-    : IEdit;
+public sealed record CorrectTopicTitle(
+    string? RequestId,
+    [Text(RoomLimits.TopicCodePoints)] string? Title,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <summary>A topic's author and its moderators correct its title. Only they read the earlier ones, which may have given offence.</summary>
 public sealed class TopicTitles(CommandRunner commands, HubDatabase database, Topics topics, Amendments amendments)
@@ -31,7 +35,7 @@ public sealed class TopicTitles(CommandRunner commands, HubDatabase database, To
                 return clash;
             }
 
-            if (CaseFile.Clean(edit.Title, most: RoomLimits.TopicCodePoints) is not { } title)
+            if (Texts.Required(() => edit.Title) is not { } title)
             {
                 return TopicRefusals.Text;
             }

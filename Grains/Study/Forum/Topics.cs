@@ -20,8 +20,8 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
         {
             var (id, title, text) = (
                 RoomId.New(RoomKind.Topic),
-                CaseFile.Clean(asked.Title, most: RoomLimits.TopicCodePoints),
-                CaseFile.Clean(asked.Text)
+                Texts.Required(() => asked.Title),
+                Texts.Required(() => asked.Text)
             );
             var opening = new Entry(
                 Topic.Opening,

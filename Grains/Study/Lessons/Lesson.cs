@@ -9,7 +9,7 @@ namespace Grains.Study;
 /// <param name="Call">The call for lessons that it answers.</param>
 public sealed record SendLesson(
     string? Id,
-    string? Title,
+    [Text(StudyRules.TitleCodePoints)] string? Title,
     long Bytes,
     [Optional] string? Item,
     [Optional] string? Call
@@ -21,7 +21,7 @@ public sealed record ReviewLesson(string? RequestId, string? Node, [property: Js
 /// <summary>Passes a lesson on to a group or branch, or takes that back.</summary>
 public sealed record ShareLesson(string? RequestId, string? Node, [property: JsonRequired] bool Shared);
 
-public sealed record WithdrawLesson(string? RequestId, string? Why);
+public sealed record WithdrawLesson(string? RequestId, [Text(200)] string? Why);
 
 /// <summary>What an organisation has decided about a lesson. The names are stored.</summary>
 public enum LessonReviewState

@@ -4,7 +4,12 @@ using Storage.Queries;
 
 namespace Grains.Study;
 
-public sealed record CallForLessons(string? RequestId, string? Node, string? Topic, DateOnly? LastDay);
+public sealed record CallForLessons(
+    string? RequestId,
+    string? Node,
+    [Text(StudyRules.TitleCodePoints)] string? Topic,
+    DateOnly? LastDay
+);
 
 /// <summary>A call for lessons (征集), and how many people have answered it. It never says who.</summary>
 /// <param name="People">For a member, those of their branch; for the officers who called, everybody below.</param>
@@ -27,13 +32,10 @@ public sealed class LessonCalls(
     public Task<Refusal?> Open(Actor by, CallForLessons asked) =>
         commands.Run(by.Member, asked.RequestId, $"call for lessons {asked.Node}", async _ =>
         {
-            var (node, topic) = (asked.Node ?? "", PlainText.Clean(asked.Topic));
+            var (node, topic) = (asked.Node ?? "", Texts.Required(() => asked.Topic));
             Sql open = $"select count(*) from lesson_call where node = {node} and last_day >= {Today}";
             return StudyRules.AskPublish(by, node) is not null ? Rulebook.NotFound
-                : PlainText.CodePoints(topic) is 0 or > StudyRules.TitleCodePoints
-                || asked.LastDay is not { } day
-                || day < Today
-                || day > Today.AddYears(1)
+                : topic is null || asked.LastDay is not { } day || day < Today || day > Today.AddYears(1)
                     ? LessonRefusals.Call
                 : await database.First<long>(open) >= OpenMost ? LessonRefusals.Calls
                 : new Changes()

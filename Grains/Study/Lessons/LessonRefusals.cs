@@ -30,8 +30,8 @@ public static class LessonRefusals
 
     public static readonly Refusal Call = new(
         "lesson.call",
-        "请填写主题（最多 60 个字），并选择一年以内的截止日期。",
-        "Enter a topic of up to 60 characters and a last day within the next year.",
+        "请填写主题，并选择一年以内的截止日期。",
+        "Enter a topic and a last day within the next year.",
         400
     );
 

@@ -45,13 +45,13 @@ public sealed class LessonService(
         Func<Task<Changes>>? slides = null
     ) => commands.Run(by.Member, asked.Id, "send lesson", async now =>
         {
-            var (id, title) = (asked.Id!, PlainText.Clean(asked.Title));
+            var (id, title) = (asked.Id!, Texts.Required(() => asked.Title));
             var script = asked.Item is null ? null : await scripts.Find(by, asked.Item);
             var caller = asked.Call is null ? null : await calls.CalledBy(by, asked.Call);
             var refusal =
                 !LessonRules.IsId(id) || asked.Bytes <= 0 ? Rulebook.Invalid
                 : asked.Bytes > ResumableUploads.FileMost ? MediaRefusals.LessonSize
-                : PlainText.CodePoints(title) is 0 or > StudyRules.TitleCodePoints ? StudyRefusals.Title
+                : title is null ? StudyRefusals.Title
                 : asked.Item is not null && script is not { Voiceable: true } ? LessonRefusals.Script
                 : asked.Call is not null && caller is null ? LessonRefusals.CallOver
                 : await lessons.Get(id) is not null ? Rulebook.Conflict
@@ -111,11 +111,11 @@ public sealed class LessonService(
     public Task<Refusal?> Withdraw(Actor by, string id, WithdrawLesson asked) =>
         commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async now =>
         {
-            var why = PlainText.Clean(asked.Why);
+            var why = Texts.Required(() => asked.Why);
             return await lessons.Find(by, id) is not { } lesson || !LessonRules.MayWithdraw(by, lesson)
                     ? Rulebook.NotFound
                 : lesson.WithdrawnAt is not null ? new Changes()
-                : PlainText.CodePoints(why) is 0 or > StudyRules.ReasonCodePoints ? StudyRefusals.Reason
+                : why is null ? StudyRefusals.Reason
                 : (
                     lesson.Member == by.Member
                         ? new Changes()

@@ -10,10 +10,10 @@ namespace Grains.Study;
 /// <param name="RightOnes">Only of a 多选题: all right options. An answer has to name exactly these.</param>
 public sealed record QuizQuestion(
     string Id,
-    string Text,
-    string[] Options,
+    [Text(QuizRules.TextCodePoints)] string Text,
+    [Text(QuizRules.TextCodePoints)] string[] Options,
     int Right,
-    string Why,
+    [Text(QuizRules.TextCodePoints)] string Why,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[]? RightOnes = null
 )
 {

@@ -12,8 +12,16 @@ public sealed partial class Readership
     public Task<Refusal?> Send(Actor by, SendArticle asked) =>
         commands.Run(by.Member, asked.RequestId, $"article {asked.Id}", async now =>
         {
-            var (title, body) = (PlainText.Clean(asked.Title), PlainText.Clean(asked.Body, lines: true));
-            var text = new WorkingText(asked.Column ?? StudyColumn.Society, title, body, "", "", "", Reprint: false);
+            var (title, body) = (Texts.Optional(() => asked.Title), Texts.Optional(() => asked.Body));
+            var text = new WorkingText(
+                asked.Column ?? StudyColumn.Society,
+                title ?? "",
+                body ?? "",
+                "",
+                "",
+                "",
+                Reprint: false
+            );
             var reading = await Of(by, OwnStudy.None);
             return !StudyService.IsId(asked.Id)
                 || text.Column is StudyColumn.News or StudyColumn.Links
@@ -22,8 +30,8 @@ public sealed partial class Readership
                 : !reading.Nodes.Contains(asked.Node ?? "")
                 || await organisation.Node(asked.Node!, default) is not { } node
                     ? Rulebook.NotFound
-                : PlainText.CodePoints(title) > StudyRules.TitleCodePoints ? StudyRefusals.Title
-                : PlainText.CodePoints(body) > StudyRules.TextCodePoints ? StudyRefusals.Text
+                : title is null ? StudyRefusals.Title
+                : body is null ? StudyRefusals.Text
                 : StudyRules.AskReady(text, null) is { } lacks ? lacks
                 : (await Articles(by.Member)).Count(static it => it is { Version: 0, Stage: not StudyStage.Refused })
                 >= StudyRules.ArticlesMost

@@ -3,8 +3,12 @@ using Storage;
 
 namespace Grains.Study;
 
-public sealed record CorrectStudio(string? RequestId, string? Name, [Optional] string? About, FieldValues? Was = null)
-    : IEdit;
+public sealed record CorrectStudio(
+    string? RequestId,
+    [Text(StudyRules.TitleCodePoints)] string? Name,
+    [Optional, Text(300, Lines = true)] string? About,
+    FieldValues? Was = null
+) : IEdit;
 
 public sealed record RemoveStudio(string? RequestId);
 
@@ -23,11 +27,11 @@ public sealed class StudyAmendments(CommandRunner commands, HubDatabase database
                 return Task.FromResult<Changes>(clash);
             }
 
-            var (name, about) = (PlainText.Clean(edit.Name), PlainText.Clean(edit.About, lines: true));
+            var (name, about) = (Texts.Required(() => edit.Name), Texts.Optional(() => edit.About));
             Sql items = $"select item from study_text where studio = {id}";
             return Task.FromResult(
-                PlainText.CodePoints(name) is 0 or > StudyRules.TitleCodePoints ? StudyRefusals.Title
-                : PlainText.CodePoints(about) > StudyRules.NewsCodePoints ? Rulebook.Invalid
+                name is null ? StudyRefusals.Title
+                : about is null ? Rulebook.Invalid
                 : new Changes()
                     .Must(
                         $"update study_studio set name = {name}, about = {about} where id = {id} and name = {studio.Name} and about = {studio.About}"

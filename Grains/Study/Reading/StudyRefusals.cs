@@ -28,24 +28,14 @@ public static class StudyRefusals
         403
     );
 
-    public static readonly Refusal Title = new(
-        "study.title",
-        "请填写标题，最多 60 个字。",
-        "A title is needed, at most 60 characters.",
-        400
-    );
+    public static readonly Refusal Title = new("study.title", "请填写标题。", "A title is needed.", 400);
 
-    public static readonly Refusal Text = new(
-        "study.text",
-        "请填写正文，最多 20000 个字。",
-        "A text is needed, at most 20,000 characters.",
-        400
-    );
+    public static readonly Refusal Text = new("study.text", "请填写正文。", "A text is needed.", 400);
 
     public static readonly Refusal News = new(
         "study.news",
-        "动态最多 300 个字。",
-        "News have at most 300 characters.",
+        $"动态最多 {StudyRules.NewsCodePoints} 个字。",
+        $"News have at most {StudyRules.NewsCodePoints} characters.",
         400
     );
 
@@ -65,17 +55,12 @@ public static class StudyRefusals
 
     public static readonly Refusal Question = new(
         "study.question",
-        "每道题要有题目、至少 2 个不同的选项、正确答案和解释，每项最多 200 个字；一篇最多 10 道题。",
-        "Each question needs a text, at least 2 different options, the right answer and why it is right, each at most 200 characters. An item has at most 10 questions.",
+        "每道题要有题目、至少 2 个不同的选项、正确答案和解释；一篇最多 10 道题。",
+        "Each question needs a text, at least 2 different options, the right answer and why it is right. An item has at most 10 questions.",
         400
     );
 
-    public static readonly Refusal Reason = new(
-        "study.reason",
-        "请写明原因，最多 200 个字。",
-        "A reason is needed, at most 200 characters.",
-        400
-    );
+    public static readonly Refusal Reason = new("study.reason", "请写明原因。", "A reason is needed.", 400);
 
     public static readonly Refusal Full = new(
         "study.full",
@@ -125,8 +110,8 @@ public static class StudyRefusals
 
     public static readonly Refusal ImportLength = new(
         "study.import-length",
-        "文件太长或太复杂。一次最多导入 20000 个字、50 张图片，请分成几篇。",
-        "This file is too long or too complex. Split it into parts of up to 20,000 characters and 50 pictures.",
+        $"文件太长或太复杂。一次最多导入 {StudyRules.TextCodePoints} 个字、50 张图片，请分成几篇。",
+        $"This file is too long or too complex. Split it into parts of up to {StudyRules.TextCodePoints} characters and 50 pictures.",
         413
     );
 

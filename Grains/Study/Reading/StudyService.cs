@@ -14,17 +14,17 @@ public sealed record SaveItem(
     long Revision,
     [Optional] string? Node,
     StudyColumn? Column,
-    [Optional] string? Title,
-    [Optional] string? Body,
-    [Optional] string? Author,
-    [Optional] string? Source,
+    [Optional, Text(StudyRules.TitleCodePoints)] string? Title,
+    [Optional, Text(StudyRules.TextCodePoints, Lines = true)] string? Body,
+    [Optional, Text(200)] string? Author,
+    [Optional, Text(200)] string? Source,
     [Optional] string? Link,
     [Optional] bool Reprint,
     [Optional] bool Open,
     [Optional] StudyTopic[]? Topics,
     [Optional] string? Studio,
     [Optional] long? PlanAt,
-    [Optional] string? Reason,
+    [Optional, Text(200)] string? Reason,
     QuizQuestion[]? Questions = null
 );
 
@@ -32,7 +32,7 @@ public sealed record SaveItem(
 public sealed record StepItem(string? RequestId, long Revision);
 
 /// <summary>A step that needs a reason.</summary>
-public sealed record StepWhy(string? RequestId, long Revision, string? Why);
+public sealed record StepWhy(string? RequestId, long Revision, [Text(200)] string? Why);
 
 /// <summary>The item appears in another node's week, too, and remains the same item.</summary>
 public sealed record TakeItem(string? RequestId, string? Item);
@@ -43,7 +43,12 @@ public sealed record PickItem(string? RequestId, string? Item, DateOnly? Day);
 public sealed record SetReviewers(string? RequestId, int Reviewers, FieldValues? Was = null) : IEdit;
 
 /// <summary>A named studio that can be an item's author and has a page of its own.</summary>
-public sealed record FoundStudio(string? RequestId, string? Id, string? Name, string? About);
+public sealed record FoundStudio(
+    string? RequestId,
+    string? Id,
+    [Text(StudyRules.TitleCodePoints)] string? Name,
+    [Text(300, Lines = true)] string? About
+);
 
 /// <summary>An item as its writers and reviewers see it: the working text, and what has become of it.</summary>
 /// <param name="Version">Of the text that readers see; 0: none yet.</param>
@@ -119,8 +124,8 @@ public sealed class StudyService(
     public async Task<(Refusal? Refusal, long Revision)> Save(Actor by, string id, SaveItem asked)
     {
         var (title, body, reason) = (
-            PlainText.Clean(asked.Title),
-            PlainText.Clean(asked.Body, lines: true),
+            Texts.Optional(() => asked.Title),
+            Texts.Optional(() => asked.Body),
             PlainText.Clean(asked.Reason)
         );
         var item = await Find(id);
@@ -132,8 +137,8 @@ public sealed class StudyService(
 
         var text = new WorkingText(
             asked.Column ?? StudyColumn.Affairs,
-            title,
-            body,
+            title ?? "",
+            body ?? "",
             PlainText.Clean(asked.Author),
             PlainText.Clean(asked.Source),
             PlainText.Clean(asked.Link),
@@ -152,11 +157,11 @@ public sealed class StudyService(
                 || asked.PlanAt is { } plan && !Moments.Is(plan)
                     ? Rulebook.Invalid
                 : questions is null ? StudyRefusals.Question
-                : PlainText.CodePoints(title) > StudyRules.TitleCodePoints ? StudyRefusals.Title
-                : PlainText.CodePoints(body) > StudyRules.TextCodePoints ? StudyRefusals.Text
-                : new[] { text.Author, text.Source, reason }.Any(static it =>
-                    PlainText.CodePoints(it) > StudyRules.ReasonCodePoints
-                )
+                : title is null ? StudyRefusals.Title
+                : body is null ? StudyRefusals.Text
+                : Texts.Optional(() => asked.Author) is null
+                || Texts.Optional(() => asked.Source) is null
+                || Texts.Optional(() => asked.Reason) is null
                 || text.Link.Length > 1_000
                     ? Rulebook.Invalid
                 : item is { IsClosed: true } ? StudyRefusals.Stage
@@ -268,12 +273,12 @@ public sealed class StudyService(
     public Task<Refusal?> Return(Actor by, string id, StepWhy asked) =>
         Step(by, id, asked.RequestId, asked.Revision, (item, now) =>
         {
-            var why = PlainText.Clean(asked.Why);
+            var why = Texts.Required(() => asked.Why);
             var ends = item is { Member: not null, Version: 0 };
             return Task.FromResult(
                 StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
                 : item.Stage != StudyStage.Review && !(ends && item.Stage == StudyStage.Writing) ? StudyRefusals.Stage
-                : !IsReason(why) ? StudyRefusals.Reason
+                : why is null ? StudyRefusals.Reason
                 : TellAuthor(Change(item, StudyActions.Return), item)
                     .Must(
                         $"""
@@ -289,12 +294,12 @@ public sealed class StudyService(
     public Task<Refusal?> Withdraw(Actor by, string id, StepWhy asked) =>
         Step(by, id, asked.RequestId, null, (item, now) =>
         {
-            var why = PlainText.Clean(asked.Why);
+            var why = Texts.Required(() => asked.Why);
             return Task.FromResult(
                 StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
                 : item.WithdrawnAt is not null ? new Changes()
                 : item.Version == 0 ? StudyRefusals.Stage
-                : !IsReason(why) ? StudyRefusals.Reason
+                : why is null ? StudyRefusals.Reason
                 : Seen(
                     TellAuthor(Change(item, StudyActions.Withdraw), item)
                         .Must(
@@ -313,11 +318,11 @@ public sealed class StudyService(
     public Task<Refusal?> Urgent(Actor by, string id, StepWhy asked) =>
         Step(by, id, asked.RequestId, asked.Revision, async (item, now) =>
         {
-            var why = PlainText.Clean(asked.Why);
+            var why = Texts.Optional(() => asked.Why);
             return StudyRules.AskPublish(by, item.Node) is { } refusal ? refusal
                 : item.Version > 0 || item.Stage is not (StudyStage.Writing or StudyStage.Review) ? StudyRefusals.Stage
+                : why is null ? StudyRefusals.Reason
                 : PlainText.CodePoints(why) < StudyRules.UrgentReasonLeast ? StudyRefusals.UrgentReason
-                : PlainText.CodePoints(why) > StudyRules.ReasonCodePoints ? StudyRefusals.Reason
                 : await database.First<long>(UrgentToday(item.Node, now)) >= StudyRules.UrgentMost
                     ? StudyRefusals.UrgentFull
                 : await Told(await Publish(item, by, now, why), item);
@@ -405,10 +410,10 @@ public sealed class StudyService(
     public Task<Refusal?> Found(Actor by, string node, FoundStudio asked) =>
         Do(by, asked.RequestId, $"studio {asked.Id} {node}", async now =>
         {
-            var (name, about) = (PlainText.Clean(asked.Name), PlainText.Clean(asked.About, lines: true));
+            var (name, about) = (Texts.Required(() => asked.Name), Texts.Optional(() => asked.About));
             return StudyRules.AskPublish(by, node) is { } refusal ? refusal
-                : !IsId(asked.Id) || PlainText.CodePoints(about) > StudyRules.NewsCodePoints ? Rulebook.Invalid
-                : PlainText.CodePoints(name) is 0 or > StudyRules.TitleCodePoints ? StudyRefusals.Title
+                : !IsId(asked.Id) || about is null ? Rulebook.Invalid
+                : name is null ? StudyRefusals.Title
                 : await Studio(asked.Id!) is not null ? Rulebook.Conflict
                 : new Changes()
                     .Audit(StudyActions.Studio, node)
@@ -770,8 +775,6 @@ public sealed class StudyService(
 
         return changes;
     }
-
-    private static bool IsReason(string why) => PlainText.CodePoints(why) is > 0 and <= StudyRules.ReasonCodePoints;
 
     internal static bool IsId(string? id) => RoomId.IsWellFormed(id, RoomKind.StudyItem);
 }

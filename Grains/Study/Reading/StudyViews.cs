@@ -101,8 +101,8 @@ public sealed record SendArticle(
     string? Id,
     string? Node,
     StudyColumn? Column,
-    string? Title,
-    string? Body
+    [Text(StudyRules.TitleCodePoints)] string? Title,
+    [Text(StudyRules.TextCodePoints, Lines = true)] string? Body
 );
 
 /// <param name="DueAt">Until when there is to be an answer.</param>

@@ -33,7 +33,7 @@ public sealed record PublicCertificate(
 );
 
 /// <summary>Revokes a participant's certificate for good. The holder sees the reason; the public page does not.</summary>
-public sealed record RevokeCertificate(string? RequestId, string? Member, string? Reason);
+public sealed record RevokeCertificate(string? RequestId, string? Member, [Text(200)] string? Reason);
 
 /// <summary>Certificates are issued by the check-in or exam that completes them, and are never deleted.</summary>
 [PartOf(OptionalPart.Training)]
@@ -72,7 +72,7 @@ public sealed class Certificates(
             )
                 is null
                 ? Rulebook.NotFound
-            : PlainText.Line(asked.Reason) is not { } reason ? TrainingRefusals.Reason
+            : Texts.Required(() => asked.Reason) is not { } reason ? TrainingRefusals.Reason
             : await Query($"t.class = {id} and t.member = {asked.Member ?? ""}") is not [var certificate]
                 ? Rulebook.NotFound
             : certificate.State == CertificateState.Revoked ? TrainingRefusals.Version

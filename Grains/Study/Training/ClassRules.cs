@@ -9,8 +9,6 @@ public static class ClassRules
     public const int CertificatePercent = 80;
     public const int MaxPlaces = 2_000;
     public const int MaxTitle = 60;
-    public const int MaxText = 2_000;
-    private const int MaxCurriculum = 10_000;
     private const int MaxHalfDays = 60;
     private const int MaxQuestions = 50;
     private const int MaxExamMinutes = 180;
@@ -49,9 +47,12 @@ public static class ClassRules
 
     /// <summary>Whether a cleaned plan can be stored as a draft.</summary>
     public static Refusal? AskDraft(ClassPlan plan, DateTimeOffset now) =>
-        PlainText.Line(plan.Title, MaxTitle) is null
-        || PlainText.CodePoints(plan.Curriculum) > MaxCurriculum
-        || FiveFields(plan).Skip(1).Any(static it => PlainText.CodePoints(it) > MaxText)
+        Texts.Required(() => plan.Title) is null
+        || Texts.Optional(() => plan.Curriculum) is null
+        || Texts.Optional(() => plan.Teachers) is null
+        || Texts.Optional(() => plan.Funding) is null
+        || Texts.Optional(() => plan.Delivery) is null
+        || Texts.Optional(() => plan.Certification) is null
             ? TrainingRefusals.Text
         : plan.ExamMinutes is < 1 or > MaxExamMinutes ? TrainingRefusals.Questions
         : plan.Online

@@ -26,12 +26,12 @@ public sealed record HalfDay(long StartsAt, long EndsAt);
 /// <param name="Hours">The 学时 that an online course gives.</param>
 public sealed record ClassPlan(
     bool Online,
-    string Title,
-    string Curriculum,
-    string Teachers,
-    string Funding,
-    string Delivery,
-    string Certification,
+    [Text(60)] string Title,
+    [Text(10_000, Lines = true)] string Curriculum,
+    [Text(2_000, Lines = true)] string Teachers,
+    [Text(2_000, Lines = true)] string Funding,
+    [Text(2_000, Lines = true)] string Delivery,
+    [Text(2_000, Lines = true)] string Certification,
     int Places,
     bool OpenToHeads,
     HalfDay[] HalfDays,

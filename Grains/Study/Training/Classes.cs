@@ -10,7 +10,7 @@ namespace Grains.Study;
 public sealed record SaveClass(string? RequestId, long Version, ClassPlan? Plan, [Optional] QuizQuestion[]? Questions);
 
 /// <summary>Cancels a class or closes a course. Hours earned in a course stay.</summary>
-public sealed record CancelClass(string? RequestId, string? Reason);
+public sealed record CancelClass(string? RequestId, [Text(200)] string? Reason);
 
 /// <summary>Planning, opening and cancelling classes and online courses.</summary>
 public sealed class Classes(
@@ -108,7 +108,7 @@ public sealed class Classes(
                     .Audit(TrainingActions.Cancel, row.Node, id)
             : row.State == ClassState.Cancelled ? TrainingRefusals.Closed
             : row.HasRecords && !row.Online ? TrainingRefusals.Started
-            : PlainText.Line(asked.Reason) is not { } reason ? TrainingRefusals.Reason
+            : Texts.Required(() => asked.Reason) is not { } reason ? TrainingRefusals.Reason
             : new Changes()
                 .Must(
                     $"""

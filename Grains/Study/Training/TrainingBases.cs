@@ -9,10 +9,10 @@ namespace Grains.Study;
 /// <summary>Creates or changes a training base. <paramref name="Hosts"/> are the names of the people who receive visitors.</summary>
 public sealed record SaveBase(
     string? RequestId,
-    string? Name,
-    string? Address,
-    string? About,
-    string[]? Hosts,
+    [Text(60)] string? Name,
+    [Text(200)] string? Address,
+    [Text(2_000, Lines = true)] string? About,
+    [Text(ClassRules.MaxTitle)] string[]? Hosts,
     FieldValues? Was = null
 ) : IEdit;
 
@@ -221,15 +221,15 @@ public sealed class TrainingBases(
 
     private static Changes Write(string id, string node, SaveBase asked)
     {
-        var about = PlainText.Clean(asked.About, lines: true);
+        var about = Texts.Optional(() => asked.About);
         var hosts = (asked.Hosts ?? [])
             .Select(static it => PlainText.Line(it, ClassRules.MaxTitle))
             .Distinct()
             .ToList();
         return
-            PlainText.Line(asked.Name, ClassRules.MaxTitle) is not { } name
-            || PlainText.Line(asked.Address) is not { } address
-            || PlainText.CodePoints(about) > ClassRules.MaxText
+            Texts.Required(() => asked.Name) is not { } name
+            || Texts.Required(() => asked.Address) is not { } address
+            || about is null
             || hosts.Count is 0 or > MaxHosts
             || hosts.Contains(null)
             ? TrainingRefusals.Base

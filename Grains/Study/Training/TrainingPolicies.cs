@@ -23,8 +23,8 @@ public sealed record SetTrainingPolicy(
     long Version,
     int OfficerHours,
     int CertificateYears,
-    string? Reason,
-    string? Source,
+    [Text(200)] string? Reason,
+    [Text(200)] string? Source,
     DateOnly Since
 );
 
@@ -54,7 +54,8 @@ public sealed class TrainingPolicies(CommandRunner commands, HubDatabase databas
         commands.Run(by.Member, asked.RequestId, $"training-policy {asked.Version}", async now => Rights.AskPolicy(by)
                 is { } refusal
                 ? refusal
-            : PlainText.Line(asked.Reason) is not { } reason || PlainText.Line(asked.Source) is not { } source
+            : Texts.Required(() => asked.Reason) is not { } reason
+            || Texts.Required(() => asked.Source) is not { } source
                 ? Rulebook.PolicyReason
             : asked.OfficerHours is < HourRules.MemberTarget or > MaxHours
             || asked.CertificateYears is < 1 or > MaxYears

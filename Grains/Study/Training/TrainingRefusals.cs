@@ -4,8 +4,8 @@ public static class TrainingRefusals
 {
     public static readonly Refusal Text = new(
         "training.text",
-        "请填写名称，最多 60 个字；课程最多 10000 个字，其余每项最多 2000 个字。",
-        "Enter a title of up to 60 characters. The curriculum can have 10,000 characters, and each other field 2,000.",
+        "请填写名称，其余各项不要太长。",
+        "Enter a title, and keep the other texts within their limits.",
         400
     );
 
@@ -32,8 +32,8 @@ public static class TrainingRefusals
 
     public static readonly Refusal Questions = new(
         "training.questions",
-        "考试限时 1 到 180 分钟，最多 50 道题；每道题要有题目、2 到 6 个不同的选项、正确答案和解释，每项最多 200 个字。",
-        "An exam lasts 1 to 180 minutes and has up to 50 questions. Each needs a text, 2 to 6 different options, the right answer and an explanation, each up to 200 characters.",
+        "考试限时 1 到 180 分钟，最多 50 道题；每道题要有题目、2 到 6 个不同的选项、正确答案和解释。",
+        "An exam lasts 1 to 180 minutes and has up to 50 questions. Each needs a text, 2 to 6 different options, the right answer and an explanation.",
         400
     );
 
@@ -44,12 +44,7 @@ public static class TrainingRefusals
         400
     );
 
-    public static readonly Refusal Reason = new(
-        "training.reason",
-        "请填写原因，最多 200 个字。",
-        "Enter a reason of up to 200 characters.",
-        400
-    );
+    public static readonly Refusal Reason = new("training.reason", "请填写原因。", "Enter a reason.", 400);
 
     public static readonly Refusal Members = new(
         "training.members",
@@ -67,8 +62,8 @@ public static class TrainingRefusals
 
     public static readonly Refusal Base = new(
         "training.base",
-        "请填写基地名称（最多 60 个字）、地址（最多 200 个字）和 1 到 20 位接待人；介绍最多 2000 个字。",
-        "A base needs a name (up to 60 characters), an address (up to 200) and 1 to 20 hosts. The description can have 2,000 characters.",
+        "请填写基地名称、地址和 1 到 20 位接待人。",
+        "A base needs a name, an address and 1 to 20 hosts.",
         400
     );
 

@@ -21,7 +21,7 @@ public sealed record SetSeenPolicy(
     string? RequestId,
     long Version,
     [property: JsonRequired] bool Declines,
-    string? Source
+    [Text(500)] string? Source
 );
 
 /// <summary>Answers about members who were not seen. None of them changes a standing.</summary>
@@ -35,7 +35,6 @@ public sealed class UnseenService(
     TimeProvider clock
 ) : IFeature
 {
-    private const int SourceMost = 500;
     private const int LeaveYearsMost = 2;
     private static readonly TimeSpan Quiet = TimeSpan.FromDays(30);
 
@@ -124,10 +123,10 @@ public sealed class UnseenService(
     public Task<Refusal?> Set(Actor by, NodeRow branch, SetSeenPolicy asked) =>
         commands.Run(by.Member, asked.RequestId, $"seen-policy {branch.Id} {asked.Version}", async now =>
         {
-            var source = PlainText.Clean(asked.Source);
+            var source = Texts.Required(() => asked.Source);
             return !Rights.LeadsDesk(by, branch.Id) || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch)
                     ? UnseenRefusals.SeenPolicyOwn
-                : PlainText.CodePoints(source) is 0 or > SourceMost ? DutyRefusals.PolicySource
+                : source is null ? DutyRefusals.PolicySource
                 : asked.Version != ((await Policy(branch.Id))?.Version ?? 0) ? DutyRefusals.PolicyVersion
                 : new Changes()
                     .Audit(UnseenActions.Policy, branch.Id, $"version {asked.Version + 1}")

@@ -2,12 +2,7 @@ namespace Grains.Supervision;
 
 public static class AssessmentRefusals
 {
-    public static readonly Refusal Text = new(
-        "assessment.text",
-        "请把文字填写完整，每项最多 500 个字。",
-        "Fill in each text, with at most 500 characters.",
-        400
-    );
+    public static readonly Refusal Text = new("assessment.text", "请把文字填写完整。", "Fill in each text.", 400);
 
     public static readonly Refusal Second = new(
         "assessment.second",
@@ -31,8 +26,8 @@ public static class AssessmentRefusals
 
     public static readonly Refusal SchemeCriteria = new(
         "assessment.criteria",
-        "每项指标要有不重复的名称（最多 20 个字），所依据的数字须在目录里，最多 3 个。",
-        "Each criterion needs a name of its own of up to 20 characters, and at most 3 figures from the catalogue.",
+        "每项指标要有不重复的名称，所依据的数字须在目录里，最多 3 个。",
+        "Each criterion needs a name of its own, and at most 3 figures from the catalogue.",
         400
     );
 

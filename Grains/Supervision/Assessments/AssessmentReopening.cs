@@ -5,7 +5,11 @@ using Storage;
 namespace Grains.Supervision;
 
 /// <summary>Takes back the confirmation of one organisation's last half-year, with the stars that it gave.</summary>
-public sealed record ReopenAssessment(string? RequestId, string? Period, string? Reason);
+public sealed record ReopenAssessment(
+    string? RequestId,
+    string? Period,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
+);
 
 /// <summary>The score follows the facts again, and waits to be judged and confirmed anew.</summary>
 public sealed class AssessmentReopening(

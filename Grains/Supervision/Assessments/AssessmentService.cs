@@ -13,7 +13,7 @@ public sealed record JudgeCriterion(
     string? Criterion,
     long Version,
     int? Score,
-    string? Fact,
+    [Text(500, Lines = true)] string? Fact,
     [Optional] string? Sector
 );
 
@@ -47,7 +47,7 @@ public sealed class AssessmentService(
             Sql key = $"node = {id} and period = {period.Id} and sector = {sector} and criterion = {asked.Criterion}";
             Sql confirmed =
                 $"select count(*) from assessment where node = {id} and period = {period.Id} and {sector} = ''";
-            var fact = Oversight.Text(asked.Fact);
+            var fact = Texts.Required(() => asked.Fact);
             var refusal = await AskJudge(by, node, sector, scheme)
                 ?? (
                     period.Id != asked.Period || !queries.IsOpen(period) ? AssessmentRefusals.Period

@@ -1,3 +1,4 @@
+using System.Linq.Expressions;
 using Grains.Organisation;
 using Storage;
 
@@ -9,9 +10,9 @@ public sealed record AnnounceAudit(string? RequestId, string? Auditor, DateOnly?
 public sealed record ReplaceAuditor(string? RequestId, string? Auditor);
 
 /// <summary>Ends an audit: the auditor reports on it, or the level above cancels it. The text is the summary or the reason.</summary>
-public sealed record EndAudit(string? RequestId, string? Text);
+public sealed record EndAudit(string? RequestId, [Text(500, Lines = true)] string? Text);
 
-public sealed record RaiseFinding(string? RequestId, bool Major, string? Text);
+public sealed record RaiseFinding(string? RequestId, bool Major, [Text(500, Lines = true)] string? Text);
 
 /// <summary>Audits and their findings. This is the only place where a star can be lost.</summary>
 public sealed class BranchAuditService(
@@ -79,7 +80,7 @@ public sealed class BranchAuditService(
                 !BranchAuditQueries.IsAbove(sides) ? RightRefusals.SuperiorOnly
                 : !audit.IsRunning ? AssessmentRefusals.AuditOver
                 : audit.Findings > 0 ? AssessmentRefusals.AuditFindings
-                : Oversight.Text(asked.Text) is not { } why ? AssessmentRefusals.Text
+                : Texts.Required(() => asked.Text) is not { } why ? AssessmentRefusals.Text
                 : new Changes().Must(
                     $"update branch_audit set cancelled_at = {now}, summary = {why} where {Running(id)} and not exists (select 1 from finding where audit = {id})"
                 )
@@ -88,10 +89,10 @@ public sealed class BranchAuditService(
     public Task<Refusal?> Report(Actor by, string id, EndAudit asked) =>
         Run(by, id, asked.RequestId, BranchAuditActions.Report, (audit, sides, now) =>
             Task.FromResult(
-                AskAuditing(audit, sides, asked.Text, now) is { } refusal
+                AskAuditing(audit, sides, () => asked.Text, now) is { } refusal
                     ? refusal
                     : new Changes().Must(
-                        $"update branch_audit set reported_at = {now}, summary = {Oversight.Text(asked.Text)} where {Running(id)}"
+                        $"update branch_audit set reported_at = {now}, summary = {Texts.Required(() => asked.Text)} where {Running(id)}"
                     )
             )
         );
@@ -100,7 +101,7 @@ public sealed class BranchAuditService(
         Run(by, id, asked.RequestId, BranchAuditActions.Finding, (audit, sides, now) =>
             Task.FromResult(
                 (
-                    AskAuditing(audit, sides, asked.Text, now)
+                    AskAuditing(audit, sides, () => asked.Text, now)
                     ?? (audit.Findings >= FindingsMost ? AssessmentRefusals.AuditFindings : null)
                 )
                     is { } refusal
@@ -114,7 +115,7 @@ public sealed class BranchAuditService(
                                     id,
                                     audit.Node,
                                     asked.Major,
-                                    Oversight.Text(asked.Text)!,
+                                    Texts.Required(() => asked.Text)!,
                                     now
                                 )
                             )
@@ -134,8 +135,8 @@ public sealed class BranchAuditService(
                 {
                     var finding = (await audits.Findings($"id = {id}", now))[0];
                     var (text, cause, today) = (
-                        Oversight.Text(asked.Text),
-                        Oversight.Text(asked.Cause),
+                        Texts.Required(() => asked.Text),
+                        Texts.Required(() => asked.Cause),
                         calendar.DateOf(now)
                     );
                     var isPlan = asked.Step == FindingStep.Plan;
@@ -239,11 +240,16 @@ public sealed class BranchAuditService(
             );
     }
 
-    private Refusal? AskAuditing(BranchAudit audit, AuditSides sides, string? text, DateTimeOffset now) =>
+    private Refusal? AskAuditing(
+        BranchAudit audit,
+        AuditSides sides,
+        Expression<Func<string?>> text,
+        DateTimeOffset now
+    ) =>
         !BranchAuditQueries.IsAuditor(sides) ? AssessmentRefusals.AuditorOnly
         : !audit.IsRunning ? AssessmentRefusals.AuditOver
         : calendar.DateOf(now) < audit.Day ? AssessmentRefusals.AuditEarly
-        : Oversight.Text(text) is null ? AssessmentRefusals.Text
+        : Texts.Required(text) is null ? AssessmentRefusals.Text
         : null;
 
     private Task<Refusal?> Run(

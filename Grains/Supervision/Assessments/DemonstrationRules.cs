@@ -8,7 +8,7 @@ namespace Grains.Supervision;
 public sealed class DemonstrationRules(HubDatabase database) : IFeature
 {
     private const int LeastTenths = 600;
-    private const int ProgrammeMost = 60;
+    internal const int ProgrammeMost = 60;
 
     /// <summary>网络风气 is not one of the six, and a branch without flags has no score in it.</summary>
     public static bool Merits(Score score) =>

@@ -62,8 +62,8 @@ public sealed record StepFinding(
     string? RequestId,
     long Version,
     FindingStep? Step,
-    [Optional] string? Text,
-    [Optional] string? Cause,
+    [Optional, Text(500, Lines = true)] string? Text,
+    [Optional, Text(500, Lines = true)] string? Cause,
     [Optional] DateOnly? Day
 );
 

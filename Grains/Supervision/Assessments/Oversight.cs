@@ -11,7 +11,6 @@ public sealed class Oversight(HubDatabase database) : IFeature
 {
     /// <summary>Whatever changes here may change a desk, so the pages listen for the desk's notice too.</summary>
     public const string Notice = DeskGrain.Notice;
-    private const int TextMost = 500;
 
     internal static readonly string[] CommitteeRoles = [.. Rights.CommitteeRoles.Select(static it => it.ToString())];
 
@@ -32,9 +31,6 @@ public sealed class Oversight(HubDatabase database) : IFeature
     public static Refusal? AskReads(Actor actor, string path) => Reads(actor, path) ? null : Rulebook.NotFound;
 
     /// <summary>The cleaned text; null where it is empty or too long.</summary>
-    public static string? Text(string? typed, bool lines = true) =>
-        PlainText.Clean(typed, lines) is var text && PlainText.CodePoints(text) is > 0 and <= TextMost ? text : null;
-
     /// <summary>A node of the tree that has not ended.</summary>
     public Task<NodeRow?> Node(string? id) =>
         database.First<NodeRow>(

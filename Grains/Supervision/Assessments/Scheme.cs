@@ -3,7 +3,7 @@ namespace Grains.Supervision;
 /// <summary>Something that an organisation is assessed by.</summary>
 /// <param name="Name">Also tells it apart within its scheme.</param>
 /// <param name="Figures">Ids of the ratios that measure it; none where it is judged.</param>
-public sealed record Criterion(string Name, int Weight, string[] Figures);
+public sealed record Criterion([Text(20)] string Name, int Weight, string[] Figures);
 
 /// <summary>One version of the criteria.</summary>
 /// <param name="Version">0 for the defaults.</param>
@@ -40,7 +40,7 @@ public sealed record SetScheme(
     Criterion[]? Criteria,
     [Optional] int[]? Stars,
     [Optional] string[]? Nodes,
-    string? Source
+    [Text(500)] string? Source
 );
 
 public static class SchemeRules
@@ -49,7 +49,6 @@ public static class SchemeRules
     public const int SectorMost = 6;
     private const int Whole = 100;
     private const int MeasuredLeast = 60;
-    private const int NameMost = 20;
     private const int FiguresMost = 3;
 
     public static Criterion[] Clean(IEnumerable<Criterion?>? typed) =>
@@ -67,9 +66,7 @@ public static class SchemeRules
             ? AssessmentRefusals.SchemeWeights
         : criteria.DistinctBy(static it => it.Name).Count() < criteria.Length
         || criteria.Any(it =>
-            PlainText.CodePoints(it.Name) is 0 or > NameMost
-            || it.Figures.Length > FiguresMost
-            || !it.Figures.All(isFigure)
+            Texts.Required(() => it.Name) is null || it.Figures.Length > FiguresMost || !it.Figures.All(isFigure)
         )
             ? AssessmentRefusals.SchemeCriteria
         : criteria.Where(static it => it.Figures.Length > 0).Sum(static it => it.Weight) < MeasuredLeast

@@ -80,7 +80,7 @@ public sealed class Schemes(
                 return forbidden;
             }
 
-            var (criteria, source) = (SchemeRules.Clean(asked.Criteria), Oversight.Text(asked.Source, lines: false));
+            var (criteria, source) = (SchemeRules.Clean(asked.Criteria), Texts.Required(() => asked.Source));
             string[] named = office is null ? [] : [.. (asked.Nodes ?? []).Distinct()];
             var refusal = SchemeRules.Ask(
                 criteria,

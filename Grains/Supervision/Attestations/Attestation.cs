@@ -9,8 +9,8 @@ public sealed record AskAttestation(
     string? RequestId,
     [Optional] string? Link,
     [Optional] string? Enterprise,
-    string? Bank,
-    string? Purpose,
+    [Text(40)] string? Bank,
+    [Text(100)] string? Purpose,
     int Days
 ) : ByLink(Link);
 

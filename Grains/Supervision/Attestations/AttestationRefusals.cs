@@ -4,8 +4,8 @@ public static class AttestationRefusals
 {
     public static readonly Refusal Fields = new(
         "attestation.fields",
-        "请填写一家银行（最多 40 个字）和一项用途（最多 100 个字）；有效期 1 到 90 天。",
-        "Name one bank (up to 40 characters) and one purpose (up to 100). It is valid for 1 to 90 days.",
+        "请填写一家银行和一项用途；有效期 1 到 90 天。",
+        "Name one bank and one purpose. It is valid for 1 to 90 days.",
         400
     );
 

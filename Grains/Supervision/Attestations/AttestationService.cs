@@ -94,8 +94,8 @@ public sealed class AttestationService(
     )
     {
         if (
-            Typed.Line(asked.Bank, Typed.NameMost) is not { } bank
-            || Typed.Line(asked.Purpose) is not { } purpose
+            Texts.Required(() => asked.Bank) is not { } bank
+            || Texts.Required(() => asked.Purpose) is not { } purpose
             || asked.Days is < 1 or > DaysMost
         )
         {

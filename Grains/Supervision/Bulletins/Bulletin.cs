@@ -13,7 +13,7 @@ public sealed record DraftBulletin(string? RequestId, string? Period);
 public sealed record WriteBulletin(
     string? RequestId,
     long Version,
-    string? Title,
+    [Text(100)] string? Title,
     string? Words,
     bool Publish,
     DateOnly? PostedOn = null

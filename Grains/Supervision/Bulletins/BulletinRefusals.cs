@@ -4,8 +4,8 @@ public static class BulletinRefusals
 {
     public static readonly Refusal Title = new(
         "bulletin.title",
-        "请写一个不含人名的标题，最多 100 字。",
-        "Write a title of at most 100 characters that names nobody.",
+        "请写一个不含人名的标题。",
+        "Write a title that names nobody.",
         400
     );
 

@@ -17,7 +17,6 @@ public sealed class BulletinService(
 ) : IFeature, INodeEnds
 {
     public const string Notice = "bulletin";
-    private const int TitleMost = 100;
 
     public Task<CommandOutcome> Draft(Actor by, string id, DraftBulletin asked) =>
         commands.RunFor(by.Member, asked.RequestId, $"bulletin {id} {asked.Period}", async now =>
@@ -58,12 +57,12 @@ public sealed class BulletinService(
                 return Rulebook.NotFound;
             }
 
-            var (title, words) = (PlainText.Clean(asked.Title), PlainText.Clean(asked.Words, lines: true));
+            var (title, words) = (Texts.Required(() => asked.Title), PlainText.Clean(asked.Words, lines: true));
             // The title goes into lists, where no consent could be taken back.
             var refusal =
                 row.PublishedAt is not null ? BulletinRefusals.Published
                 : row.Version != asked.Version ? BulletinRefusals.Changed
-                : PlainText.CodePoints(title) is 0 or > TitleMost
+                : title is null
                 || await bulletins.Named(row.Path, title.Replace(row.NodeName, "", StringComparison.Ordinal)) is not []
                     ? BulletinRefusals.Title
                 : asked.Publish

@@ -21,17 +21,25 @@ public enum ContractState
 }
 
 /// <summary>What is to happen to a contract, and on which day.</summary>
-public sealed record ContractChange(ContractKind? Kind, DateOnly? EffectiveOn, string? Text);
+public sealed record ContractChange(ContractKind? Kind, DateOnly? EffectiveOn, [Text(500, Lines = true)] string? Text);
 
 /// <summary>A secretary files a change of their own contract.</summary>
 public sealed record FileOwnContract(string? RequestId, ContractChange? Change);
 
 /// <param name="Name">The employee. Without it, the secretary of the organisation that covers the enterprise.</param>
-public sealed record FileContract(string? RequestId, string? Link, [Optional] string? Name, ContractChange? Change)
-    : ByLink(Link);
+public sealed record FileContract(
+    string? RequestId,
+    string? Link,
+    [Optional, Text(40)] string? Name,
+    ContractChange? Change
+) : ByLink(Link);
 
 /// <param name="Text">Required for an objection.</param>
-public sealed record AnswerContract(string? RequestId, [property: JsonRequired] bool Objects, [Optional] string? Text);
+public sealed record AnswerContract(
+    string? RequestId,
+    [property: JsonRequired] bool Objects,
+    [Optional, Text(500, Lines = true)] string? Text
+);
 
 /// <summary>A filing as its sender reads it. It says nothing that the hub knows about a person.</summary>
 /// <param name="Named">The name that the contact typed.</param>

@@ -4,8 +4,8 @@ public static class ContractRefusals
 {
     public static readonly Refusal Fields = new(
         "contract.fields",
-        "请选择变动类型和一年以内的生效日，并写明内容，最多 500 个字。",
-        "Choose the kind of change and a day within a year, and describe it in up to 500 characters.",
+        "请选择变动类型和一年以内的生效日，并写明内容。",
+        "Choose the kind of change and a day within a year, and describe it.",
         400
     );
 
@@ -43,8 +43,8 @@ public static class ContractRefusals
 
     public static readonly Refusal Answer = new(
         "contract.answer",
-        "提出异议要写明理由，最多 500 个字。",
-        "An objection needs a reason of up to 500 characters.",
+        "提出异议要写明理由。",
+        "An objection needs a reason.",
         400
     );
 

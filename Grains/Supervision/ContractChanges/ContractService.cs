@@ -25,7 +25,7 @@ public sealed class ContractService(
     public Task<Refusal?> File(FileContract asked) =>
         contacts.Run(asked, asked.RequestId, "file-contract", async (contact, now) =>
         {
-            if (Typed.Line(asked.Name, Typed.NameMost, required: false) is not { } named)
+            if (Texts.Optional(() => asked.Name) is not { } named)
             {
                 return ContactRefusals.Name;
             }
@@ -52,7 +52,7 @@ public sealed class ContractService(
                 ? Rulebook.NotFound
             : Approval.Bars(by, it.Member) ? ContractRefusals.Own
             : it.State != ContractState.Open ? ContractRefusals.Answered
-            : Typed.Text(asked.Text, required: asked.Objects) is not { } text ? ContractRefusals.Answer
+            : Texts.Read(() => asked.Text, required: asked.Objects) is not { } text ? ContractRefusals.Answer
             : Parties
                 .Tell([by.Member, .. await parties.Above(it.Path, it.Member, now)], id)
                 .Then(it.Member is null ? new Changes() : Parties.Call(it.Member, id, now))
@@ -188,7 +188,7 @@ public sealed class ContractService(
             || !Enum.IsDefined(kind)
             || day < today.AddYears(-1)
             || day > today.AddYears(1)
-            || Typed.Text(change.Text) is not { } text
+            || Texts.Required(() => change.Text) is not { } text
         )
         {
             return ContractRefusals.Fields;

@@ -34,14 +34,12 @@ public sealed record SetCoveragePolicy(
     int LargeTies,
     int SocialTies,
     int MassMonths,
-    string? Source
+    [Text(500)] string? Source
 );
 
 /// <summary>The versions of the policy. A change leaves the running period and past ones alone.</summary>
 public sealed class CoveragePolicies(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
 {
-    private const int SourceCodePoints = 500;
-
     /// <summary>The version that applies on a day, in the tree that the path belongs to.</summary>
     public async Task<CoveragePolicy> On(string path, DateOnly day, CancellationToken cancellation = default) =>
         (await Versions(path, cancellation)).FirstOrDefault(it => it.Starts <= day) ?? CoveragePolicy.Default;
@@ -70,7 +68,7 @@ public sealed class CoveragePolicies(CommandRunner commands, HubDatabase databas
 
             var (path, source, today) = (
                 by.Offices.MinBy(static it => it.Path.Length)!.Path,
-                PlainText.Clean(asked.Source),
+                Texts.Required(() => asked.Source),
                 calendar.DateOf(now)
             );
             if (
@@ -83,7 +81,7 @@ public sealed class CoveragePolicies(CommandRunner commands, HubDatabase databas
                         VisitEvery: { } every
                     }
                 || !Enum.IsDefined(every)
-                || PlainText.CodePoints(source) is 0 or > SourceCodePoints
+                || source is null
             )
             {
                 return CoverageRefusals.PolicyValues;

@@ -25,8 +25,8 @@ public static class CoverageRefusals
 
     public static readonly Refusal Text = new(
         "coverage.text",
-        "请填写依据或理由，最多 200 个字。",
-        "Give the source or the reason, in at most 200 characters.",
+        "请填写依据或理由。",
+        "Give the source or the reason.",
         400
     );
 
@@ -46,8 +46,8 @@ public static class CoverageRefusals
 
     public static readonly Refusal DemonstrationTitle = new(
         "demonstration.title",
-        "请填写示范称号，最多 60 个字。",
-        "Please enter what it is an example of, in at most 60 characters.",
+        "请填写示范称号。",
+        "Please enter what it is an example of.",
         400
     );
 
@@ -72,8 +72,8 @@ public static class CoverageRefusals
 
     public static readonly Refusal PolicyValues = new(
         "coverage.policy-values",
-        "每人联系 1 至 100 家，每类至少 0 至 10 家，群团组织计 0 至 60 个月，并写明依据（500 字以内）。",
-        "Choose 1 to 100 enterprises a person, 0 to 10 ties of each kind and 0 to 60 months, and name the source in at most 500 characters.",
+        "每人联系 1 至 100 家，每类至少 0 至 10 家，群团组织计 0 至 60 个月，并写明依据。",
+        "Choose 1 to 100 enterprises a person, 0 to 10 ties of each kind and 0 to 60 months, and name the source.",
         400
     );
 
@@ -97,8 +97,8 @@ public static class CoverageRefusals
 
     public static readonly Refusal DemonstrationProgramme = new(
         "demonstration.programme",
-        "在本企业之外授予称号，须填写获批的创建示范活动项目编号（最多 60 个字）。",
-        "Outside the branch's own enterprise, the title needs the number of the approved programme, in up to 60 characters.",
+        "在本企业之外授予称号，须填写获批的创建示范活动项目编号。",
+        "Outside the branch's own enterprise, the title needs the number of the approved programme.",
         400
     );
 }

@@ -1,3 +1,4 @@
+using System.Linq.Expressions;
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Organisation;
@@ -13,11 +14,11 @@ public sealed record SetTarget(
     string? Measure,
     [property: JsonRequired] int Goal,
     [property: JsonRequired] DateOnly Until,
-    string? Source
+    [Text(200)] string? Source
 );
 
 /// <summary>Drops a running target, with the reason. By who may set one.</summary>
-public sealed record DropTarget(string? RequestId, string? Id, string? Why);
+public sealed record DropTarget(string? RequestId, string? Id, [Text(200)] string? Why);
 
 /// <summary>Makes the node a demonstration unit. By an officer above it.</summary>
 /// <param name="Title">What it is an example of.</param>
@@ -26,17 +27,22 @@ public sealed record DropTarget(string? RequestId, string? Id, string? Why);
 public sealed record AwardUnit(
     string? RequestId,
     string? Id,
-    string? Title,
-    string? Reason,
+    [Text(60)] string? Title,
+    [Text(200)] string? Reason,
     [property: JsonRequired] DateOnly Until,
-    [Optional] string? Programme
+    [Optional, Text(DemonstrationRules.ProgrammeMost)] string? Programme
 );
 
 /// <summary>Reviews a demonstration unit: it is kept until another day. By an officer above it.</summary>
-public sealed record ReviewUnit(string? RequestId, string? Id, string? Review, [property: JsonRequired] DateOnly Until);
+public sealed record ReviewUnit(
+    string? RequestId,
+    string? Id,
+    [Text(200)] string? Review,
+    [property: JsonRequired] DateOnly Until
+);
 
 /// <summary>Revokes it, with the reason. By an officer above it.</summary>
-public sealed record RevokeUnit(string? RequestId, string? Id, string? Why);
+public sealed record RevokeUnit(string? RequestId, string? Id, [Text(200)] string? Why);
 
 /// <summary>The targets of a node. <c>measures</c>: ids of the definitions for which one can be set; <c>maySet</c>: by the reader.</summary>
 public sealed record CoverageTargets(string Node, long AsOf, bool MaySet, string[] Measures, TargetProgress[] Targets);
@@ -89,8 +95,6 @@ public sealed class CoverageService(
 ) : IFeature, IDueSource
 {
     private const int GoalMost = 1_000;
-    private const int TitleCodePoints = 60;
-    private const int TextCodePoints = 200;
     private const int TargetYearsMost = 5;
 
     /// <summary>A demonstration unit is reviewed at least that often.</summary>
@@ -105,7 +109,7 @@ public sealed class CoverageService(
     public Task<Refusal?> Set(Actor by, string node, SetTarget asked) =>
         Run(by, node, asked.RequestId, asked.Id, nameof(SetTarget), CoverageActions.Target, async (place, now) =>
         {
-            var (today, source) = (calendar.DateOf(now), PlainText.Clean(asked.Source));
+            var (today, source) = (calendar.DateOf(now), Texts.Required(() => asked.Source));
             var taken = await database.First<string>(
                 $"""
                 select id from coverage_target where id = {asked.Id} or (node = {node} and measure = {asked.Measure}
@@ -118,7 +122,7 @@ public sealed class CoverageService(
                 : CoverageMeasures.All.All(it => it.Id != asked.Measure) ? CoverageRefusals.Measure
                 : asked.Goal is < 1 or > GoalMost ? CoverageRefusals.Goal
                 : asked.Until <= today || asked.Until > today.AddYears(TargetYearsMost) ? CoverageRefusals.Period
-                : PlainText.CodePoints(source) is 0 or > TextCodePoints ? CoverageRefusals.Text
+                : source is null ? CoverageRefusals.Text
                 : taken is not null ? CoverageRefusals.Running
                 : null;
             if (refusal is not null)
@@ -140,7 +144,7 @@ public sealed class CoverageService(
                                 asked.Goal,
                                 today,
                                 asked.Until,
-                                source,
+                                source!,
                                 by.Member,
                                 now,
                                 figures.Numerator,
@@ -156,13 +160,13 @@ public sealed class CoverageService(
     public Task<Refusal?> Drop(Actor by, string node, DropTarget asked) =>
         Run(by, node, asked.RequestId, asked.Id, nameof(DropTarget), CoverageActions.Drop, async (_, now) =>
         {
-            var why = PlainText.Clean(asked.Why);
+            var why = Texts.Required(() => asked.Why);
             var runs = await database.First<long?>(
                 $"select case when next_at is null then 0 else 1 end from coverage_target where id = {asked.Id} and node = {node}"
             );
             return runs is null ? Rulebook.NotFound
                 : runs == 0 ? CoverageRefusals.Over
-                : PlainText.CodePoints(why) is 0 or > TextCodePoints ? CoverageRefusals.Text
+                : why is null ? CoverageRefusals.Text
                 : new Changes().Must(
                     $"""
                     update coverage_target set next_at = null, dropped_by = {by.Member}, dropped_at = {now}, why = {why}
@@ -175,8 +179,8 @@ public sealed class CoverageService(
         Run(by, node, asked.RequestId, asked.Id, nameof(AwardUnit), DemonstrationActions.Award, async (place, now) =>
         {
             var (title, reason, programme) = (
-                PlainText.Clean(asked.Title),
-                PlainText.Clean(asked.Reason),
+                Texts.Required(() => asked.Title),
+                Texts.Required(() => asked.Reason),
                 PlainText.Clean(asked.Programme)
             );
             var taken = await database.First<string>(
@@ -188,8 +192,8 @@ public sealed class CoverageService(
             );
             var refusal =
                 taken == asked.Id ? Rulebook.Conflict
-                : PlainText.CodePoints(title) is 0 or > TitleCodePoints ? CoverageRefusals.DemonstrationTitle
-                : PlainText.CodePoints(reason) is 0 or > TextCodePoints ? CoverageRefusals.Text
+                : title is null ? CoverageRefusals.DemonstrationTitle
+                : reason is null ? CoverageRefusals.Text
                 : AskUntil(asked.Until, now)
                     ?? (taken is not null ? CoverageRefusals.DemonstrationHeld : null)
                     ?? await demonstrations.AskMerit(node)
@@ -205,8 +209,8 @@ public sealed class CoverageService(
                         Awarded(
                             asked.Id!,
                             node,
-                            title,
-                            reason,
+                            title!,
+                            reason!,
                             now,
                             Midnight(asked.Until.AddDays(1)),
                             by.Member,
@@ -217,7 +221,7 @@ public sealed class CoverageService(
 
     public Task<Refusal?> Review(Actor by, string node, ReviewUnit asked) =>
         Run(by, node, asked.RequestId, asked.Id, nameof(ReviewUnit), DemonstrationActions.Review, async (_, now) => (
-                await AskRunning(node, asked.Id, asked.Review, now)
+                await AskRunning(node, asked.Id, () => asked.Review, now)
                 ?? AskUntil(asked.Until, now)
                 ?? await demonstrations.AskMerit(node)
             )
@@ -234,7 +238,7 @@ public sealed class CoverageService(
 
     public Task<Refusal?> Revoke(Actor by, string node, RevokeUnit asked) =>
         Run(by, node, asked.RequestId, asked.Id, nameof(RevokeUnit), DemonstrationActions.Revoke, async (_, now) =>
-            await AskRunning(node, asked.Id, asked.Why, now) is { } refusal
+            await AskRunning(node, asked.Id, () => asked.Why, now) is { } refusal
                 ? refusal
                 : new Changes().Must(
                     $"""
@@ -453,14 +457,19 @@ public sealed class CoverageService(
         : Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path) ? refusal
         : Rulebook.NotFound;
 
-    private async Task<Refusal?> AskRunning(string node, string? id, string? text, DateTimeOffset now) =>
+    private async Task<Refusal?> AskRunning(
+        string node,
+        string? id,
+        Expression<Func<string?>> text,
+        DateTimeOffset now
+    ) =>
         await database.First<long?>(
             $"select coalesce(ended_at, until) from demonstration where id = {id} and node = {node}"
         )
             is not { } end
             ? Rulebook.NotFound
         : end <= now.Ms() ? CoverageRefusals.DemonstrationOver
-        : PlainText.CodePoints(PlainText.Clean(text)) is 0 or > TextCodePoints ? CoverageRefusals.Text
+        : Texts.Required(text) is null ? CoverageRefusals.Text
         : null;
 
     private Refusal? AskUntil(DateOnly until, DateTimeOffset now)

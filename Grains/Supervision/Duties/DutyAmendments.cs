@@ -5,13 +5,27 @@ using Storage;
 namespace Grains.Supervision;
 
 /// <summary>Takes back a talk that the caller recorded.</summary>
-public sealed record WithdrawTalk(string? RequestId, string? Member, DateOnly? Day, string? Reason);
+public sealed record WithdrawTalk(
+    string? RequestId,
+    string? Member,
+    DateOnly? Day,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
+);
 
 /// <summary>Takes an entry out of an activist's file.</summary>
-public sealed record WithdrawReview(string? RequestId, string? Review, string? Reason);
+public sealed record WithdrawReview(
+    string? RequestId,
+    string? Review,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
+);
 
 /// <summary>Takes back why a duty was missed, so that the right reason can be given.</summary>
-public sealed record WithdrawMissedReason(string? RequestId, string? Duty, string? Period, string? Reason);
+public sealed record WithdrawMissedReason(
+    string? RequestId,
+    string? Duty,
+    string? Period,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
+);
 
 /// <summary>Takes back what officers enter about duties. An activist can appeal against the loss of a review.</summary>
 public sealed class DutyAmendments(CommandRunner commands, HubDatabase database) : IFeature, IAppealable

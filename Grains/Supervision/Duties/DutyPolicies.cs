@@ -11,7 +11,7 @@ public sealed record SetDutyPolicy(
     string? RequestId,
     int Version,
     DateOnly Since,
-    string? Source,
+    [Text(500)] string? Source,
     int ShortestMinutes,
     int SignDays,
     int DuesPercent,
@@ -25,8 +25,6 @@ public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, P
     : IFeature
 {
     private const int DutiesMost = 30;
-    private const int NameMost = 40;
-    private const int SourceMost = 500;
     private static readonly JsonSerializerOptions Json = new() { Converters = { new JsonStringEnumConverter() } };
 
     public async Task<DutyVersions> Versions(CancellationToken cancellation = default) =>
@@ -61,7 +59,7 @@ public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, P
             );
             return Rights.AskPolicy(by) is { } refusal ? refusal
                 : asked.Version != versions.All[^1].Version ? DutyRefusals.PolicyVersion
-                : PlainText.CodePoints(next.Source) is 0 or > SourceMost ? DutyRefusals.PolicySource
+                : Texts.Required(() => asked.Source) is null ? DutyRefusals.PolicySource
                 : asked.Since.Day != 1 || asked.Since <= today || asked.Since > today.AddYears(2)
                     ? DutyRefusals.PolicyStart
                 : next
@@ -103,8 +101,9 @@ public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, P
         && duties.DistinctBy(static it => it.Id).Count() == duties.Length
         && duties.DistinctBy(static it => it.Zh).Count() == duties.Length
         && duties.All(static it =>
-            PlainText.CodePoints(it.Zh) is >= 2 and <= NameMost
-            && PlainText.CodePoints(it.En) <= NameMost
+            Texts.Required(() => it.Zh) is { } zh
+            && PlainText.CodePoints(zh) >= 2
+            && Texts.Optional(() => it.En) is not null
             && Enum.IsDefined(it.Cycle)
             && it
                 is not ({ Id: DutyIds.Dues, Cycle: not Cycle.Month } or { Id: DutyIds.Election, Cycle: not Cycle.Year })

@@ -54,12 +54,7 @@ public static class DutyRefusals
         "The other person has denied the talk of that day."
     );
 
-    public static readonly Refusal ReviewText = new(
-        "duty.review-text",
-        "请写下考察意见，最多 500 个字。",
-        "Write the review, in at most 500 characters.",
-        400
-    );
+    public static readonly Refusal ReviewText = new("duty.review-text", "请写下考察意见。", "Write the review.", 400);
 
     public static readonly Refusal PolicyVersion = new(
         "duty.policy-version",
@@ -68,12 +63,7 @@ public static class DutyRefusals
         409
     );
 
-    public static readonly Refusal PolicySource = new(
-        "duty.policy-source",
-        "请写明依据，最多 500 个字。",
-        "Name the source, in at most 500 characters.",
-        400
-    );
+    public static readonly Refusal PolicySource = new("duty.policy-source", "请写明依据。", "Name the source.", 400);
 
     public static readonly Refusal PolicyStart = new(
         "duty.policy-start",
@@ -91,8 +81,8 @@ public static class DutyRefusals
 
     public static readonly Refusal PolicyList = new(
         "duty.policy-list",
-        "清单有 1 至 30 项，名称 2 至 40 个字，不能重复；党费按月，换届按任期。",
-        "The list has 1 to 30 duties, each with a name of its own of 2 to 40 characters. Dues go by the month, elections by the term.",
+        "清单有 1 至 30 项，名称至少 2 个字，不能重复；党费按月，换届按任期。",
+        "The list has 1 to 30 duties, each with a name of its own of at least 2 characters. Dues go by the month, elections by the term.",
         400
     );
 
@@ -112,8 +102,8 @@ public static class DutyRefusals
 
     public static readonly Refusal TalkNote = new(
         "duty.talk-note",
-        "谈话备注最多 2000 个字。",
-        "The note of a talk can have up to 2,000 characters.",
+        "谈话备注太长。",
+        "The note of the talk is too long.",
         400
     );
 

@@ -14,14 +14,14 @@ public sealed record RecordTalk(
     string? RequestId,
     string? Member,
     DateOnly? Day = null,
-    string? Note = null,
+    [Text(2_000, Lines = true)] string? Note = null,
     int? ForYear = null
 );
 
 public sealed record DenyTalk(string? RequestId);
 
 /// <summary>An entry in an activist's file.</summary>
-public sealed record ReviewActivist(string? RequestId, string? Member, string? Text);
+public sealed record ReviewActivist(string? RequestId, string? Member, [Text(500, Lines = true)] string? Text);
 
 /// <summary>谈心谈话, as either of the two sees it.</summary>
 /// <param name="With">The other person's name.</param>
@@ -87,8 +87,6 @@ public sealed class PersonalDuties(
     /// <summary>The kind of notice that a member's own page has changed.</summary>
     public const string Notice = NoticeKinds.Life;
 
-    private const int TextMost = 500;
-
     /// <summary>Of the running period, those who still wait first.</summary>
     public async Task<DutyPerson[]> Of(NodeRow branch, string duty, string officer = "")
     {
@@ -133,11 +131,16 @@ public sealed class PersonalDuties(
             var (day, member, note) = (
                 asked.Day ?? calendar.DateOf(now),
                 asked.Member ?? "",
-                TalkNotes.Clean(asked.Note)
+                Texts.Optional(() => asked.Note)
             );
-            if ((await CheckTalk(by, branch, member, day, asked.ForYear, now) ?? TalkNotes.Check(note)) is { } refusal)
+            if (await CheckTalk(by, branch, member, day, asked.ForYear, now) is { } refusal)
             {
                 return refusal;
+            }
+
+            if (note is null)
+            {
+                return DutyRefusals.TalkNote;
             }
 
             var forYear = CountedYear.IfEarlier(asked.ForYear, day);
@@ -151,7 +154,7 @@ public sealed class PersonalDuties(
 
             if (stored is { } same)
             {
-                return same.ForYear == forYear && (note is null || note == same.Note)
+                return same.ForYear == forYear && (note is "" || note == same.Note)
                     ? new Changes()
                     : DutyRefusals.TalkTwice;
             }
@@ -162,7 +165,9 @@ public sealed class PersonalDuties(
                 .Must(
                     $"""
                     insert into talk (id, node, officer, member, day, at, for_year, note)
-                    values ({Ids.New("tk-")}, {branch.Id}, {by.Member}, {member}, {day}, {now}, {forYear}, {note})
+                    values ({Ids.New(
+                        "tk-"
+                    )}, {branch.Id}, {by.Member}, {member}, {day}, {now}, {forYear}, nullif({note}, ''))
                     """
                 );
         });
@@ -183,9 +188,9 @@ public sealed class PersonalDuties(
     public Task<Refusal?> Review(Actor by, NodeRow branch, ReviewActivist asked) =>
         commands.Run(by.Member, asked.RequestId, $"review {asked.Member}", async now =>
         {
-            var (text, member) = (PlainText.Clean(asked.Text, lines: true), asked.Member ?? "");
+            var (text, member) = (Texts.Required(() => asked.Text), asked.Member ?? "");
             return await Ask(by, branch, member, static it => it == Category.Activist) is { } refusal ? refusal
-                : PlainText.CodePoints(text) is 0 or > TextMost ? DutyRefusals.ReviewText
+                : text is null ? DutyRefusals.ReviewText
                 : Changed(branch.Id, member)
                     .Audit(DutyActions.Review, member)
                     .Must(

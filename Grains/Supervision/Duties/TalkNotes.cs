@@ -3,13 +3,15 @@ using Storage;
 namespace Grains.Supervision;
 
 /// <summary>Replaces the note of a talk that the caller recorded. An empty one removes it.</summary>
-public sealed record CorrectTalkNote(string? RequestId, string? Note, FieldValues? Was = null) : IEdit;
+public sealed record CorrectTalkNote(
+    string? RequestId,
+    [Text(2_000, Lines = true)] string? Note,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <summary>The notes of talks. Only a talk's two people read its note, so no earlier wording is kept anywhere.</summary>
 public sealed class TalkNotes(CommandRunner commands, HubDatabase database) : IFeature
 {
-    private const int MaxLength = 2_000;
-
     /// <summary>By talk, for those in which the reader took part.</summary>
     public async Task<Dictionary<string, (string Note, DateTimeOffset At)>> Of(Actor reader, string[] talks) =>
         (
@@ -34,21 +36,16 @@ public sealed class TalkNotes(CommandRunner commands, HubDatabase database) : IF
                 return clash;
             }
 
-            var note = Clean(edit.Note);
-            if (Check(note) is { } refusal)
+            if (Texts.Optional(() => edit.Note) is not { } typed)
             {
-                return refusal;
+                return DutyRefusals.TalkNote;
             }
+
+            var note = typed.Length > 0 ? typed : null;
 
             return new Changes()
                 .Must($"update talk set note = {note} where id = {id} and coalesce(note, '') = {stored}")
                 .Audit(DutyActions.TalkNote, member)
                 .Tell(member, PersonalDuties.Notice, member);
         });
-
-    internal static string? Clean(string? typed) =>
-        PlainText.Clean(typed, lines: true) is { Length: > 0 } note ? note : null;
-
-    internal static Refusal? Check(string? note) =>
-        PlainText.CodePoints(note ?? "") > MaxLength ? DutyRefusals.TalkNote : null;
 }

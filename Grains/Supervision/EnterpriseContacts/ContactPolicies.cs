@@ -23,8 +23,8 @@ public sealed record SetContactPolicy(
     long Version,
     int PassMark,
     int AnswerDays,
-    string? Reason,
-    string? Source,
+    [Text(100)] string? Reason,
+    [Text(100)] string? Source,
     DateOnly Since
 );
 
@@ -45,7 +45,8 @@ public sealed class ContactPolicies(CommandRunner commands, HubDatabase database
         commands.Run(by.Member, asked.RequestId, $"contact-policy {asked.Version}", async now => Rights.AskPolicy(by)
                 is { } refusal
                 ? refusal
-            : Typed.Line(asked.Reason) is not { } reason || Typed.Line(asked.Source) is not { } source
+            : Texts.Required(() => asked.Reason) is not { } reason
+            || Texts.Required(() => asked.Source) is not { } source
                 ? Rulebook.PolicyReason
             : asked.PassMark is < 1 or > 100
             || asked.AnswerDays is < 1 or > AnswerDaysMost

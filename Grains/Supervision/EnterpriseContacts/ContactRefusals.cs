@@ -9,19 +9,9 @@ public static class ContactRefusals
         404
     );
 
-    public static readonly Refusal Name = new(
-        "contact.name",
-        "请填写姓名，最多 40 个字。",
-        "Enter a name of up to 40 characters.",
-        400
-    );
+    public static readonly Refusal Name = new("contact.name", "请填写姓名。", "Enter a name.", 400);
 
-    public static readonly Refusal Text = new(
-        "contact.text",
-        "请填写内容，最多 500 个字。",
-        "Write a text of up to 500 characters.",
-        400
-    );
+    public static readonly Refusal Text = new("contact.text", "请填写内容。", "Write a text.", 400);
 
     public static readonly Refusal Year = new(
         "contact.year",

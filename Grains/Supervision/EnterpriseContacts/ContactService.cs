@@ -6,7 +6,8 @@ namespace Grains.Supervision;
 
 /// <summary>Names the enterprise's contact and gives them a link, which the officer's device has made.</summary>
 /// <param name="LastDay">Within a year.</param>
-public sealed record GiveContactLink(string? RequestId, string? Link, string? Name, DateOnly? LastDay) : ByLink(Link);
+public sealed record GiveContactLink(string? RequestId, string? Link, [Text(40)] string? Name, DateOnly? LastDay)
+    : ByLink(Link);
 
 /// <param name="Contact">The one whom the officer has seen, so that a link given meanwhile stays.</param>
 public sealed record RevokeContactLink(string? RequestId, string? Contact);
@@ -91,7 +92,7 @@ public sealed class ContactService(
             return await Kept(by, id) is not { } enterprise ? Rulebook.NotFound
                 : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
                 : !PersonalLink.IsSound(asked.Link) ? Rulebook.Invalid
-                : Typed.Line(asked.Name, Typed.NameMost) is not { } name ? ContactRefusals.Name
+                : Texts.Required(() => asked.Name) is not { } name ? ContactRefusals.Name
                 : asked.LastDay is not { } last || last < today || last >= today.AddYears(1) ? ContactRefusals.Year
                 : (await Lines(id)).Any(static it => it.IsValid) ? ContactRefusals.There
                 : await database.First<string>($"select id from enterprise_contact where link = {link}") is not null

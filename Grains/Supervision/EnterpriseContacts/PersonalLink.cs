@@ -33,21 +33,3 @@ internal static class PersonalLink
     public static string Hash(string? link) =>
         Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes(link ?? "")));
 }
-
-/// <summary>What people type around an enterprise's contact.</summary>
-internal static class Typed
-{
-    public const int NameMost = 40;
-    public const int LineMost = 100;
-    private const int TextMost = 500;
-
-    /// <summary>Cleaned; null if it is too long, or missing although it is required.</summary>
-    public static string? Text(string? typed, bool required = true) =>
-        Within(PlainText.Clean(typed, lines: true), TextMost, required);
-
-    public static string? Line(string? typed, int most = LineMost, bool required = true) =>
-        Within(PlainText.Clean(typed), most, required);
-
-    private static string? Within(string text, int most, bool required) =>
-        PlainText.CodePoints(text) > most || (required && text.Length == 0) ? null : text;
-}

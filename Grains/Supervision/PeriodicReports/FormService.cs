@@ -27,11 +27,11 @@ public sealed class FormService(
                 return Rulebook.NotFound;
             }
 
-            string[] texts =
+            string?[] texts =
             [
-                PlainText.Clean(asked.Title),
-                PlainText.Clean(asked.Basis),
-                PlainText.Clean(asked.Purpose, lines: true),
+                Texts.Required(() => asked.Title),
+                Texts.Required(() => asked.Basis),
+                Texts.Required(() => asked.Purpose),
             ];
             var figures = (asked.Figures ?? []).Distinct().ToArray();
             var questions = (asked.Questions ?? [])
@@ -40,8 +40,7 @@ public sealed class FormService(
             var (today, period) = (calendar.DateOf(now), Period.Parse(asked.Period));
             var refusal =
                 !MayIssue(node) ? ReportRefusals.FormIssuer
-                : texts.Any(static it => PlainText.CodePoints(it) is 0 or > QuestionRules.TextMost)
-                    ? ReportRefusals.FormText
+                : texts.Contains(null) ? ReportRefusals.FormText
                 : period is null
                 || asked.Deadline is null
                 || figures.Any(it => catalogue.Find(it) is null)
@@ -68,9 +67,9 @@ public sealed class FormService(
                     id,
                     node.Name,
                     node.Path,
-                    texts[0],
-                    texts[1],
-                    texts[2],
+                    texts[0]!,
+                    texts[1]!,
+                    texts[2]!,
                     period!.Value.Id,
                     string.Join(',', figures),
                     asked.Repeats,

@@ -12,7 +12,7 @@ public enum QuestionKind
     Text,
 }
 
-public sealed record AskedQuestion(string? Text, QuestionKind? Kind);
+public sealed record AskedQuestion([Text(QuestionRules.TextMost)] string? Text, QuestionKind? Kind);
 
 /// <summary>A form for all branches below an organisation.</summary>
 /// <param name="Basis">The rule or decision that calls for it.</param>
@@ -22,9 +22,9 @@ public sealed record AskedQuestion(string? Text, QuestionKind? Kind);
 /// <param name="Repeats">It comes again for each following period.</param>
 public sealed record IssueForm(
     string? RequestId,
-    string? Title,
-    string? Basis,
-    string? Purpose,
+    [Text(500)] string? Title,
+    [Text(500)] string? Basis,
+    [Text(500, Lines = true)] string? Purpose,
     string? Period,
     DateOnly? Deadline,
     string[]? Figures,
@@ -37,15 +37,19 @@ public sealed record WithdrawForm(string? RequestId);
 /// <summary>属实,报送. There is no field for a figure: a wrong one is corrected at the fact behind it.</summary>
 /// <param name="Answers">One for each question, in their order: <c>yes</c> or <c>no</c>, a number, or a text.</param>
 /// <param name="Seen">The report's <c>stamp</c> as it was shown, so that nobody vouches for figures that they did not see.</param>
-public sealed record SendReport(string? RequestId, [Optional] string?[]? Answers, [Optional] string? Seen);
+public sealed record SendReport(
+    string? RequestId,
+    [Optional, Text(QuestionRules.TextMost, Lines = true)] string?[]? Answers,
+    [Optional] string? Seen
+);
 
 /// <summary>Corrects one answer of a report that was sent. The earlier one stays visible.</summary>
 /// <param name="Question">Its place in the form, counted from 0.</param>
 public sealed record CorrectAnswer(
     string? RequestId,
     int Question,
-    string? Answer,
-    string? Reason,
+    [Text(QuestionRules.TextMost, Lines = true)] string? Answer,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason,
     FieldValues? Was = null
 ) : IEdit;
 

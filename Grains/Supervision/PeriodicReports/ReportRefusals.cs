@@ -10,8 +10,8 @@ public static class ReportRefusals
 
     public static readonly Refusal FormText = new(
         "form.text",
-        "请写明名称、依据和用途；每项和每个问题最多 500 字。",
-        "Give a title, a basis and a purpose. Each of them, and each question, can have 500 characters at most.",
+        "请写明名称、依据、用途和每个问题。",
+        "Give a title, a basis, a purpose and each question.",
         400
     );
 
@@ -65,8 +65,8 @@ public static class ReportRefusals
 
     public static readonly Refusal Answer = new(
         "report.answer",
-        "请按要求回答每个问题，文字最多 500 字。",
-        "Answer each question in the form it asks for, in 500 characters at most.",
+        "请按要求回答每个问题。",
+        "Answer each question in the form it asks for.",
         400
     );
 

@@ -2,12 +2,7 @@ namespace Grains.Supervision;
 
 public static class ResultRefusals
 {
-    public static readonly Refusal Title = new(
-        "result.title",
-        "请写成果名称，最多 500 字。",
-        "Give the result a title of at most 500 characters.",
-        400
-    );
+    public static readonly Refusal Title = new("result.title", "请写成果名称。", "Give the result a title.", 400);
 
     public static readonly Refusal Day = new(
         "result.day",
@@ -49,10 +44,5 @@ public static class ResultRefusals
         "Somebody has already decided on this result."
     );
 
-    public static readonly Refusal Reason = new(
-        "result.reason",
-        "请写明退回的原因，最多 500 字。",
-        "Say why you return it, in 500 characters at most.",
-        400
-    );
+    public static readonly Refusal Reason = new("result.reason", "请写明退回的原因。", "Say why you return it.", 400);
 }

@@ -20,14 +20,18 @@ public enum ResultState
 public sealed record EnterResult(
     string? RequestId,
     [Optional] string? Node,
-    string? Title,
+    [Text(500)] string? Title,
     DateOnly? Day,
     [Optional] string[]? People,
     [Optional] string? Link
 );
 
 /// <summary>Confirms a result, or returns it with a reason. One that was confirmed by mistake can still be returned.</summary>
-public sealed record DecideResult(string? RequestId, ResultState? State, [Optional] string? Reason);
+public sealed record DecideResult(
+    string? RequestId,
+    ResultState? State,
+    [Optional, Text(500, Lines = true)] string? Reason
+);
 
 [method: ExplicitConstructor]
 public sealed record ResultPerson(
@@ -87,14 +91,14 @@ public sealed class ResultService(
 
             var (id, title, link, people) = (
                 Ids.New("rs-"),
-                PlainText.Clean(asked.Title),
+                Texts.Required(() => asked.Title),
                 asked.Link?.Trim() ?? "",
                 (asked.People ?? []).Distinct().ToArray()
             );
             Sql waiting =
                 $"select count(*) from result where entered_by = {by.Member} and state = {ResultState.Waiting}";
             var refusal =
-                PlainText.CodePoints(title) is 0 or > TextMost ? ResultRefusals.Title
+                title is null ? ResultRefusals.Title
                 : asked.Day is not { } day || day < Earliest || day > calendar.DateOf(now) ? ResultRefusals.Day
                 : link.Length > 0 && (link.Length > TextMost || link.Any(char.IsWhiteSpace) || !Prose.IsSafe(link))
                     ? ResultRefusals.Link
@@ -129,7 +133,7 @@ public sealed class ResultService(
     public Task<Refusal?> Decide(Actor by, string id, DecideResult asked) =>
         commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.State}", async now =>
         {
-            var reason = asked.State == ResultState.Returned ? PlainText.Clean(asked.Reason, lines: true) : "";
+            var reason = asked.State == ResultState.Returned ? Texts.Required(() => asked.Reason) : "";
             return await Read($"r.id = {id}", 0) is not { Lines: [var result] }
                 || Rights.AskPersonnel(by, result.Path) is not null
                     ? Rulebook.NotFound
@@ -137,8 +141,7 @@ public sealed class ResultService(
                     ? ResultRefusals.Secretary
                 : asked.State is not (ResultState.Confirmed or ResultState.Returned) ? Rulebook.Invalid
                 : result.State == asked.State || result.State == ResultState.Returned ? ResultRefusals.Decided
-                : asked.State == ResultState.Returned && PlainText.CodePoints(reason) is 0 or > TextMost
-                    ? ResultRefusals.Reason
+                : reason is null ? ResultRefusals.Reason
                 : new Changes()
                     .Audit(
                         asked.State == ResultState.Confirmed ? ResultActions.Confirm : ResultActions.Return,

@@ -28,14 +28,20 @@ public enum GoalStep
 }
 
 /// <summary>Proposes a goal for a post that the person holds, with the fact that will prove it. By the person or by the level above.</summary>
-public sealed record ProposeGoal(string? RequestId, string? Node, int Year, string? Text, ProofPlan? Proof);
+public sealed record ProposeGoal(
+    string? RequestId,
+    string? Node,
+    int Year,
+    [Text(500, Lines = true)] string? Text,
+    ProofPlan? Proof
+);
 
 /// <param name="Text">The reason for a mark or a correction, or the reply to a mark.</param>
 public sealed record StepGoal(
     string? RequestId,
     long Version,
     GoalStep? Step,
-    string? Text = null,
+    [Text(500, Lines = true)] string? Text = null,
     GoalMark? Mark = null
 );
 
@@ -110,7 +116,7 @@ public sealed class Goals(
                 return Rulebook.NotFound;
             }
 
-            var (id, text, proof) = (Ids.New("go-"), Oversight.Text(asked.Text), proofs.Parse(asked.Proof));
+            var (id, text, proof) = (Ids.New("go-"), Texts.Required(() => asked.Text), proofs.Parse(asked.Proof));
             return !IsAgreeing(term, asked.Year) ? SecretaryFileRefusals.GoalTime
                 : text is null ? AssessmentRefusals.Text
                 : proof is null ? TaskRefusals.Proof
@@ -131,7 +137,7 @@ public sealed class Goals(
                 return Rulebook.NotFound;
             }
 
-            var text = Oversight.Text(asked.Text);
+            var text = Texts.Required(() => asked.Text);
             var refusal =
                 asked.Step is not { } step ? Rulebook.Invalid
                 : goal.Version != asked.Version ? AssessmentRefusals.Second

@@ -81,13 +81,23 @@ public sealed record SecretaryFile(
 );
 
 /// <summary>Changes the words of one part. An empty text brings back the draft's.</summary>
-public sealed record WriteDebrief(string? RequestId, int Year, DebriefPart? Part, string? Text);
+public sealed record WriteDebrief(
+    string? RequestId,
+    int Year,
+    DebriefPart? Part,
+    [Text(8_000, Lines = true)] string? Text
+);
 
 /// <summary>有误.</summary>
-public sealed record ObjectToFile(string? RequestId, int Year, FileFigure? Figure, string? Text);
+public sealed record ObjectToFile(
+    string? RequestId,
+    int Year,
+    FileFigure? Figure,
+    [Text(500, Lines = true)] string? Text
+);
 
 /// <summary>Answers in writing. A figure that is wrong is put right at the fact behind it.</summary>
-public sealed record AnswerObjection(string? RequestId, string? Text);
+public sealed record AnswerObjection(string? RequestId, [Text(500, Lines = true)] string? Text);
 
 /// <summary>The audit trail's names for what is done here. They are stored: never rename one.</summary>
 public static class SecretaryFileActions

@@ -24,15 +24,11 @@ public sealed class SecretaryFileService(
         commands.Run(by.Member, asked.RequestId, $"debrief {asked.Year} {asked.Part}", async now =>
         {
             var (refusal, held) = await Own(by, member, asked.Year);
-            var text = PlainText.Clean(asked.Text, lines: true);
+            var text = Texts.Optional(() => asked.Text);
             return refusal is not null ? refusal
                 : held.All(static it => it.Role != Role.Secretary) || asked.Part is null ? Rulebook.Invalid
                 : !files.IsDrafted(asked.Year) ? SecretaryFileRefusals.DebriefEarly
-                : PlainText.CodePoints(text) > YearTexts.MaxLength
-                    ? YearEndRefusals.Text with
-                    {
-                        Rule = AssessmentRefusals.Text.Rule,
-                    }
+                : text is null ? YearEndRefusals.Text with { Rule = AssessmentRefusals.Text.Rule }
                 : new Changes()
                     .Tell(member, Oversight.Notice, held[0].Node)
                     .Must(
@@ -68,7 +64,7 @@ public sealed class SecretaryFileService(
                 : asked.Figure is null ? Rulebook.Invalid
                 : held[^1] is { Role: Role.Secretary } last && Rights.IsRoot(last.Path)
                     ? SecretaryFileRefusals.ObjectionAtRoot
-                : Oversight.Text(asked.Text) is not { } text ? AssessmentRefusals.Text
+                : Texts.Required(() => asked.Text) is not { } text ? AssessmentRefusals.Text
                 : (
                     await files.Objections(
                         $"j.member = {member} and j.year = {asked.Year} and j.figure = {asked.Figure} and j.answered_at is null"
@@ -95,7 +91,7 @@ public sealed class SecretaryFileService(
             : Approval.Bars(by, it.Member) ? RightRefusals.SuperiorOnly
             : it.Answer is not null ? AssessmentRefusals.Second
             : Approval.Bars(by, await EnteredBy(it)) ? SecretaryFileRefusals.ObjectionEntered
-            : Oversight.Text(asked.Text) is not { } text ? AssessmentRefusals.Text
+            : Texts.Required(() => asked.Text) is not { } text ? AssessmentRefusals.Text
             : Oversight
                 .Tell([it.Node], it.Member)
                 .Audit(SecretaryFileActions.Answer, it.Member, id)

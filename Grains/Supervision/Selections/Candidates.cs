@@ -98,7 +98,7 @@ public sealed class Candidates(
                     ),
             CandidateStep.Dispute
                 when it.ScoresFor(selection, null).FirstOrDefault(score => score.Part == asked.Part)
-                    is { Dispute: null } score => Typed.Text(asked.Text) is not { } text
+                    is { Dispute: null } score => Texts.Required(() => asked.Text) is not { } text
                 ? ContactRefusals.Text
                 : step.Must(
                     $"""
@@ -126,7 +126,7 @@ public sealed class Candidates(
 
         var (application, link) = (Ids.New("ap-"), member is null ? PersonalLink.Hash(asked.Link) : null);
         var (name, phone) = member is null
-            ? (Typed.Line(asked.Name, Typed.NameMost), RosterWords.ToTypedPhone(asked.Phone))
+            ? (Texts.Required(() => asked.Name), RosterWords.ToTypedPhone(asked.Phone))
             : (member.Name, RosterWords.ToTypedPhone(asked.Phone) ?? "");
         // The browser makes a new link each time, so somebody without an account is known by name and phone.
         Sql twice = member is null
@@ -150,7 +150,7 @@ public sealed class Candidates(
                 ? SelectionRefusals.Full
             : null;
         return refusal is not null ? refusal
-            : Typed.Text(asked.Statement) is not { } statement ? ContactRefusals.Text
+            : Texts.Required(() => asked.Statement) is not { } statement ? ContactRefusals.Text
             : (await store.Tell(selection, member?.Member, now))
                 .Then(
                     member is not null && recommender is not null ? Parties.Call(member.Member, id, now) : new Changes()

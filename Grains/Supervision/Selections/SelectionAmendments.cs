@@ -8,12 +8,16 @@ public sealed record CorrectTestScore(
     string? RequestId,
     string? Application,
     [property: JsonRequired] int Score,
-    string? Reason,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason,
     FieldValues? Was = null
 ) : IEdit;
 
 /// <summary>Takes back the committee's yes or no.</summary>
-public sealed record UndecideCandidate(string? RequestId, string? Application, string? Reason);
+public sealed record UndecideCandidate(
+    string? RequestId,
+    string? Application,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
+);
 
 /// <summary>The committee corrects its own steps while the selection is open. The candidate reads each correction.</summary>
 public sealed class SelectionAmendments(CommandRunner commands, SelectionStore store) : IFeature

@@ -9,8 +9,8 @@ namespace Grains.Supervision;
 public sealed record OpenSelection(
     string? RequestId,
     string? Enterprise,
-    string? Title,
-    string? Text,
+    [Text(100)] string? Title,
+    [Text(500, Lines = true)] string? Text,
     DateOnly? LastDay,
     [Optional] QuizQuestion[]? Questions
 );
@@ -24,9 +24,9 @@ public sealed record EnterSelection(
     string? RequestId,
     [Optional] string? Link,
     [Optional] string? Member,
-    [Optional] string? Name,
+    [Optional, Text(40)] string? Name,
     [Optional] string? Phone,
-    string? Statement
+    [Text(500, Lines = true)] string? Statement
 ) : ByLink(Link);
 
 /// <summary>What candidates do about their own application. Words of the protocol.</summary>
@@ -49,7 +49,7 @@ public sealed record TakeCandidateStep(
     [property: JsonRequired] CandidateStep Step,
     [Optional] int[]? Answers,
     ScorePart? Part = null,
-    string? Text = null,
+    [Text(500, Lines = true)] string? Text = null,
     int[][]? Choices = null
 ) : ByLink(Link);
 
@@ -64,7 +64,7 @@ public sealed record AnswerScoreDispute(
     string? RequestId,
     string? Application,
     [property: JsonRequired] ScorePart Part,
-    string? Text,
+    [Text(500, Lines = true)] string? Text,
     [Optional] int? Score
 );
 
@@ -85,7 +85,7 @@ public sealed record ChooseCandidate(
 /// <param name="Answer">What those who are not chosen read.</param>
 public sealed record EndSelection(
     string? RequestId,
-    string? Answer,
+    [Text(500, Lines = true)] string? Answer,
     string? Application = null,
     SelectionResult? Result = null,
     int? Years = null

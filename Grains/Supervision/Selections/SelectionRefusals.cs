@@ -10,8 +10,8 @@ public static class SelectionRefusals
 
     public static readonly Refusal Post = new(
         "selection.post",
-        "请填写岗位名称（最多 100 个字）和说明（最多 500 个字）。",
-        "Give the post a title of up to 100 characters and a description of up to 500.",
+        "请填写岗位名称和说明。",
+        "Give the post a title and a description.",
         400
     );
 

@@ -33,7 +33,7 @@ public sealed class SelectionService(
                 : !Parties.IsAbove(by, enterprise.NodePath) ? RightRefusals.SuperiorOnly
                 : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
                 : !HasOrganisation(enterprise) ? SelectionRefusals.Organisation
-                : Typed.Line(asked.Title) is not { } title || Typed.Text(asked.Text) is not { } text
+                : Texts.Required(() => asked.Title) is not { } title || Texts.Required(() => asked.Text) is not { } text
                     ? SelectionRefusals.Post
                 : asked.LastDay is not { } last
                 || last < today.AddDays(PublicDaysLeast)
@@ -118,7 +118,7 @@ public sealed class SelectionService(
                 is not { IsDisputed: true } score
                 ? SelectionRefusals.Step
             : Approval.Bars(by, score.GivenBy) ? SelectionRefusals.OwnScore
-            : Typed.Text(asked.Text) is not { } text ? ContactRefusals.Text
+            : Texts.Required(() => asked.Text) is not { } text ? ContactRefusals.Text
             : asked.Score is < 0 or > 100 ? SelectionRefusals.Score
             : (await store.Step(it, null, now))
                 .Then(Call(application, now))
@@ -172,7 +172,7 @@ public sealed class SelectionService(
                     }
                     ? OfficeRefusals.Term
                 : null;
-            if (refusal is not null || Typed.Text(asked.Answer) is not { } answer)
+            if (refusal is not null || Texts.Required(() => asked.Answer) is not { } answer)
             {
                 return refusal ?? ContactRefusals.Text;
             }

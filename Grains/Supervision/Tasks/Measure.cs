@@ -38,12 +38,12 @@ public enum TaskReminder
 }
 
 /// <summary>Begins a task book. The post by which the officer keeps the node's files becomes its issuer.</summary>
-public sealed record OpenTaskBook(string? RequestId, string? Title);
+public sealed record OpenTaskBook(string? RequestId, [Text(500)] string? Title);
 
 public sealed record MeasurePlan(
-    string? Area,
-    string? Task,
-    string? Title,
+    [Text(500)] string? Area,
+    [Text(500)] string? Task,
+    [Text(500)] string? Title,
     TaskPost? Lead,
     TaskPost[]? Support,
     DateOnly? Deadline,
@@ -59,7 +59,7 @@ public sealed record StepMeasure(
     string? RequestId,
     long Version,
     MeasureStep? Step,
-    [Optional] string? Text,
+    [Optional, Text(500, Lines = true)] string? Text,
     [Optional] DateOnly? Day
 );
 

@@ -2,16 +2,16 @@ using Grains.Organisation;
 
 namespace Grains.Supervision;
 
-public sealed record RenameTaskBook(string? RequestId, string? Title, FieldValues? Was = null) : IEdit;
+public sealed record RenameTaskBook(string? RequestId, [Text(500)] string? Title, FieldValues? Was = null) : IEdit;
 
 /// <summary>Corrects the wording of an open measure. One with a wrong lead or proof is dropped and added anew.</summary>
 public sealed record CorrectMeasure(
     string? RequestId,
     long Version,
-    string? Area,
-    string? Task,
-    string? Title,
-    string? Reason
+    [Text(500)] string? Area,
+    [Text(500)] string? Task,
+    [Text(500)] string? Title,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
 );
 
 /// <summary>What the issuer of a task book can put right in it.</summary>
@@ -29,7 +29,7 @@ public sealed class TaskAmendments(
             var (refusal, book) = await books.Issued(by, id);
             return refusal is not null ? refusal
                 : Edits.Merge(asked, asked with { Title = book!.Title }, out var edit) is { } clash ? clash
-                : Oversight.Text(edit.Title, lines: false) is not { } title ? AssessmentRefusals.Text
+                : Texts.Required(() => edit.Title) is not { } title ? AssessmentRefusals.Text
                 : Oversight
                     .Tell([book.Node])
                     .Must($"update task_book set title = {title} where id = {id} and title = {book.Title}")
@@ -40,9 +40,9 @@ public sealed class TaskAmendments(
         Run(by, id, asked.RequestId, TaskActions.Correct, async (it, now) => it.Version != asked.Version
                 ? AssessmentRefusals.Second
             : it.State != MeasureState.Open ? TaskRefusals.Stage
-            : Oversight.Text(asked.Area, lines: false) is not { } area
-            || Oversight.Text(asked.Task, lines: false) is not { } task
-            || Oversight.Text(asked.Title, lines: false) is not { } title
+            : Texts.Required(() => asked.Area) is not { } area
+            || Texts.Required(() => asked.Task) is not { } task
+            || Texts.Required(() => asked.Title) is not { } title
                 ? AssessmentRefusals.Text
             : (area, task, title) == (it.Area, it.Task, it.Title) ? AmendmentRefusals.Same
             : await HasTwin(it with { Area = area, Task = task, Title = title }) ? TaskRefusals.Twin

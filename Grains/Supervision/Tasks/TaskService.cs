@@ -33,7 +33,7 @@ public sealed class TaskService(
                 .MinBy(static it => it.Role);
             return await oversight.Open(by, node) is null ? Rulebook.NotFound
                 : post is null ? RightRefusals.PersonnelOnly
-                : Oversight.Text(asked.Title, lines: false) is not { } title ? AssessmentRefusals.Text
+                : Texts.Required(() => asked.Title) is not { } title ? AssessmentRefusals.Text
                 : new Changes()
                     .Must(Opened(id, node, post.Role, title, now))
                     .Audit(TaskActions.Open, node, id)
@@ -130,7 +130,7 @@ public sealed class TaskService(
                 return Rulebook.NotFound;
             }
 
-            var (text, moves) = (Oversight.Text(asked.Text), asked.Step == MeasureStep.Move);
+            var (text, moves) = (Texts.Required(() => asked.Text), asked.Step == MeasureStep.Move);
             var refusal =
                 asked.Step is not { } step ? Rulebook.Invalid
                 : it.Version != asked.Version ? AssessmentRefusals.Second
@@ -268,9 +268,9 @@ public sealed class TaskService(
     private static MeasurePlan Clean(MeasurePlan it) =>
         it with
         {
-            Area = Oversight.Text(it.Area, lines: false),
-            Task = Oversight.Text(it.Task, lines: false),
-            Title = Oversight.Text(it.Title, lines: false),
+            Area = Texts.Required(() => it.Area),
+            Task = Texts.Required(() => it.Task),
+            Title = Texts.Required(() => it.Title),
             Support = [.. (it.Support ?? []).Where(post => post != it.Lead).Distinct()],
         };
 

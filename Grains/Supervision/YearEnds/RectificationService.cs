@@ -7,24 +7,24 @@ namespace Grains.Supervision;
 public sealed record AddRectification(
     string? RequestId,
     int Year,
-    string? Problem,
-    string? Measure,
+    [Text(500, Lines = true)] string? Problem,
+    [Text(500, Lines = true)] string? Measure,
     string? Member,
     DateOnly? Due
 );
 
 public sealed record CorrectRectification(
     string? RequestId,
-    string? Problem,
-    string? Measure,
+    [Text(500, Lines = true)] string? Problem,
+    [Text(500, Lines = true)] string? Measure,
     string? Member,
     DateOnly? Due,
-    string? Reason,
+    [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason,
     FieldValues? Was = null
 ) : IEdit;
 
 /// <summary>Says what was done, and when.</summary>
-public sealed record FinishRectification(string? RequestId, string? Result, DateOnly? Day);
+public sealed record FinishRectification(string? RequestId, [Text(500, Lines = true)] string? Result, DateOnly? Day);
 
 /// <summary>Those who keep a branch's files write its 整改清单. They, or the person in charge, report what was done.</summary>
 public sealed class RectificationService(
@@ -43,7 +43,11 @@ public sealed class RectificationService(
         commands.RunFor(by.Member, asked.RequestId, $"rectification {node} {asked.Year}", async now =>
         {
             var (refusal, year) = await door.OpenFiles(by, node, asked.Year);
-            var (id, problem, measure) = (Ids.New("rc-"), Oversight.Text(asked.Problem), Oversight.Text(asked.Measure));
+            var (id, problem, measure) = (
+                Ids.New("rc-"),
+                Texts.Required(() => asked.Problem),
+                Texts.Required(() => asked.Measure)
+            );
             return refusal
                 ?? AskLine(asked.Year, problem, measure, asked.Due)
                 ?? await AskOwner(node, asked.Member)
@@ -70,8 +74,8 @@ public sealed class RectificationService(
             var stored = asked with { Problem = it.Problem, Measure = it.Measure, Member = it.Member, Due = it.Due };
             var clash = Edits.Merge(asked, stored, out var edit);
             var (problem, measure, isHandedOn) = (
-                Oversight.Text(edit.Problem),
-                Oversight.Text(edit.Measure),
+                Texts.Required(() => edit.Problem),
+                Texts.Required(() => edit.Measure),
                 edit.Member != it.Member
             );
             var was = $"{it.Problem} · {it.Measure} · {it.Due.Text()}";
@@ -99,7 +103,7 @@ public sealed class RectificationService(
                 is not { } it
                 ? Rulebook.NotFound
             : it.State != RectificationState.Open ? YearEndRefusals.State
-            : Oversight.Text(asked.Result) is not { } result ? YearEndRefusals.Result
+            : Texts.Required(() => asked.Result) is not { } result ? YearEndRefusals.Result
             : asked.Day is not { } day || day.Year < it.Year || day > calendar.DateOf(now) ? YearEndRefusals.DoneOn
             : Update(it, $"state = 'Done', result = {result}, done_on = {day}"));
 

@@ -5,7 +5,12 @@ using Storage;
 namespace Grains.Supervision;
 
 /// <summary>Hands in the caller's self-review as text, or changes it. The text may be empty if there is a file.</summary>
-public sealed record SaveSelfReview(string? RequestId, int Year, string? Text, FieldValues? Was = null) : IEdit;
+public sealed record SaveSelfReview(
+    string? RequestId,
+    int Year,
+    [Text(8_000, Lines = true)] string? Text,
+    FieldValues? Was = null
+) : IEdit;
 
 /// <summary>Erases the caller's self-review, or only its file.</summary>
 public sealed record WithdrawSelfReview(string? RequestId, int Year, bool FileOnly = false);
@@ -42,8 +47,8 @@ public sealed class SelfReviewService(
                 return clash;
             }
 
-            var text = PlainText.Clean(edit.Text, lines: true);
-            return PlainText.CodePoints(text) > YearTexts.MaxLength || (text.Length == 0 && stored?.Media is null)
+            var text = Texts.Optional(() => edit.Text);
+            return text is null || (text.Length == 0 && stored?.Media is null)
                 ? YearEndRefusals.ReviewText
                 : Replace(by, asked.Year, stored, text, stored?.Media, now);
         });

@@ -16,12 +16,7 @@ public static class YearEndRefusals
         400
     );
 
-    public static readonly Refusal Text = new(
-        "year-end.text",
-        "每一部分最多 8000 字。",
-        "Each part can have up to 8,000 characters.",
-        400
-    );
+    public static readonly Refusal Text = new("year-end.text", "这一部分太长。", "This part is too long.", 400);
 
     public static readonly Refusal Part = new(
         "year-end.part",
@@ -39,8 +34,8 @@ public static class YearEndRefusals
 
     public static readonly Refusal ReviewText = new(
         "self-review.text",
-        "请写下对照检查的内容，最多 8000 字；更长的请上传文件。",
-        "Write your self-review in up to 8,000 characters, or upload it as a file.",
+        "请写下对照检查的内容；太长的请上传文件。",
+        "Write your self-review, or upload a long one as a file.",
         400
     );
 
@@ -59,8 +54,8 @@ public static class YearEndRefusals
 
     public static readonly Refusal Problem = new(
         "rectification.text",
-        "请写明问题和整改措施，各最多 500 字。",
-        "Describe the problem and the measure, each in up to 500 characters.",
+        "请写明问题和整改措施。",
+        "Describe the problem and the measure.",
         400
     );
 
@@ -78,12 +73,7 @@ public static class YearEndRefusals
         400
     );
 
-    public static readonly Refusal Result = new(
-        "rectification.result",
-        "请写明整改结果，最多 500 字。",
-        "Say what was done, in up to 500 characters.",
-        400
-    );
+    public static readonly Refusal Result = new("rectification.result", "请写明整改结果。", "Say what was done.", 400);
 
     public static readonly Refusal DoneOn = new(
         "rectification.done-on",

@@ -18,7 +18,7 @@ public sealed record SaveYearText(
     int Year,
     YearPaper? Paper,
     DebriefPart? Part,
-    string? Text,
+    [Text(8_000, Lines = true)] string? Text,
     FieldValues? Was = null
 ) : IEdit;
 
@@ -33,8 +33,6 @@ public sealed record YearWriting(DebriefWords[] Summary, YearDebrief[] Debriefs,
 public sealed class YearTexts(CommandRunner commands, HubDatabase database, YearEndDoor door, HubCalendar calendar)
     : IFeature
 {
-    public const int MaxLength = 8_000;
-
     public async Task<YearWriting> Read(OpenYear year)
     {
         var rows = await database.Query<(int Year, YearPaper Paper, DebriefPart Part, string Text)>(
@@ -71,8 +69,8 @@ public sealed class YearTexts(CommandRunner commands, HubDatabase database, Year
                     return clash;
                 }
 
-                var text = PlainText.Clean(edit.Text, lines: true);
-                return PlainText.CodePoints(text) > MaxLength
+                var text = Texts.Optional(() => edit.Text);
+                return text is null
                     ? YearEndRefusals.Text
                     : Write(by, node, edit with { Text = text }, stored, now)
                         .TellDesk(node)

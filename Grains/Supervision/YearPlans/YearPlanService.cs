@@ -7,13 +7,23 @@ namespace Grains.Supervision;
 /// <param name="Node">The branch or one of its groups.</param>
 /// <param name="Duties">The ids of one to three duties. Its kind and agenda follow from them.</param>
 /// <param name="OpensAt">Unix milliseconds.</param>
-public sealed record MeetingToPlan(string? Node, string[]? Duties, string? Topic, long OpensAt);
+public sealed record MeetingToPlan(
+    string? Node,
+    string[]? Duties,
+    [Text(RoomLimits.TopicCodePoints)] string? Topic,
+    long OpensAt
+);
 
 /// <summary>Plans all of these meetings, or none.</summary>
-public sealed record AcceptYearPlan(string? RequestId, int Year, MeetingToPlan[]? Meetings, string? Place = null);
+public sealed record AcceptYearPlan(
+    string? RequestId,
+    int Year,
+    MeetingToPlan[]? Meetings,
+    [Text(RoomLimits.PlaceCodePoints)] string? Place = null
+);
 
 /// <summary>Cancels the meetings of the year's plan that have not begun.</summary>
-public sealed record WithdrawYearPlan(string? RequestId, int Year, string? Reason);
+public sealed record WithdrawYearPlan(string? RequestId, int Year, [Text(RoomLimits.ReasonCodePoints)] string? Reason);
 
 /// <summary>Accepts and withdraws a year's plan.</summary>
 public sealed class YearPlanService(
@@ -75,14 +85,14 @@ public sealed class YearPlanService(
 
     private async Task<Changes> Decide(Actor by, NodeRow branch, AcceptYearPlan request, DateTimeOffset now)
     {
-        var place = PlainText.Clean(request.Place);
+        var place = Texts.Optional(() => request.Place);
         var refusal = CheckBranch(branch)
             ?? request switch
             {
                 _ when request.Year - calendar.DateOf(now).Year is not (0 or 1) => YearPlanRefusals.Year,
                 { Meetings: null or [] } => YearPlanRefusals.Empty,
                 _ when request.Meetings.Any(static it => it is null) => Rulebook.Invalid,
-                _ when PlainText.CodePoints(place) > RoomLimits.PlaceCodePoints => GatheringRefusals.MeetingPlace,
+                _ when place is null => GatheringRefusals.MeetingPlace,
                 _ => null,
             };
         if (refusal is not null)
@@ -95,7 +105,7 @@ public sealed class YearPlanService(
         var (versions, drafts) = (await policies.Versions(), new List<MeetingDraft>());
         foreach (var meeting in request.Meetings!)
         {
-            if (PlanRules.Line(meeting.Topic, RoomLimits.TopicCodePoints) is not { } topic)
+            if (Texts.Required(() => meeting.Topic) is not { } topic)
             {
                 return GatheringRefusals.TopicMissing;
             }
@@ -117,7 +127,7 @@ public sealed class YearPlanService(
                     topic,
                     at,
                     MinutesFor(duties, calendar.DateOf(at), versions),
-                    place,
+                    place!,
                     [.. kind.OfferedAgenda(), .. further.Select(static it => new AgendaItem(it.Rule.Zh))],
                     duties.Any(static it => Serving.LooksBack(it.Rule.Id)) ? request.Year : null
                 )

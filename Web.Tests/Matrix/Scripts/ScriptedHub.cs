@@ -2,6 +2,7 @@ using Demo.Simulate;
 using Grains.Admin;
 using Grains.Core;
 using Grains.Dues;
+using Grains.Gatherings;
 using Grains.Notifications;
 using Grains.Organisation;
 using Grains.Study;
@@ -88,12 +89,18 @@ internal sealed class ScriptedHub(HubServer hub, Callers callers, Snapshot snaps
     private async Task ResetAsync()
     {
         await snapshot.RestoreAsync();
-        // The counts follow a log that has just been wound back, so they have to start over.
-        await hub
-            .Services.GetRequiredService<IGrainFactory>()
-            .GetGrain<ICountsGrain>(ICountsGrain.Key)
-            .AsReference<IGrainManagementExtension>()
-            .DeactivateOnIdle();
+        // The counts and the branch's chat follow logs that have just been wound back, so they have to start over.
+        var grains = hub.Services.GetRequiredService<IGrainFactory>();
+        IGrain[] stale =
+        [
+            grains.GetGrain<ICountsGrain>(ICountsGrain.Key),
+            grains.GetGrain<IChatGrain>(RoomId.OfChat(Tenant.Branch)),
+        ];
+        foreach (var grain in stale)
+        {
+            await grain.AsReference<IGrainManagementExtension>().DeactivateOnIdle();
+        }
+
         // However long the run takes, everybody has just signed in.
         var (database, now) = (hub.Services.GetRequiredService<HubDatabase>(), hub.Clock.Now());
         await database.Execute($"update session set opened_at = {now}, seen_at = {now}");

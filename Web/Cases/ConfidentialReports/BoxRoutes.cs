@@ -42,9 +42,7 @@ public sealed class BoxRoutes : IRoutes
         );
         coded.MapPost("/add", static async (AddToBox asked, DisclosureBox reports) =>
             Answers.Done(
-                Receipt.TryRead(asked.Receipt, out var receipt)
-                    ? await reports.Add(receipt, asked.RequestId, asked.Text)
-                    : Rulebook.NotFound
+                Receipt.TryRead(asked.Receipt, out var receipt) ? await reports.Add(receipt, asked) : Rulebook.NotFound
             )
         );
         coded.MapPost("/picture", AddPicture);
@@ -112,11 +110,4 @@ public sealed record OpenBox(string? Receipt)
 {
     /// <summary>Never printed.</summary>
     public override string ToString() => nameof(OpenBox);
-}
-
-/// <summary>Adds a text to a report.</summary>
-public sealed record AddToBox(string? Receipt, string? RequestId, string? Text)
-{
-    /// <summary>Never printed.</summary>
-    public override string ToString() => nameof(AddToBox);
 }

@@ -103,6 +103,19 @@ public sealed class Refused(Refusal refusal, TimeSpan? retryAfter, IReadOnlyDict
 
     Refused? IAnswer.Refused => this;
 
+    /// <summary>Under the same rule, with these faults in its sentences and its fields.</summary>
+    internal Refused Naming(IEnumerable<(string Field, Refusal Fault)> faults)
+    {
+        var (whole, named) = (refusal, fields?.ToDictionary() ?? []);
+        foreach (var (field, fault) in faults)
+        {
+            whole = whole.And(fault.Zh, fault.En);
+            named.TryAdd(field, fault);
+        }
+
+        return new(whole, retryAfter, named);
+    }
+
     public Task ExecuteAsync(HttpContext httpContext) =>
         Answers.Write(httpContext, refusal, refusal.Status, retryAfter, fields);
 }

@@ -23,16 +23,21 @@ internal static class RequestContent
     public static byte[] Of(EndpointFilterInvocationContext call)
     {
         var request = call.HttpContext.Request;
-        var bodyType = call.HttpContext.GetEndpoint()?.Metadata.GetMetadata<IAcceptsMetadata>()?.RequestType;
+
         return Of(
             new
             {
                 Path = request.Path.Value,
                 Query = request.Query.ToDictionary(static it => it.Key, static it => it.Value.ToString()),
-                Body = call.Arguments.FirstOrDefault(it => bodyType?.IsInstanceOfType(it) == true),
+                Body = BodyOf(call),
             }
         );
     }
+
+    public static object? BodyOf(EndpointFilterInvocationContext call) =>
+        call.HttpContext.GetEndpoint()?.Metadata.GetMetadata<IAcceptsMetadata>()?.RequestType is { } type
+            ? call.Arguments.FirstOrDefault(type.IsInstanceOfType)
+            : null;
 
     public static byte[] Of(object value) =>
         JsonSerializer.SerializeToUtf8Bytes(Sorted(JsonSerializer.SerializeToNode(value, Options)));

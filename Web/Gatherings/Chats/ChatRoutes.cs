@@ -155,7 +155,7 @@ public sealed class OwnChats(ChatQueries chats, IGrainFactory grains) : IFeature
 
 /// <summary>The organisation in charge decides about a message that it was shown.</summary>
 /// <param name="Stands">It stands, or stands again; else it is hidden, or stays so.</param>
-public sealed record JudgeMessage(long Seq, bool Stands, [Optional] string? Reason);
+public sealed record JudgeMessage(long Seq, bool Stands, [Optional, Text(RoomLimits.ReasonCodePoints)] string? Reason);
 
 /// <summary>The member's chats, that with the fewest people first.</summary>
 public sealed record ChatsView(ChatView[] Chats);

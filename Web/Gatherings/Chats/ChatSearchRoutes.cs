@@ -12,7 +12,7 @@ namespace Web.Gatherings;
 /// <param name="Before">The <c>next</c> of the previous page.</param>
 public sealed record SearchChat(
     string? Chat,
-    [Optional] string? Words,
+    [Optional, Text(SearchWords.CodePointsMost)] string? Words,
     [Optional] string? Author,
     [Optional] DateOnly? Day,
     [Optional] bool? Pictures,

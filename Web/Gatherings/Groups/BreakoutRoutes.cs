@@ -14,11 +14,15 @@ public sealed record GroupRoundsView(GroupRound[] Rounds);
 /// <param name="At">A later end, in Unix milliseconds. If absent, everybody returns now.</param>
 public sealed record GroupsEnd(long? At = null);
 
-public sealed record GroupsNotice(string? ClientId, string? Text);
+public sealed record GroupsNotice(string? ClientId, [Text(RoomLimits.TextCodePoints, Lines = true)] string? Text);
 
 /// <param name="Text">If absent, the text stays.</param>
 /// <param name="Replaces">After the recall: the text that the writer saw. If it is given, no other is overwritten.</param>
-public sealed record SummaryRequest(SummaryStep? Step, string? Text = null, string? Replaces = null);
+public sealed record SummaryRequest(
+    SummaryStep? Step,
+    [Text(Breakout.SummaryCodePoints, Lines = true)] string? Text = null,
+    string? Replaces = null
+);
 
 /// <param name="Member">A member or a guest.</param>
 public sealed record GroupMove(string? Member, string? Group);

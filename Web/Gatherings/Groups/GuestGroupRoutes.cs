@@ -42,7 +42,7 @@ public sealed record GuestGroup(
     }
 }
 
-public sealed record GuestGroupWords(string? ClientId, string? Text);
+public sealed record GuestGroupWords(string? ClientId, [Text(RoomLimits.TextCodePoints, Lines = true)] string? Text);
 
 /// <summary>A guest in a discussion group. Each route names the group, so nothing reaches another after a move.</summary>
 [Tags("Gatherings")]

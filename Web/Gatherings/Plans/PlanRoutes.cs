@@ -143,19 +143,19 @@ public sealed class PlanRoutes : IRoutes
 public sealed record ReplyRequest([property: JsonRequired] bool Coming);
 
 /// <summary>请假 for oneself, with a reason of at most 200 code points.</summary>
-public sealed record ExcuseRequest(string? Reason);
+public sealed record ExcuseRequest([Text(RoomLimits.ReasonCodePoints)] string? Reason);
 
 /// <summary>The new start in Unix milliseconds, and the place, topic and year if they change.</summary>
 public sealed record TimeRequest(
     long OpensAt,
-    [Optional] string? Place,
+    [Optional, Text(RoomLimits.PlaceCodePoints)] string? Place,
     FieldValues? Was = null,
-    string? Topic = null,
+    [Text(RoomLimits.TopicCodePoints)] string? Topic = null,
     int? ForYear = null
 ) : IEdit;
 
 /// <summary>Cancels a planned meeting, and with <paramref name="Following"/> the rest of its series.</summary>
-public sealed record CancelRequest(string? Reason, [Optional] bool Following);
+public sealed record CancelRequest([Text(RoomLimits.ReasonCodePoints)] string? Reason, [Optional] bool Following);
 
 /// <summary>The invitation to a meeting.</summary>
 /// <param name="Reply">The caller's own.</param>

@@ -14,13 +14,18 @@ public sealed record GuestLinkRequest(bool Renew = false);
 public sealed record GuestLinkView(string Code);
 
 /// <param name="Code">From the meeting's link or the hall's screen.</param>
-public sealed record GuestEntry(string? Name, string? Code);
+public sealed record GuestEntry([Text(Guests.NameCodePoints)] string? Name, string? Code);
 
 /// <param name="Head">The head of the room that the page shows already.</param>
 public sealed record GuestFollow(long Head = 0);
 
 /// <param name="Rules">The version of the posting rules that the guest accepts with this.</param>
-public sealed record GuestWords(string? ClientId, string? Text, bool Question = false, int? Rules = null);
+public sealed record GuestWords(
+    string? ClientId,
+    [Text(RoomLimits.TextCodePoints, Lines = true)] string? Text,
+    bool Question = false,
+    int? Rules = null
+);
 
 public sealed record GuestHand(bool Up);
 

@@ -12,7 +12,7 @@ public sealed record AgendaRequest(AgendaItem[]? Items, FieldValues? Was = null)
 /// <param name="Item">Its number on the agenda, from 1.</param>
 public sealed record ItemRequest(int Item);
 
-public sealed record GistRequest(int Item, string? Text);
+public sealed record GistRequest(int Item, [Text(AgendaItem.GistCodePoints, Lines = true)] string? Text);
 
 /// <param name="Member">If absent, the caller takes the chair, or there is no 记录人 or 主讲人.</param>
 public sealed record PersonRequest(string? Member = null);

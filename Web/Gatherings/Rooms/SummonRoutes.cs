@@ -184,16 +184,8 @@ public sealed partial class SummonRoutes : IRoutes
             .Check("type", asked.Type is { } type && Enum.IsDefined(type), Rulebook.Invalid)
             .Check("voice", asked.Voice is null || Enum.IsDefined(asked.Voice.Value), Rulebook.Invalid)
             .Check("emergency", asked.Emergency is null || Enum.IsDefined(asked.Emergency.Value), Rulebook.Invalid)
-            .Check(
-                "topic",
-                PlainText.CodePoints(PlainText.Clean(asked.Topic)) is > 0 and <= RoomLimits.TopicCodePoints,
-                GatheringRefusals.TopicMissing
-            )
-            .Check(
-                "place",
-                PlainText.CodePoints(PlainText.Clean(asked.Place)) <= RoomLimits.PlaceCodePoints,
-                GatheringRefusals.MeetingPlace
-            )
+            .Check("topic", Texts.Required(() => asked.Topic) is not null, GatheringRefusals.TopicMissing)
+            .Check("place", Texts.Optional(() => asked.Place) is not null, GatheringRefusals.MeetingPlace)
             .Check("agenda", AgendaItem.Checked(asked.Agenda ?? []) is not null, AgendaRefusals.Agenda)
             .Check("guests", !asked.Guests || asked.Type?.TakesGuests() != false, GatheringRefusals.KindGuests)
             .Check(

@@ -51,7 +51,7 @@ public sealed class TokenPostRoutes : IRoutes
 
 /// <summary>Posts a text. In a gathering the member has to be inside: a program attends for nobody.</summary>
 /// <param name="ClientId">The sender's own id of the message: sent again, it is posted once.</param>
-public sealed record PostText(string? ClientId, string? Text);
+public sealed record PostText(string? ClientId, [Text(RoomLimits.TextCodePoints, Lines = true)] string? Text);
 
 /// <summary>Where the message stands in the log.</summary>
 public sealed record Posted(long Seq);

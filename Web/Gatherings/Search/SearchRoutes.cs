@@ -9,7 +9,7 @@ namespace Web.Gatherings;
 
 /// <summary>What somebody looks for.</summary>
 /// <param name="After">The <c>next</c> of the page before.</param>
-public sealed record SearchFor(string? Words, [Optional] string? After);
+public sealed record SearchFor([Text(SearchWords.CodePointsMost)] string? Words, [Optional] string? After);
 
 /// <summary>
 /// Searches what the member may read. The words come in the body: addresses are kept by proxies and browsers.

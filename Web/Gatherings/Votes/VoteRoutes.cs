@@ -147,7 +147,7 @@ public sealed record CloseVoteRequest(TypedMarks? Hands = null);
 
 public sealed record LateEntryView(string Id);
 
-public sealed record VoidVoteRequest(string? Reason);
+public sealed record VoidVoteRequest([Text(RoomLimits.ReasonCodePoints)] string? Reason);
 
 public sealed record ConfirmCountRequest(long Version);
 

@@ -53,7 +53,13 @@ public sealed record InvitingView(string Organisation);
 
 /// <param name="Code">The group's.</param>
 /// <param name="Ticket">22 to 64 random characters that the device makes and keeps, to ask what became of the claim.</param>
-public sealed record ClaimRequest(string? Code, string? Ticket, string? Name, string? Phone, string? Password)
+public sealed record ClaimRequest(
+    string? Code,
+    string? Ticket,
+    [Text(60)] string? Name,
+    string? Phone,
+    string? Password
+)
 {
     public override string ToString() => nameof(ClaimRequest);
 }

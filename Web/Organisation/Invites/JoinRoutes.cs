@@ -12,7 +12,6 @@ public sealed class JoinRoutes : IRoutes
 {
     private const int TicketLeast = 22,
         TicketMost = 64;
-    private const int NameMost = 60;
 
     public void Map(IEndpointRouteBuilder api)
     {
@@ -79,7 +78,7 @@ public sealed class JoinRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        if (RosterWords.ToName(PlainText.Clean(asked.Name)) is not { Length: > 0 and <= NameMost } name)
+        if (RosterWords.ToName(Texts.Required(() => asked.Name) ?? "") is not { Length: > 0 } name)
         {
             return InvitationRefusals.Name;
         }

@@ -80,7 +80,7 @@ public sealed record OwnDraftView(
     [property: JsonIgnore] DateTimeOffset At
 );
 
-public sealed record OwnDraftRequest(string? Place, string? Text);
+public sealed record OwnDraftRequest(string? Place, [Text(OwnLimits.DraftCodePoints, Lines = true)] string? Text);
 
 public sealed record OwnMuteRequest(string? Place, bool? Muted);
 

@@ -10,7 +10,7 @@ namespace Web.Study;
 
 /// <param name="Id">The lesson's id, chosen by the caller.</param>
 /// <param name="From">The position in the replay at which it begins, in milliseconds.</param>
-public sealed record ReplayLesson(string? Id, string? Title, int From = 0);
+public sealed record ReplayLesson(string? Id, [Text(StudyRules.TitleCodePoints)] string? Title, int From = 0);
 
 /// <summary>A lecturer publishes what they said in a gathering, with its slides, as a 微党课.</summary>
 [Tags("Lessons")]
