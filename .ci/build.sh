@@ -7,7 +7,7 @@
 newer() {
   local path
   for path in "$1"/*; do
-    case ${path##*/} in artifacts | bin | obj | node_modules | wwwroot | dist | TestResults | schema.d.ts) continue ;; esac
+    case ${path##*/} in artifacts | bin | obj | node_modules | wwwroot | dist | TestResults | schema.d.ts | textLimits.ts) continue ;; esac
     if [[ -d $path ]]; then
       { [[ -n ${3:-} && $path -nt $2 ]] || newer "$path" "$2" "${3:-}"; } && return 0
     elif [[ $path -nt $2 ]]; then

@@ -8,6 +8,8 @@ const contract = [
   { regex: '^\\.+/(api/)?wire$', message: "Import from '@/shared/api/wire'." },
 ]
 
+const cutsText = '`maxlength` cuts what is pasted without a word. Give `Field` a `limit`.'
+
 const sharedWays = [
   ...floor.rules['no-restricted-syntax'],
   {
@@ -28,7 +30,7 @@ const sharedWays = [
 ]
 
 export default ts.config(
-  { ignores: ['node_modules/', '../wwwroot/', 'src/shared/api/schema.d.ts'] },
+  { ignores: ['node_modules/', '../wwwroot/', 'src/shared/api/{schema.d,textLimits}.ts'] },
   ...ts.configs.recommended,
   ...vue.configs['flat/recommended'],
   {
@@ -46,6 +48,12 @@ export default ts.config(
       'vue/component-api-style': ['error', ['script-setup']],
       // A literal style attribute is refused by the content security policy; bind :style instead.
       'vue/no-static-inline-styles': 'error',
+      'vue/no-restricted-static-attribute': [
+        'error',
+        { key: 'maxlength', message: cutsText },
+        { element: 'label', key: 'class', value: '/\\bfield\\b/', message: 'Use `Field`.' },
+      ],
+      'vue/no-restricted-v-bind': ['error', { argument: 'maxlength', message: cutsText }],
       '@typescript-eslint/consistent-type-imports': 'error',
       // `== null` is the one test for what the wire may send as null or leave out.
       eqeqeq: ['error', 'always', { null: 'ignore' }],

@@ -11,7 +11,7 @@ it('shows a pushed change of a virtual branch and keeps what its secretary is ty
   const view = { id: 'v-1', kind: 'virtual', name: '骑手', topic: '学习', about: '' } as VirtualView
   const page = shallowMount(Settings, {
     props: { view, run: vi.fn() },
-    global: { plugins: [i18n, createPinia()], renderStubDefaultSlot: true },
+    global: { plugins: [i18n, createPinia()], renderStubDefaultSlot: true, stubs: { Field: false } },
   })
   const [name, topic] = page.findAll('input')
   await name!.setValue('骑手之家')

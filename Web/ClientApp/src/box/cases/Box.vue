@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import type { OwnDisclosure } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { call } from './call'
 import Note from './Note.vue'
@@ -43,17 +44,7 @@ const enlarge = () => document.documentElement.classList.toggle('large-type')
         </button>
       </div>
       <form v-if="asking" class="card stack" autocomplete="off" spellcheck="false" @submit.prevent="submit">
-        <label class="field">
-          <span>{{ words.code }}</span>
-          <input
-            v-model="typed"
-            class="input"
-            maxlength="40"
-            required
-            autocapitalize="characters"
-            data-testid="box-code"
-          />
-        </label>
+        <Field v-model="typed" :label="words.code" autocapitalize="characters" testid="box-code" />
         <Note :refusal="refusal" />
         <button class="button primary" :aria-busy="busy" data-testid="box-open">{{ words.open }}</button>
       </form>

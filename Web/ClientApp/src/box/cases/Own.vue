@@ -3,6 +3,7 @@ import { onMounted, ref, shallowRef } from 'vue'
 import { idInMemory } from '@/shared/api/commands/secret'
 import type { OwnDisclosure } from '@/shared/api/schema'
 import { dateOf } from '@/shared/format/time'
+import Field from '@/shared/forms/Field.vue'
 import { useOpenForm } from '@/shared/forms/unsent'
 import { useCommand } from '@/shared/forms/useCommand'
 import { call } from './call'
@@ -69,17 +70,13 @@ useOpenForm({ hasText, wouldLoseText: hasText })
     </ol>
   </section>
   <form class="card stack" autocomplete="off" spellcheck="false" @submit.prevent="submit">
-    <label class="field">
-      <span>{{ words.add }}</span>
-      <textarea
-        v-model="text"
-        class="input"
-        rows="4"
-        maxlength="4000"
-        :required="!!shown && !left.length"
-        data-testid="box-add"
-      />
-    </label>
+    <Field
+      v-model="text"
+      :label="words.add"
+      limit="AddToBox.text"
+      :optional="!shown || left.length > 0"
+      testid="box-add"
+    />
     <Pictures v-model="left" :stored="shown?.pictures ?? 0" />
     <Note :refusal="refusal" />
     <button class="button primary" :aria-busy="busy" data-testid="box-add-send">{{ words.addSend }}</button>

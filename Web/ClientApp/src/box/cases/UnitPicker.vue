@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { shallowRef, useId, watch } from 'vue'
+import { shallowRef, watch } from 'vue'
 import type { NamedUnit } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import { call } from './call'
 
 /** A unit by its name: one of the hub's where the person picks one, else just what they typed. */
@@ -8,7 +9,6 @@ defineProps<{ label: string; hint: string; change: string }>()
 const typed = defineModel<string>({ required: true })
 const unit = defineModel<NamedUnit | undefined>('unit')
 const TYPING_MS = 400
-const id = useId()
 const found = shallowRef<NamedUnit[]>([])
 watch(typed, (word, _, overtaken) => {
   const typing = setTimeout(async () => {
@@ -28,17 +28,7 @@ watch(typed, (word, _, overtaken) => {
     </div>
   </div>
   <div v-else class="field">
-    <label :for="id">{{ label }}</label>
-    <p class="small quiet">{{ hint }}</p>
-    <input
-      :id="id"
-      v-model="typed"
-      class="input"
-      maxlength="100"
-      autocomplete="off"
-      required
-      data-testid="unit"
-    />
+    <Field v-model="typed" :label="label" :hint="hint" limit="FileDisclosure.unitName" testid="unit" />
     <ul>
       <li v-for="it in found" :key="it.id">
         <button type="button" data-testid="unit-option" @click="unit = it">

@@ -3,7 +3,7 @@ import { computed, nextTick, reactive, ref, shallowRef } from 'vue'
 import { newReceipt } from '@/member/organisation/rights/api'
 import { SAVED_OTHERWISE } from '@/shared/api/refusal'
 import type { FileDisclosure, NamedUnit } from '@/shared/api/schema'
-import { vFault } from '@/shared/components/faults'
+import Field from '@/shared/forms/Field.vue'
 import { useOpenForm } from '@/shared/forms/unsent'
 import { useCommand } from '@/shared/forms/useCommand'
 import { call } from './call'
@@ -15,6 +15,7 @@ import { words } from './words'
 /** The report, then its code. The code is made here and proved to be written down before anything is sent. */
 const emit = defineEmits<{ sent: [receipt: string, files: File[], unsaved?: string] }>()
 const NAMES = 5
+const isNamed = ref(false)
 const receipt = newReceipt()
 const said = reactive({ unitName: '', names: [''], text: '', reporter: '', contact: '' })
 const unit = shallowRef<NamedUnit>()
@@ -49,48 +50,42 @@ useOpenForm({ hasText, wouldLoseText: hasText })
     <fieldset class="field">
       <legend class="legend">{{ words.names }}</legend>
       <p class="small quiet">{{ words.namesHint }}</p>
-      <input
+      <Field
         v-for="(_, at) in said.names"
         :key="at"
         v-model="said.names[at]"
-        class="input"
-        maxlength="100"
-        autocomplete="off"
-        :aria-label="words.name(at + 1)"
-        data-testid="box-name"
+        :label="words.name(at + 1)"
+        optional
+        hide-label
+        limit="FileDisclosure.names"
+        testid="box-name"
       />
       <div v-if="said.names.length < NAMES">
         <button type="button" class="button slim" @click="said.names.push('')">{{ words.more }}</button>
       </div>
     </fieldset>
-    <div class="field">
-      <label for="text">{{ words.text }}</label>
-      <p class="small quiet">{{ words.textHint }}</p>
-      <textarea
-        id="text"
-        v-model="said.text"
-        class="input"
-        rows="7"
-        maxlength="4000"
-        required
-        data-testid="box-text"
-      />
-    </div>
+    <Field
+      v-model="said.text"
+      :label="words.text"
+      :hint="words.textHint"
+      limit="FileDisclosure.text"
+      :rows="7"
+      testid="box-text"
+    />
     <Pictures v-model="files" :stored="0" />
-    <details class="fold" :open="!!(said.reporter || said.contact) || undefined">
+    <details class="fold" :open="isNamed" @toggle="isNamed = ($event.target as HTMLDetailsElement).open">
       <summary>{{ words.real }}</summary>
       <div class="stack">
         <p class="small quiet">{{ words.realHint }}</p>
-        <label v-for="it in ['reporter', 'contact'] as const" :key="it" class="field">
-          <span>{{ words[it] }}</span>
-          <input
-            v-model.lazy="said[it]"
-            class="input"
-            maxlength="100"
-            autocomplete="off"
-            :data-testid="`box-${it}`"
-          />
-        </label>
+        <Field
+          v-for="it in ['reporter', 'contact'] as const"
+          :key="it"
+          v-model="said[it]"
+          :label="words[it]"
+          :limit="`FileDisclosure.${it}`"
+          optional
+          :testid="`box-${it}`"
+        />
       </div>
     </details>
     <button class="button primary" data-testid="box-next">{{ words.next }}</button>
@@ -99,16 +94,14 @@ useOpenForm({ hasText, wouldLoseText: hasText })
     <h2 ref="heading" tabindex="-1">{{ words.keep }}</h2>
     <p class="code figure" data-testid="box-receipt">{{ receipt }}</p>
     <p>{{ words.keepLine }}</p>
-    <label class="field">
-      <span>{{ words.lastFour }}</span>
-      <input
-        v-model="lastFour"
-        v-fault="differs && words.lastFourWrong"
-        class="input"
-        autocapitalize="characters"
-        data-testid="box-last-four"
-      />
-    </label>
+    <Field
+      v-model="lastFour"
+      :label="words.lastFour"
+      optional
+      :fault="differs && words.lastFourWrong"
+      autocapitalize="characters"
+      testid="box-last-four"
+    />
     <p v-if="!unit" class="small quiet">{{ words.unitUnknown }}</p>
     <Note :refusal="refusal" />
     <button

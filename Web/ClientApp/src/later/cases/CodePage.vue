@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { readCase } from '@/member/cases/api'
 import Case from '@/member/cases/Case.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import OwnCode from './OwnCode.vue'
@@ -24,18 +25,13 @@ const { busy, refusal, submit } = useCommand(async () => {
   <form v-else class="page narrow stack" @submit.prevent="submit">
     <PageTitle />
     <p class="quiet">{{ $t('cases.code.lead') }}</p>
-    <label class="field">
-      <span>{{ $t('cases.code.label') }}</span>
-      <input
-        v-model="typed"
-        class="input"
-        required
-        autocomplete="off"
-        autocapitalize="characters"
-        spellcheck="false"
-        data-testid="case-code"
-      />
-    </label>
+    <Field
+      v-model="typed"
+      :label="$t('cases.code.label')"
+      autocapitalize="characters"
+      spellcheck="false"
+      testid="case-code"
+    />
     <RefusalNote :refusal="refusal" />
     <button class="button primary" :aria-busy="busy" data-testid="case-code-open">
       {{ $t('cases.code.open') }}

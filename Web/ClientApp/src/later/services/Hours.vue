@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import Field from '@/shared/forms/Field.vue'
 import { DAY_MINUTES, clockOfMinutes } from './minutes'
 
 /** From when to when, in minutes of the day. An end at midnight is 24:00. */
@@ -16,16 +17,15 @@ function read(event: Event, end: boolean) {
 
 <template>
   <div class="two">
-    <label v-for="(minutes, nth) in [from, to]" :key="nth" class="field"
-      ><span>{{ labels[nth] }}</span
-      ><input
-        class="input"
-        type="time"
-        required
-        :value="clockOfMinutes(minutes % DAY_MINUTES)"
-        :data-testid="nth ? 'hours-to' : 'hours-from'"
-        @input="read($event, nth > 0)"
-    /></label>
+    <Field
+      v-for="(minutes, nth) in [from, to]"
+      :key="nth"
+      :model-value="clockOfMinutes(minutes % DAY_MINUTES)"
+      :label="labels[nth]!"
+      type="time"
+      :testid="nth ? 'hours-to' : 'hours-from'"
+      @input="read($event, nth > 0)"
+    />
   </div>
 </template>
 

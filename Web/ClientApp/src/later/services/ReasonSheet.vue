@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import TextField from '@/shared/pages/TextField.vue'
+import Field from '@/shared/forms/Field.vue'
 
 export interface Reasoned {
   title: string
@@ -32,13 +32,13 @@ async function run() {
     :run="run"
     @close="emit('close')"
   >
-    <TextField
+    <Field
       v-model="text"
       :label="step.label ?? $t('activity.reason')"
+      limit="ReasonedRequest.reason"
       :hint="step.hint"
-      :optional="step.optional"
-      :rows="2"
       testid="reason"
+      :optional="step.optional"
     />
   </FormSheet>
 </template>

@@ -2,8 +2,8 @@
 import { computed, reactive, ref } from 'vue'
 import type { CaseStep, CaseView, TakeCaseStep } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import { ALL } from './api'
-import TextField from '@/shared/pages/TextField.vue'
 import { useCaseWords } from './useCaseWords'
 
 /** A step that needs something written. A new version of an answer begins as the last one. */
@@ -73,39 +73,49 @@ async function send() {
           <span>{{ kindWord(view.summary.kind, 'outcomes', it) }}</span>
         </label>
       </div>
-      <label v-if="answer.outcome === 'planned'" class="field">
-        <span>{{ $t('cases.answer.day') }}</span>
-        <input v-model="day" type="date" class="input" required data-testid="answer-day" />
-      </label>
-      <TextField
+      <Field
+        v-if="answer.outcome === 'planned'"
+        v-model="day"
+        :label="$t('cases.answer.day')"
+        type="date"
+        testid="answer-day"
+      />
+      <Field
         v-for="it in ['findings', 'decision', 'rule', 'remedy'] as const"
         :key="it"
         v-model="answer[it]"
         :label="$t(`cases.answer.${it}`)"
+        :limit="`WrittenAnswer.${it}`"
         :rows="2"
         :testid="`answer-${it}`"
       />
       <p class="small quiet">{{ readers(view, ALL) }}</p>
     </template>
     <template v-else>
-      <TextField
+      <Field
         v-model="text"
         :label="$t(`cases.texts.${step}`)"
-        :optional="step === 'withdraw' || step === 'unsolved'"
+        limit="TakeCaseStep.text"
         :hint="audiences.length > 1 ? undefined : readers(view, audience)"
         testid="step-text"
-        :rows="3"
+        :optional="step === 'withdraw' || step === 'unsolved'"
       />
-      <label v-if="step === 'decline'" class="field">
-        <span>{{ $t('cases.responsible') }}</span>
-        <input v-model="responsible" class="input" required maxlength="100" data-testid="step-responsible" />
-      </label>
-      <label v-if="audiences.length > 1" class="field">
-        <span>{{ $t('cases.whoReads') }}</span>
-        <select v-model="audience" class="input" data-testid="step-readers">
-          <option v-for="it in audiences" :key="it" :value="it">{{ readers(view, it) }}</option>
-        </select>
-      </label>
+      <Field
+        v-if="step === 'decline'"
+        v-model="responsible"
+        :label="$t('cases.responsible')"
+        limit="TakeCaseStep.responsible"
+        testid="step-responsible"
+      />
+      <Field
+        v-if="audiences.length > 1"
+        v-model="audience"
+        :label="$t('cases.whoReads')"
+        optional
+        testid="step-readers"
+      >
+        <option v-for="it in audiences" :key="it" :value="it">{{ readers(view, it) }}</option>
+      </Field>
     </template>
   </FormSheet>
 </template>

@@ -7,7 +7,6 @@ export type Door = { id: string; code?: undefined } | { code: string; id?: undef
 /** Who reads a text, beside the name of one side. */
 export const ALL = 'all'
 export const DESK = 'desk'
-export const TEXT_MOST = 4000
 
 export const readCase = ({ id, code }: Door) =>
   code === undefined ? get('/api/cases/{id}', { id }) : post('/api/case-code', { code })

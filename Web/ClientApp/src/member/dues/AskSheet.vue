@@ -3,10 +3,10 @@ import { reactive } from 'vue'
 import Purpose from '@/member/registry/data/Purpose.vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import { monthFromNow, topicOf, useMoney } from './money'
 import MonthField from './MonthField.vue'
 import SelectField from './SelectField.vue'
-import TextField from '@/shared/pages/TextField.vue'
 
 /** A request that goes to the secretary. */
 const props = defineProps<{
@@ -40,24 +40,15 @@ async function send() {
     />
     <template v-if="kind === 'relief' || kind === 'abroad'">
       <MonthField v-model="form.since" :label="t('dues.since')" :from="-12" :to="12" />
-      <label class="field">
-        <span>{{ t('dues.howLong') }}</span>
-        <input
-          v-model.number="form.months"
-          class="input"
-          type="number"
-          min="1"
-          :max="kind === 'relief' ? 12 : 60"
-          required
-        />
-      </label>
+      <Field
+        v-model="form.months"
+        :label="t('dues.howLong')"
+        type="number"
+        min="1"
+        :max="kind === 'relief' ? 12 : 60"
+      />
     </template>
-    <TextField
-      v-model="form.note"
-      :label="t('dues.reason')"
-      :optional="kind !== 'relief'"
-      autocomplete="off"
-    />
+    <Field v-model="form.note" :label="t('dues.reason')" limit="AskDues.note" :optional="kind !== 'relief'" />
     <Purpose v-if="kind === 'relief'" of="hardship" />
   </FormSheet>
 </template>

@@ -3,12 +3,12 @@ import { computed, reactive, ref } from 'vue'
 import Purpose from '@/member/registry/data/Purpose.vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import { monthFromNow, useMoney, yuan } from './money'
 import MoneyField from './MoneyField.vue'
 import MonthField from './MonthField.vue'
 import { baseOf, INCOMES, itemsOf } from './payslip'
 import SelectField from './SelectField.vue'
-import TextField from '@/shared/pages/TextField.vue'
 
 /** Works out a base on the device and sends only the result: as a proposal, or for `member` as the finance officer. */
 const props = defineProps<{ from?: string; member?: string }>()
@@ -57,7 +57,7 @@ async function send() {
         :label="t(`dues.payslip.${it}`)"
         :optional="index > 0 && income !== 'selfEmployed'"
       />
-      <TextField v-if="items.length" v-model="currency" :label="t('dues.currency')" autocomplete="off" />
+      <Field v-if="items.length" v-model="currency" :label="t('dues.currency')" />
     </div>
     <Purpose of="income" />
     <MonthField v-model="since" :label="t('dues.since')" :from="-35" :to="11" />

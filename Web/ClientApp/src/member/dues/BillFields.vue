@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import type { DuesView } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import { useMoney } from './money'
 import MoneyField from './MoneyField.vue'
 import SelectField from './SelectField.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import type { BillChoice } from './useBill'
 
 /** Folded away, because Hub never suggests paying more. */
@@ -26,11 +26,11 @@ const CENTRE_FEN = 100_000
         ]"
       />
       <MoneyField v-model="choice.extra" :label="t('dues.extraField')" optional />
-      <TextField
+      <Field
         v-if="(choice.extra ?? 0) >= CENTRE_FEN"
         v-model="choice.note"
         :label="t('dues.centreNote')"
-        autocomplete="off"
+        limit="PayDues.note"
       />
     </div>
   </details>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { vFault } from '@/shared/components/faults'
+import Field from '@/shared/forms/Field.vue'
 import { useI18n } from '@/shared/i18n'
 import { parseAmount, yuan } from './money'
 
@@ -19,15 +19,5 @@ const fault = computed(() => {
 </script>
 
 <template>
-  <label class="field">
-    <span>{{ label }}</span>
-    <input
-      v-model="text"
-      v-fault="fault"
-      class="input"
-      inputmode="decimal"
-      autocomplete="off"
-      :required="!optional"
-    />
-  </label>
+  <Field v-model="text" :label="label" :fault="fault" inputmode="decimal" :optional="optional" />
 </template>

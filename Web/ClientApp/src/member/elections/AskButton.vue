@@ -24,6 +24,7 @@ const send = (reason: string) => props.run({ reason })
     :title="label"
     :text="text"
     :ask="ask"
+    limit="GiveReason.reason"
     :confirm="$t('act.confirm')"
     :run="send"
     @close="isOpen = false"

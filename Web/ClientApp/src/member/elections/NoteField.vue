@@ -1,14 +1,17 @@
 <script setup lang="ts">
-import TooLong from '@/shared/components/TooLong.vue'
+import Field from '@/shared/forms/Field.vue'
 
 defineProps<{ label: string; required?: boolean }>()
 const text = defineModel<string>({ required: true })
 </script>
 
 <template>
-  <label class="field">
-    <span>{{ label }}</span>
-    <textarea v-model="text" class="input" rows="2" :required="required" data-testid="note" />
-    <TooLong :text="text" :most="200" />
-  </label>
+  <Field
+    v-model="text"
+    :label="label"
+    limit="GiveReason.reason"
+    :rows="2"
+    :optional="!required"
+    testid="note"
+  />
 </template>

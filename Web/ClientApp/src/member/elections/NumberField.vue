@@ -1,19 +1,10 @@
 <script setup lang="ts">
+import Field from '@/shared/forms/Field.vue'
+
 defineProps<{ label: string; min: number; max: number }>()
 const value = defineModel<number>()
 </script>
 
 <template>
-  <label class="field">
-    <span>{{ label }}</span>
-    <input
-      v-model.number="value"
-      class="input"
-      type="number"
-      inputmode="numeric"
-      :min="min"
-      :max="max"
-      required
-    />
-  </label>
+  <Field v-model="value" :label="label" type="number" inputmode="numeric" :min="min" :max="max" />
 </template>

@@ -5,6 +5,7 @@ import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 
 /** A new phone number: proved by a code sent to it, or, where the hub cannot do that, confirmed by an officer. */
 const emit = defineEmits<{ done: [said: string]; close: [] }>()
@@ -40,21 +41,14 @@ async function confirm() {
     :run="begin"
     @close="emit('close')"
   >
-    <label class="field">
-      <span>{{ t('me.phone.next') }}</span>
-      <input v-model="phone" class="input" type="tel" autocomplete="tel" required data-testid="phone-new" />
-    </label>
-    <label class="field">
-      <span>{{ t('me.phone.password') }}</span>
-      <input
-        v-model="password"
-        class="input"
-        type="password"
-        autocomplete="current-password"
-        required
-        data-testid="phone-password"
-      />
-    </label>
+    <Field v-model="phone" :label="t('me.phone.next')" type="tel" autocomplete="tel" testid="phone-new" />
+    <Field
+      v-model="password"
+      :label="t('me.phone.password')"
+      type="password"
+      autocomplete="current-password"
+      testid="phone-password"
+    />
   </FormSheet>
   <FormSheet
     v-else
@@ -65,16 +59,12 @@ async function confirm() {
     @close="emit('close')"
   >
     <p>{{ t('me.phone.sent', { phone }) }}</p>
-    <label class="field">
-      <span>{{ t('me.phone.code') }}</span>
-      <input
-        v-model="code"
-        class="input"
-        inputmode="numeric"
-        autocomplete="one-time-code"
-        required
-        data-testid="phone-code"
-      />
-    </label>
+    <Field
+      v-model="code"
+      :label="t('me.phone.code')"
+      inputmode="numeric"
+      autocomplete="one-time-code"
+      testid="phone-code"
+    />
   </FormSheet>
 </template>

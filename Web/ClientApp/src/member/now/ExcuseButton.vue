@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { excuseMyself, withdrawExcuse } from '@/shared/api/gatherings'
-import { LIMITS, type Brief, type Presence } from '@/shared/api/wire'
+import { type Brief, type Presence } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -46,7 +46,7 @@ const { refusal, submit: come } = useCommand(async () => {
     :title="t('now.excuse')"
     :ask="t('now.reason')"
     :hint="t('now.reasonHint')"
-    :limit="LIMITS.reason"
+    limit="ExcuseRequest.reason"
     :confirm="t('now.sendExcuse')"
     :run="excuse"
     @close="asking = false"

@@ -4,6 +4,7 @@ import { get, post } from '@/shared/api/http'
 import type { OwnArticle, StudyColumn } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useNotice } from '@/shared/live/useNotice'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { usePaged } from '@/shared/reading/usePaged'
@@ -63,26 +64,20 @@ async function send() {
         :run="send"
         @close="writing = false"
       >
-        <label class="field">
-          <span>{{ t('study.to') }}</span>
-          <select v-model="node" class="input" required>
-            <option v-for="it in nodes" :key="it.id" :value="it.id">{{ it.name }}</option>
-          </select>
-        </label>
-        <label class="field">
-          <span>{{ t('study.column') }}</span>
-          <select v-model="column" class="input">
-            <option v-for="it in columns" :key="it" :value="it">{{ t(`study.columns.${it}`) }}</option>
-          </select>
-        </label>
-        <label class="field">
-          <span>{{ t('study.heading') }}</span>
-          <input v-model="title" class="input" required data-testid="article-title" />
-        </label>
-        <label class="field">
-          <span>{{ t('study.body') }}</span>
-          <textarea v-model="body" class="input" rows="8" required data-testid="article-body" />
-        </label>
+        <Field v-model="node" :label="t('study.to')">
+          <option v-for="it in nodes" :key="it.id" :value="it.id">{{ it.name }}</option>
+        </Field>
+        <Field v-model="column" :label="t('study.column')" optional>
+          <option v-for="it in columns" :key="it" :value="it">{{ t(`study.columns.${it}`) }}</option>
+        </Field>
+        <Field v-model="title" :label="t('study.heading')" limit="SendArticle.title" testid="article-title" />
+        <Field
+          v-model="body"
+          :label="t('study.body')"
+          limit="SendArticle.body"
+          :rows="8"
+          testid="article-body"
+        />
       </FormSheet>
     </template>
   </ListPage>

@@ -4,11 +4,11 @@ import type { ReflectionView } from '@/shared/api/schema'
 import { LIMITS, type Clip } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Counter from '@/shared/forms/Counter.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { isTopic } from '@/shared/live/ids'
-import { TEXT_MOST } from '@/member/cases/api'
+
 import { canRecord } from '@/member/gatherings/room/recorder'
 import { useDraft } from '@/member/gatherings/room/useDraft'
 import type { Thread } from './useReflections'
@@ -55,7 +55,7 @@ function recorded(made: Clip) {
       :aria-label="label"
       data-testid="reflection-text"
     />
-    <TooLong :text="text" :most="isTopic(thread.id) ? TEXT_MOST : LIMITS.text" />
+    <Counter :text="text" :limit="isTopic(thread.id) ? 'OpenTopic.text' : LIMITS.text" />
     <RefusalNote :refusal="write.refusal.value ?? speak.refusal.value" />
     <div class="row">
       <button class="button slim" :aria-busy="write.busy.value" data-testid="reflection-send">

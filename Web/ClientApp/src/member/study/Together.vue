@@ -7,6 +7,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 
 /** Opens a gathering about the item in one of the member's groups. */
@@ -38,12 +39,9 @@ async function start() {
     :run="start"
     @close="groups = undefined"
   >
-    <label class="field">
-      <span>{{ t('study.together.group') }}</span>
-      <select v-model="node" class="input">
-        <option v-for="it in groups" :key="it.id" :value="it.id">{{ it.name }}</option>
-      </select>
-    </label>
+    <Field v-model="node" :label="t('study.together.group')" optional>
+      <option v-for="it in groups" :key="it.id" :value="it.id">{{ it.name }}</option>
+    </Field>
     <p class="small quiet">{{ t('study.together.line') }}</p>
   </FormSheet>
   <StateBlock v-else-if="groups" role="status" :text="t('study.together.none')">

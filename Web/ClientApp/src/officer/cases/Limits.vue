@@ -4,6 +4,7 @@ import { get, post } from '@/shared/api/http'
 import type { CaseLimit, CaseLimitView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
@@ -70,18 +71,9 @@ async function save() {
         :run="save"
         @close="form = undefined"
       >
-        <label class="field">
-          <span>{{ t('cases.limits.days') }}</span>
-          <input v-model.number="form.days" type="number" min="1" max="365" class="input" required />
-        </label>
-        <label class="field">
-          <span>{{ t('cases.limits.starts') }}</span>
-          <input v-model="form.starts" type="date" class="input" required />
-        </label>
-        <label class="field">
-          <span>{{ t('cases.limits.source') }}</span>
-          <input v-model="form.source" class="input" maxlength="500" required />
-        </label>
+        <Field v-model="form.days" :label="t('cases.limits.days')" type="number" min="1" max="365" />
+        <Field v-model="form.starts" :label="t('cases.limits.starts')" type="date" />
+        <Field v-model="form.source" :label="t('cases.limits.source')" limit="SetCaseLimit.source" />
       </FormSheet>
     </template>
   </ListPage>

@@ -3,6 +3,7 @@ import { computed, reactive, watch } from 'vue'
 import type { AccountRule } from '@/shared/api/schema'
 import { useMoney } from '@/member/dues/money'
 import { accountsOf, ADDED_INCOMES, ADDED_USES, isAdded } from '@/officer/dues/funds/entries'
+import Field from '@/shared/forms/Field.vue'
 
 /** The chart of accounts in a new policy. The model holds only what differs from the standard chart. */
 const rules = defineModel<AccountRule[]>()
@@ -52,10 +53,7 @@ watch(rows, () => (rules.value = rows.filter((it) => it.name || it.closed)))
         role="group"
         :aria-label="accountName(it.account)"
       >
-        <label class="field">
-          <span>{{ accountName(it.account) }}</span>
-          <input v-model.trim="it.name" class="input" autocomplete="off" />
-        </label>
+        <Field v-model="it.name" :label="accountName(it.account)" limit="AccountRule.name" optional />
         <label v-if="CHOSEN.includes(it.account)" class="choice">
           <input v-model="it.closed" type="checkbox" /><span>{{ $t('funds.policy.closed') }}</span>
         </label>

@@ -5,7 +5,7 @@ import type { DuesRequest } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import FactList from '@/member/dues/FactList.vue'
 import { topicOf, useMoney } from '@/member/dues/money'
-import TextField from '@/shared/pages/TextField.vue'
+import Field from '@/shared/forms/Field.vue'
 import { nameOf } from '@/shared/pages/people'
 
 const props = defineProps<{ request: DuesRequest; base?: string }>()
@@ -51,11 +51,11 @@ async function decide() {
         }}</span>
       </label>
     </div>
-    <TextField
+    <Field
       v-model="form.answer"
       :label="t('funds.answer')"
+      limit="DecideDues.answer"
       :optional="form.grant && !isFinding"
-      autocomplete="off"
     />
   </FormSheet>
 </template>

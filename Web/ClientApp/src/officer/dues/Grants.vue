@@ -3,10 +3,10 @@ import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { DuesRequest } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { monthFromNow, useMoney } from '@/member/dues/money'
 import MonthField from '@/member/dues/MonthField.vue'
 import ConcernRow from '@/member/now/ConcernRow.vue'
+import Field from '@/shared/forms/Field.vue'
 import { nameOf } from '@/shared/pages/people'
 
 /** Relief, quarterly payment and stays abroad that this desk has granted, and the way to end each. */
@@ -61,7 +61,7 @@ async function end() {
       :from="-12"
       :to="12"
     />
-    <TextField v-model="form.reason" :label="t('dues.reason')" autocomplete="off" />
+    <Field v-model="form.reason" :label="t('dues.reason')" limit="EndDuesGrant.reason" />
     <p class="small quiet">{{ t('funds.granted.line') }}</p>
   </FormSheet>
 </template>

@@ -3,12 +3,12 @@ import { ref } from 'vue'
 import { useRoute } from 'vue-router'
 import { get } from '@/shared/api/http'
 import type { MoneyDesk, PayerLine } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import { useRead } from '@/shared/live/useRead'
 import { monthFromNow, useMoney } from '@/member/dues/money'
 import MonthField from '@/member/dues/MonthField.vue'
 import SelectField from '@/member/dues/SelectField.vue'
 import { inNameOrder, nameOf } from '@/shared/pages/people'
-import TextField from '@/shared/pages/TextField.vue'
 import ConcernRow from '@/member/now/ConcernRow.vue'
 import Paged from '@/officer/dues/funds/Paged.vue'
 import PayerSheet from './PayerSheet.vue'
@@ -35,7 +35,7 @@ if (props.arrears) useRead('arrears')
 
 <template>
   <div v-if="!arrears" class="filters">
-    <TextField v-model="name" :label="t('dues.name')" optional autocomplete="off" />
+    <Field v-model="name" :label="t('dues.name')" optional />
     <SelectField
       v-model="only"
       :label="t('funds.show')"

@@ -8,7 +8,7 @@ import Loaded from '@/member/dues/Loaded.vue'
 import { yuan, monthFromNow, rateText, useMoney } from '@/member/dues/money'
 import MoneyField from '@/member/dues/MoneyField.vue'
 import MonthField from '@/member/dues/MonthField.vue'
-import TextField from '@/shared/pages/TextField.vue'
+import Field from '@/shared/forms/Field.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useFigures } from '@/member/dues/useFigures'
 import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
@@ -128,11 +128,11 @@ async function save() {
       :run="save"
       @close="policy = undefined"
     >
-      <TextField
+      <Field
         v-model="policy.source"
         testid="policy-source"
         :label="t('funds.policy.source')"
-        autocomplete="off"
+        limit="DuesPolicy.source"
       />
       <MonthField v-model="policy.since" :label="t('dues.since')" :from="1" :to="13" />
       <MoneyField
@@ -142,10 +142,15 @@ async function save() {
         :label="t(`funds.policy.${key}`)"
         :within="[min, max]"
       />
-      <label v-for="[key, min, max] in NUMBERS" :key="key" class="field">
-        <span>{{ t(`funds.policy.${key}`) }}</span>
-        <input v-model.number="policy[key]" class="input" type="number" :min="min" :max="max" required />
-      </label>
+      <Field
+        v-for="[key, min, max] in NUMBERS"
+        :key="key"
+        v-model="policy[key]"
+        :label="t(`funds.policy.${key}`)"
+        type="number"
+        :min="min"
+        :max="max"
+      />
       <label v-for="key in SWITCHES" :key="key"
         ><input v-model="policy[key]" type="checkbox" /> {{ t(`funds.policy.${key}`) }}</label
       >
@@ -159,7 +164,7 @@ async function save() {
       :run="save"
       @close="rate = undefined"
     >
-      <TextField v-model="rate.currency" :label="t('dues.currency')" autocomplete="off" />
+      <Field v-model="rate.currency" :label="t('dues.currency')" />
       <MonthField v-model="rate.month" :label="t('dues.months')" :from="-24" :to="1" />
       <MoneyField v-model="rate.millionths" :label="t('funds.policy.parity')" :places="6" />
     </FormSheet>

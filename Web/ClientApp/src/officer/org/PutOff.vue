@@ -4,6 +4,7 @@ import { post } from '@/shared/api/http'
 import type { MatterView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useNow } from '@/shared/live/clock'
 import { useDesk } from '@/shared/stores/desk'
 import { useLineWords } from './useLineWords'
@@ -72,19 +73,19 @@ async function send() {
       :run="send"
       @close="form = undefined"
     >
-      <label class="field">
-        <span>{{ t('org.off.which') }}</span>
-        <select v-model="form.key" class="input" data-testid="put-off-line" @change="form.days = 1">
-          <option v-for="it in offered" :key="keyOf(it)" :value="keyOf(it)">{{ nameOf(it) }}</option>
-        </select>
-      </label>
+      <Field
+        v-model="form.key"
+        :label="t('org.off.which')"
+        optional
+        testid="put-off-line"
+        @change="form.days = 1"
+      >
+        <option v-for="it in offered" :key="keyOf(it)" :value="keyOf(it)">{{ nameOf(it) }}</option>
+      </Field>
       <p v-if="line?.until" class="quiet">{{ t('org.off.returns', { at: dayClock(line.until) }) }}</p>
-      <label v-else class="field">
-        <span>{{ t('org.off.until') }}</span>
-        <select v-model="form.days" class="input">
-          <option v-for="it in choices" :key="it.days" :value="it.days">{{ it.word }}</option>
-        </select>
-      </label>
+      <Field v-else v-model="form.days" :label="t('org.off.until')" optional>
+        <option v-for="it in choices" :key="it.days" :value="it.days">{{ it.word }}</option>
+      </Field>
     </FormSheet>
   </div>
 </template>

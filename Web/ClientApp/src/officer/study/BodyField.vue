@@ -3,8 +3,8 @@ import { ref, shallowRef } from 'vue'
 import { post } from '@/shared/api/http'
 import type { DroppedCount } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 
 /** An item's text. Files, pictures and formatted pastes are converted by the hub and inserted at the cursor. */
@@ -16,8 +16,7 @@ const props = defineProps<{
 }>()
 const body = defineModel<string>({ required: true })
 const title = defineModel<string>('title', { required: true })
-const NEWS_MOST = 300
-const TEXT_MOST = 20_000
+const MAX_NEWS = 300
 const FILE_MOST = 20 * 1024 * 1024
 const KINDS = {
   file: '.docx,.md,.markdown,.txt,.html,.htm,.mhtml,.mht,.doc,.wps,.rtf,.pdf',
@@ -26,14 +25,14 @@ const KINDS = {
 /** Anything else pastes just as well as plain text. */
 const FORMATTED = /<(h[1-6]|li|table|img|a|b|strong)[\s>]|mso-list/i
 const { t } = useFormat()
-const area = ref<HTMLTextAreaElement>()
+const field = ref<{ element: HTMLTextAreaElement }>()
 const picker = ref<HTMLInputElement>()
 const dropped = shallowRef<DroppedCount[]>()
 let source: { file: File; plain: string }
 
 function insert(lines: string) {
-  if (!lines || !area.value) return
-  const { selectionStart, selectionEnd } = area.value
+  if (!lines || !field.value) return
+  const { selectionStart, selectionEnd } = field.value.element
   const before = body.value.slice(0, selectionStart).replace(/\n$/, '')
   const after = body.value.slice(selectionEnd).replace(/^\n/, '')
   body.value = [before, lines, after].filter(Boolean).join('\n')
@@ -104,19 +103,18 @@ function paste(event: ClipboardEvent) {
       <li v-for="it in dropped" :key="it.kind">{{ t(`study.import.kinds.${it.kind}`, { n: it.count }) }}</li>
     </ul>
   </section>
-  <label class="field">
-    <span>{{ t('study.body') }}</span>
-    <textarea
-      ref="area"
-      v-model="body"
-      class="input"
-      :rows="news ? 5 : 16"
-      data-testid="work-body"
-      @paste="paste"
-      @drop="take($event, $event.dataTransfer?.files[0])"
-    />
-  </label>
-  <TooLong :text="body" :most="news ? NEWS_MOST : TEXT_MOST" />
+  <Field
+    ref="field"
+    v-model="body"
+    :label="t('study.body')"
+    :limit="news ? MAX_NEWS : 'SaveItem.body'"
+    optional
+    :rows="news ? 5 : 16"
+    testid="work-body"
+    @paste="paste"
+    @drop="take($event, $event.dataTransfer?.files[0])"
+  />
+
   <p v-if="!news" class="tiny quiet">{{ t('study.desk.marks') }}</p>
 </template>
 

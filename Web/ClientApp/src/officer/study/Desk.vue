@@ -7,6 +7,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { studyId } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
 import { useReader } from '@/shared/reading/useReader'
@@ -245,25 +246,16 @@ async function keep() {
       :run="keep"
       @close="settings = false"
     >
-      <label class="field">
-        <span>{{ t('study.desk.reviewers') }}</span>
-        <select v-model.number="reviewers" class="input">
-          <option v-for="n in [0, 1, 2, 3].slice(view.mayGoWithout ? 0 : 1)" :key="n" :value="n">
-            {{ n ? t('common.people', { n }) : t('study.desk.without') }}
-          </option>
-        </select>
-      </label>
+      <Field v-model.number="reviewers" :label="t('study.desk.reviewers')" optional>
+        <option v-for="n in [0, 1, 2, 3].slice(view.mayGoWithout ? 0 : 1)" :key="n" :value="n">
+          {{ n ? t('common.people', { n }) : t('study.desk.without') }}
+        </option>
+      </Field>
       <p v-if="view.studios.length" class="small quiet">
         {{ t('study.desk.studios') }} {{ view.studios.map((it) => it.name).join(t('waiting.comma')) }}
       </p>
-      <label class="field">
-        <span>{{ t('study.desk.studio') }}</span>
-        <input v-model="studio" class="input" />
-      </label>
-      <label class="field">
-        <span>{{ t('study.desk.about') }}</span>
-        <textarea v-model="about" class="input" rows="2" />
-      </label>
+      <Field v-model="studio" :label="t('study.desk.studio')" limit="FoundStudio.name" optional />
+      <Field v-model="about" :label="t('study.desk.about')" limit="FoundStudio.about" optional />
     </FormSheet>
   </div>
 </template>

@@ -2,6 +2,7 @@
 import { computed, defineAsyncComponent, ref } from 'vue'
 import type { QuizQuestion } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { withWords } from '@/shared/i18n'
 import { randomId } from '@/shared/live/ids'
 
@@ -39,10 +40,13 @@ function switchKind(it: QuizQuestion) {
     <summary>{{ title ?? t('study.desk.questions') }}</summary>
     <div class="stack">
       <fieldset v-for="(it, nth) in questions" :key="it.id" class="card stack" data-testid="work-question">
-        <label class="field">
-          <span>{{ t('study.desk.question', { n: nth + 1 }) }}</span>
-          <input v-model="it.text" class="input" data-testid="question-text" />
-        </label>
+        <Field
+          v-model="it.text"
+          :label="t('study.desk.question', { n: nth + 1 })"
+          limit="QuizQuestion.text"
+          optional
+          testid="question-text"
+        />
         <label class="option">
           <input
             type="checkbox"
@@ -72,19 +76,24 @@ function switchKind(it: QuizQuestion) {
               :disabled="!it.options[at - 1]"
               :aria-label="t('study.desk.isRight', { n: at })"
             />
-            <input
-              class="input"
-              :value="it.options[at - 1]"
-              :aria-label="t('study.desk.option', { n: at })"
-              data-testid="question-option"
-              @input="type(it, at - 1, ($event.target as HTMLInputElement).value)"
+            <Field
+              :model-value="it.options[at - 1]"
+              :label="t('study.desk.option', { n: at })"
+              optional
+              hide-label
+              limit="QuizQuestion.options"
+              testid="question-option"
+              @update:model-value="type(it, at - 1, $event!)"
             />
           </div>
         </div>
-        <label class="field">
-          <span>{{ t('study.desk.because') }}</span>
-          <input v-model="it.why" class="input" data-testid="question-why" />
-        </label>
+        <Field
+          v-model="it.why"
+          :label="t('study.desk.because')"
+          limit="QuizQuestion.why"
+          optional
+          testid="question-why"
+        />
         <button type="button" class="button slim" @click="questions.splice(nth, 1)">
           {{ t('study.desk.dropQuestion') }}
         </button>

@@ -2,8 +2,8 @@
 import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { StudioRow } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 
 /** Corrects or removes a studio. */
@@ -28,8 +28,8 @@ const save = () =>
       @open="form = edit.begin(seen(studio))"
       @done="emit('done')"
     >
-      <TextField v-model="form.name" :label="$t('study.desk.studioName')" />
-      <TextField v-model="form.about" :label="$t('study.desk.about')" :rows="2" optional />
+      <Field v-model="form.name" :label="$t('study.desk.studioName')" limit="CorrectStudio.name" />
+      <Field v-model="form.about" :label="$t('study.desk.about')" limit="CorrectStudio.about" optional />
     </ActButton>
     <ActButton
       :label="$t('study.desk.removeStudio')"

@@ -7,6 +7,7 @@ import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useNow } from '@/shared/live/clock'
 import { ProseText } from '@/member/study/ProseText'
@@ -119,23 +120,27 @@ async function why(reason: string) {
         </p>
         <fieldset class="stack" :disabled="!mayWrite">
           <div class="pair">
-            <label class="field">
-              <span>{{ t('study.column') }}</span>
-              <select v-model="text.column" class="input" data-testid="work-column">
-                <option v-for="it in [...COLUMNS, 'news']" :key="it" :value="it">
-                  {{ t(`study.columns.${it}`) }}
-                </option>
-              </select>
-            </label>
-            <label class="field">
-              <span>{{ t('study.desk.plan') }}</span>
-              <input v-model="text.plan" class="input" type="datetime-local" data-testid="work-plan" />
-            </label>
+            <Field v-model="text.column" :label="t('study.column')" optional testid="work-column">
+              <option v-for="it in [...COLUMNS, 'news']" :key="it" :value="it">
+                {{ t(`study.columns.${it}`) }}
+              </option>
+            </Field>
+            <Field
+              v-model="text.plan"
+              :label="t('study.desk.plan')"
+              optional
+              type="datetime-local"
+              testid="work-plan"
+            />
           </div>
-          <label v-if="!isNews" class="field">
-            <span>{{ t('study.heading') }}</span>
-            <input v-model="text.title" class="input" data-testid="work-title" />
-          </label>
+          <Field
+            v-if="!isNews"
+            v-model="text.title"
+            :label="t('study.heading')"
+            limit="SaveItem.title"
+            optional
+            testid="work-title"
+          />
           <BodyField
             :id="id"
             v-model="text.body"
@@ -143,35 +148,44 @@ async function why(reason: string) {
             :news="isNews"
             :create="work.create"
           />
-          <label v-if="item?.at && item.at <= now" class="field">
-            <span>{{ t('study.desk.reason') }}</span>
-            <input v-model="text.reason" class="input" data-testid="work-reason" />
-          </label>
+          <Field
+            v-if="item?.at && item.at <= now"
+            v-model="text.reason"
+            :label="t('study.desk.reason')"
+            limit="SaveItem.reason"
+            optional
+            testid="work-reason"
+          />
           <details class="fold" :open="text.reprint || text.column === 'links'">
             <summary>{{ t('study.desk.more') }}</summary>
             <div class="stack">
               <label class="row"
                 ><input v-model="text.reprint" type="checkbox" /> {{ t('study.desk.reprint') }}</label
               >
-              <label v-if="text.reprint" class="field">
-                <span>{{ t('study.source') }}</span>
-                <input v-model="text.source" class="input" />
-              </label>
-              <label class="field">
-                <span>{{ t('study.author') }}</span>
-                <input v-model="text.author" class="input" />
-              </label>
-              <label class="field">
-                <span>{{ t('study.desk.link') }}</span>
-                <input v-model="text.link" class="input" type="url" placeholder="https://" />
-              </label>
-              <label v-if="view?.studios.length" class="field">
-                <span>{{ t('study.desk.inName') }}</span>
-                <select v-model="text.studio" class="input">
-                  <option value="">{{ t('study.desk.noStudio') }}</option>
-                  <option v-for="it in view.studios" :key="it.id" :value="it.id">{{ it.name }}</option>
-                </select>
-              </label>
+              <Field
+                v-if="text.reprint"
+                v-model="text.source"
+                :label="t('study.source')"
+                limit="SaveItem.source"
+                optional
+              />
+              <Field v-model="text.author" :label="t('study.author')" limit="SaveItem.author" optional />
+              <Field
+                v-model="text.link"
+                :label="t('study.desk.link')"
+                optional
+                type="url"
+                placeholder="https://"
+              />
+              <Field
+                v-if="view?.studios.length"
+                v-model="text.studio"
+                :label="t('study.desk.inName')"
+                optional
+              >
+                <option value="">{{ t('study.desk.noStudio') }}</option>
+                <option v-for="it in view.studios" :key="it.id" :value="it.id">{{ it.name }}</option>
+              </Field>
               <fieldset class="field">
                 <legend class="legend">{{ t('study.topicsLabel') }}</legend>
                 <div class="choices">
@@ -283,6 +297,7 @@ async function why(reason: string) {
         asking === 'urgent' ? t('study.desk.audience', { n: count(audience) }) : t(`study.desk.${asking}Line`)
       "
       :ask="t('study.desk.why')"
+      limit="StepWhy.why"
       :confirm="t(`study.desk.${asking}`)"
       :run="why"
       @close="asking = undefined"

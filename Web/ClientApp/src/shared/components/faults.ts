@@ -14,6 +14,8 @@ export const vFault = (field: Field, { value }: DirectiveBinding<string | false 
   field.setCustomValidity(value || '')
 
 const isBlank = (it: Field) => it.required && !it.value.trim()
+/** The counter under it already says what is wrong. */
+const isCounted = (it: Field) => !!it.closest('.field')?.querySelector('[data-testid=too-long]')
 
 function wordsOf(field: Field): string {
   const { validity, type } = field
@@ -30,7 +32,7 @@ function wordsOf(field: Field): string {
 
 export function say(field: Field, words = wordsOf(field)) {
   const beside = field.closest('.field > *') ?? field.closest('.choices, label') ?? field
-  if (lines.has(beside)) return
+  if (lines.has(beside) || isCounted(field)) return
   const line = document.createElement('p')
   line.className = 'fault small'
   line.role = 'alert'
@@ -42,7 +44,7 @@ export function say(field: Field, words = wordsOf(field)) {
 /** Lines go as soon as they are no longer true. */
 function review() {
   for (const [beside, { field, line }] of lines) {
-    if (field.isConnected && (!field.validity.valid || isBlank(field))) {
+    if (field.isConnected && !isCounted(field) && (!field.validity.valid || isBlank(field))) {
       const words = wordsOf(field)
       if (line.textContent !== words) line.textContent = words
     } else {

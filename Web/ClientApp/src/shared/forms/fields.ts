@@ -22,11 +22,15 @@ function labelOf(field: Field): string {
   return field.getAttribute('aria-label') ?? parts.map((it) => it.textContent?.trim()).find(Boolean) ?? ''
 }
 
+/** Drafts of release 0.4.0 know a field without a test id by its label. */
+export const formerName = (field: Field): string => field.dataset.testid ?? labelOf(field)
+const ownName = (field: Field): string => field.dataset.testid ?? field.dataset.name ?? labelOf(field)
+
 /** By a name that is the same when the form is opened again. */
-export function fieldsByName(form?: HTMLFormElement): Map<string, Field> {
+export function fieldsByName(form?: HTMLFormElement, nameOf = ownName): Map<string, Field> {
   const found = new Map<string, Field>()
   for (const field of fieldsOf(form)) {
-    let name = isTick(field) ? `${labelOf(field)} ${field.value}` : (field.dataset.testid ?? labelOf(field))
+    let name = isTick(field) ? `${labelOf(field)} ${field.value}` : nameOf(field)
     while (found.has(name)) name += '+'
     found.set(name, field)
   }

@@ -2,9 +2,9 @@
 import { ref } from 'vue'
 import type { AmendmentKind } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from './ActButton.vue'
 import { AMENDMENTS, LABELS } from './amendments'
-import TextField from './TextField.vue'
 
 /** Corrects something or takes it back, with a reason. The slot holds the corrected fields, or what is taken back. */
 defineProps<{
@@ -30,12 +30,11 @@ function open() {
     @done="emit('done')"
   >
     <slot />
-    <TextField
+    <Field
       v-model="reason"
       :label="say(LABELS.reason)"
+      limit="TakeStepBack.reason"
       :hint="say(LABELS.hint)"
-      :rows="2"
-      :most="500"
       testid="amend-reason"
     />
   </ActButton>

@@ -5,6 +5,7 @@ import type { AccountState, AccountStep } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 
 /** Shuts out whoever has taken over an account. There is no list and no name: the operator types the exact number. */
@@ -28,18 +29,7 @@ watch(number, () => (state.value = undefined))
       <p class="quiet">{{ t('accounts.lead') }}</p>
     </header>
     <form :ref="attach" class="card stack" @submit.prevent="submit">
-      <div class="field">
-        <label for="account-number">{{ t('accounts.number') }}</label>
-        <input
-          id="account-number"
-          v-model="number"
-          class="input"
-          inputmode="numeric"
-          autocomplete="off"
-          required
-          data-testid="account-number"
-        />
-      </div>
+      <Field v-model="number" :label="t('accounts.number')" inputmode="numeric" testid="account-number" />
       <RefusalNote :refusal="refusal" />
       <button v-if="!state" class="button" :aria-busy="busy" data-testid="account-look">
         {{ t('accounts.look') }}

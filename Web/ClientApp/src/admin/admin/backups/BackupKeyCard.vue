@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import Field from '@/admin/admin/operators/Field.vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 
 /** The key counts as saved once an operator has pasted a copy that matches. The console never shows it. */
 defineProps<{ saved: boolean; isSetting: boolean }>()
@@ -48,7 +48,7 @@ async function compare(): Promise<void> {
       :run="compare"
       @close="close"
     >
-      <Field v-model="secret" :label="t('backups.keyPaste')" type="password" autocomplete="off" />
+      <Field v-model="secret" :label="t('backups.keyPaste')" type="password" autocapitalize="off" />
     </FormSheet>
   </section>
 </template>

@@ -1,17 +1,17 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, useId } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import { canPush, subscribe } from '@/member/notifications/notices/push'
 import { get, post } from '@/shared/api/http'
 import type { ChannelFigures, Trial } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 
 /** How one channel does, and a message to oneself to see it. The address is kept for alarms. */
 const props = defineProps<{ figures: ChannelFigures; address: string }>()
 const emit = defineEmits<{ change: [] }>()
 const { t, say, count, dayClock } = useFormat()
-const field = useId()
 const channel = computed(() => props.figures.channel)
 const typed = ref(props.address)
 const removes = computed(() => props.address !== '' && typed.value === '')
@@ -54,16 +54,13 @@ function plain(why: string | null | undefined) {
       <p v-if="channel === 'webPush'" class="field small quiet" aria-live="polite">
         {{ t(declined ? 'channels.declined' : 'channels.push') }}
       </p>
-      <div v-else class="field">
-        <label :for="field">{{ t(`channels.mine.${channel}`) }}</label>
-        <input
-          :id="field"
-          v-model.trim="typed"
-          class="input"
-          :required="!address"
-          :data-testid="`address-${channel}`"
-        />
-      </div>
+      <Field
+        v-else
+        v-model.trim="typed"
+        :label="t(`channels.mine.${channel}`)"
+        :optional="!!address"
+        :testid="`address-${channel}`"
+      />
       <button class="button" :aria-busy="busy" :data-testid="`try-${channel}`">
         {{ t(removes ? 'channels.remove' : 'channels.try') }}
       </button>

@@ -3,6 +3,7 @@ import { ref, shallowRef, watch } from 'vue'
 import type { CertificateFacts, CertificateUpload } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { base64Of, reopenAt, type CertificateApi } from './api'
 import CertificateDetails from './CertificateDetails.vue'
@@ -65,16 +66,13 @@ watch(files, () => (fault.value = refusal.value = undefined))
         </ul>
         <input ref="picker" type="file" multiple hidden data-testid="certificate-files" @change="add" />
         <button type="button" class="button" @click="picker?.click()">{{ $t('https.choose') }}</button>
-        <label class="field">
-          <span>{{ $t('https.password') }}</span>
-          <input
-            v-model="password"
-            class="input"
-            type="password"
-            autocomplete="off"
-            data-testid="certificate-password"
-          />
-        </label>
+        <Field
+          v-model="password"
+          :label="$t('https.password')"
+          optional
+          type="password"
+          testid="certificate-password"
+        />
       </template>
       <p v-if="fault" class="fault small" role="alert">{{ $t(`https.${fault}`) }}</p>
       <RefusalNote :refusal="refusal" />

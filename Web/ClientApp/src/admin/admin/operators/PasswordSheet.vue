@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import Field from './Field.vue'
+import Field from '@/shared/forms/Field.vue'
 
 /** A new password is a sign-in with both factors, which ends the operator's other sessions. */
 const props = defineProps<{ name: string }>()
@@ -29,13 +29,21 @@ async function change() {
       :label="t('operators.current')"
       type="password"
       autocomplete="current-password"
+      autocapitalize="off"
     />
-    <Field v-model="form.next" :label="t('operators.next')" type="password" autocomplete="new-password" />
+    <Field
+      v-model="form.next"
+      :label="t('operators.next')"
+      type="password"
+      autocomplete="new-password"
+      autocapitalize="off"
+    />
     <Field
       v-model="form.code"
       :label="t('operators.code')"
       inputmode="numeric"
       autocomplete="one-time-code"
+      autocapitalize="off"
     />
   </FormSheet>
 </template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import QrCode from '@/shared/pages/QrCode.vue'
 import { post } from '@/shared/api/http'
 import type { AuthenticatorKey, Operator } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import Field from './Field.vue'
 
 /** An operator's sign-in. The first one trades the code from the command line for a password and a second factor. */
 defineProps<{ expired: boolean }>()
@@ -47,14 +47,16 @@ function turn() {
         v-model="form.name"
         :label="t('operators.name')"
         autocomplete="username"
-        data-testid="admin-user"
+        testid="admin-user"
+        autocapitalize="off"
       />
       <Field
         v-model="form.password"
         :label="t(first ? 'operators.firstCode' : 'operators.password')"
         :type="first ? 'text' : 'password'"
         :autocomplete="first ? 'off' : 'current-password'"
-        data-testid="admin-password"
+        testid="admin-password"
+        autocapitalize="off"
       />
     </template>
     <Field
@@ -63,7 +65,8 @@ function turn() {
       :label="t('operators.next')"
       type="password"
       autocomplete="new-password"
-      data-testid="admin-next"
+      testid="admin-next"
+      autocapitalize="off"
     />
     <Field
       v-if="key || !first"
@@ -71,7 +74,8 @@ function turn() {
       :label="t('operators.code')"
       inputmode="numeric"
       autocomplete="one-time-code"
-      data-testid="admin-code"
+      testid="admin-code"
+      autocapitalize="off"
     />
     <RefusalNote :refusal="refusal" />
     <button class="button primary wide" :aria-busy="busy" data-testid="admin-submit">

@@ -8,8 +8,6 @@ import CopyField from '@/shared/components/CopyField.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useGet } from '@/shared/reading/useGet'
 
-/** Other installations whose signed letters count here. */
-const CARD_MOST = 2_300
 const { t } = useFormat()
 const { data, refusal, load } = useGet('/api/admin/partners')
 const adding = ref(false)
@@ -51,7 +49,7 @@ const grouped = (fingerprint: string) => fingerprint.replace(/.{4}(?=.)/g, '$& '
       v-if="adding"
       :title="t('partners.add')"
       :ask="t('partners.paste')"
-      :limit="CARD_MOST"
+      :limit="2300"
       :confirm="t('partners.add')"
       :run="add"
       @close="adding = false"

@@ -5,6 +5,7 @@ import { post } from '@/shared/api/http'
 import type { KeptLine } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { serverNow } from '@/shared/live/clock'
 import { useGet } from '@/shared/reading/useGet'
 import { useEdit } from '@/shared/forms/edits/useEdit'
@@ -97,23 +98,14 @@ async function save() {
       @close="form = undefined"
     >
       <p class="quiet">{{ t('retention.warning') }}</p>
-      <label class="field">
-        <span>{{
-          t('retention.howLong', { least: form.line.range!.least, most: form.line.range!.most })
-        }}</span>
-        <input
-          v-model.number="form.days"
-          class="input"
-          type="number"
-          :min="form.line.range!.least"
-          :max="form.line.range!.most"
-          required
-        />
-      </label>
-      <label class="field">
-        <span>{{ t('retention.reason') }}</span>
-        <input v-model="form.reason" class="input" maxlength="200" required />
-      </label>
+      <Field
+        v-model="form.days"
+        :label="t('retention.howLong', { least: form.line.range!.least, most: form.line.range!.most })"
+        type="number"
+        :min="form.line.range!.least"
+        :max="form.line.range!.most"
+      />
+      <Field v-model="form.reason" :label="t('retention.reason')" limit="SetRetention.reason" />
     </FormSheet>
   </AdminPage>
 </template>

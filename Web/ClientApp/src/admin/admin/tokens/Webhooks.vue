@@ -6,6 +6,7 @@ import type { Webhook } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 
 /** Programs that are told what happens. What signs the calls is shown once. */
@@ -86,18 +87,7 @@ function run(it: () => Promise<unknown>) {
       :run="add"
       @close="close"
     >
-      <div class="field">
-        <label for="webhook-url">{{ t('tokens.url') }}</label>
-        <input
-          id="webhook-url"
-          v-model="url"
-          class="input"
-          type="url"
-          required
-          placeholder="https://"
-          data-testid="webhook-url"
-        />
-      </div>
+      <Field v-model="url" :label="t('tokens.url')" type="url" placeholder="https://" testid="webhook-url" />
     </FormSheet>
   </section>
 </template>

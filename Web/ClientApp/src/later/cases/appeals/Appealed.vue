@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { useCaseWords } from '@/member/cases/useCaseWords'
 import { post } from '@/shared/api/http'
 import type { CaseView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useGet } from '@/shared/reading/useGet'
 import DecisionText from './DecisionText.vue'
 
@@ -56,12 +56,12 @@ async function send() {
       @close="form = undefined"
     >
       <p class="quiet">{{ $t(`appeals.hints.${form.order}`) }}</p>
-      <TextField
+      <Field
         v-model="form.reason"
         :label="$t('appeals.why')"
+        limit="AppealOrder.reason"
         :hint="$t('cases.readers.all')"
         testid="order-reason"
-        :rows="3"
       />
     </FormSheet>
   </section>

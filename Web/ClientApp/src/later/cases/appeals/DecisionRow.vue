@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { casePath } from '@/member/cases/api'
 import Readership from '@/member/cases/Readership.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
-import TextField from '@/shared/pages/TextField.vue'
 import type { AppealableDecision } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useKeptText } from '@/shared/pages/useKeptText'
@@ -34,7 +34,13 @@ if (!props.item.case && !props.item.readership) void preview()
     <template v-else>
       <details v-if="item.readership" class="fold">
         <summary>{{ $t('appeals.addGrounds') }}</summary>
-        <TextField v-model="text" :label="$t('appeals.grounds')" optional testid="appeal-text" :rows="3" />
+        <Field
+          v-model="text"
+          :label="$t('appeals.grounds')"
+          limit="FileAppeal.text"
+          optional
+          testid="appeal-text"
+        />
       </details>
       <Readership v-if="readership" :node-name="readership.nodeName" :officers="readership.officers" />
       <RefusalNote :refusal="refusal ?? fault" />

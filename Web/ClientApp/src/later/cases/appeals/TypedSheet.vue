@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { reactive, ref, toRefs } from 'vue'
 import Readership from '@/member/cases/Readership.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import type { DecidingBody, DecisionKind } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import { keepFields } from '@/shared/pages/useKeptText'
 import { useAppeal } from './useAppeal'
 
@@ -37,26 +37,25 @@ const { readership, fault, file } = useAppeal(() => ({
         <span>{{ $t(`appeals.decisions.${it}`) }}</span>
       </label>
     </div>
-    <label class="field">
-      <span>{{ $t('appeals.body') }}</span>
-      <select v-model="typed.body" class="input" required data-testid="appeal-body">
-        <option v-for="it in bodies" :key="it.id" :value="it.id">{{ it.name }}</option>
-      </select>
-    </label>
-    <label class="field">
-      <span>{{ $t('appeals.day') }}</span>
-      <input v-model="typed.day" type="date" class="input" required data-testid="appeal-day" />
-    </label>
+    <Field v-model="typed.body" :label="$t('appeals.body')" testid="appeal-body">
+      <option v-for="it in bodies" :key="it.id" :value="it.id">{{ it.name }}</option>
+    </Field>
+    <Field v-model="typed.day" :label="$t('appeals.day')" type="date" testid="appeal-day" />
     <Readership v-if="readership" :node-name="readership.nodeName" :officers="readership.officers" />
-    <label class="field">
-      <span>{{ $t('appeals.subject') }}</span>
-      <input v-model="subject" class="input" maxlength="100" required data-testid="appeal-subject" />
-    </label>
-    <TextField v-model="text" :label="$t('appeals.grounds')" testid="appeal-text" :rows="3" />
-    <label class="field">
-      <span>{{ $t('appeals.names') }}</span>
-      <input v-model="typed.names" class="input" maxlength="200" data-testid="appeal-names" />
-    </label>
+    <Field
+      v-model="subject"
+      :label="$t('appeals.subject')"
+      limit="FileAppeal.subject"
+      testid="appeal-subject"
+    />
+    <Field v-model="text" :label="$t('appeals.grounds')" limit="FileAppeal.text" testid="appeal-text" />
+    <Field
+      v-model="typed.names"
+      :label="$t('appeals.names')"
+      limit="TypedDecision.names"
+      optional
+      testid="appeal-names"
+    />
     <p class="small quiet">{{ $t('appeals.deciderReads') }}</p>
   </FormSheet>
 </template>

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { useCaseWords } from '@/member/cases/useCaseWords'
 import { newReceipt } from '@/member/organisation/rights/api'
+import Field from '@/shared/forms/Field.vue'
 import { sharedOrigin } from '@/shared/pages/https'
 import type { CaseView, TakeMediationStep } from '@/shared/api/schema'
 import CopyField from '@/shared/components/CopyField.vue'
@@ -44,15 +45,18 @@ async function send() {
     :run="send"
     @close="emit('close')"
   >
-    <label v-if="data?.items.length" class="field">
-      <span>{{ $t('mediations.how') }}</span>
-      <select v-model="member" class="input" data-testid="invite-member">
-        <option value="">{{ $t('mediations.access.code') }}</option>
-        <option v-for="it in data.items" :key="it.member" :value="it.member">
-          {{ $t('mediations.accountOf', { name: nameOf(it), node: it.nodeName }) }}
-        </option>
-      </select>
-    </label>
+    <Field
+      v-if="data?.items.length"
+      v-model="member"
+      :label="$t('mediations.how')"
+      optional
+      testid="invite-member"
+    >
+      <option value="">{{ $t('mediations.access.code') }}</option>
+      <option v-for="it in data.items" :key="it.member" :value="it.member">
+        {{ $t('mediations.accountOf', { name: nameOf(it), node: it.nodeName }) }}
+      </option>
+    </Field>
     <template v-if="!member">
       <CopyField :label="$t('mediations.handOver')" :text="`${address}\n${code}`" />
       <p class="small quiet">{{ $t('mediations.codeOnce') }}</p>

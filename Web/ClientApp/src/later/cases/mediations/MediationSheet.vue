@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { reactive } from 'vue'
 import { ALL } from '@/member/cases/api'
-import TextField from '@/shared/pages/TextField.vue'
 import { useCaseWords } from '@/member/cases/useCaseWords'
 import type { CaseView, MediationStep, MediationView, TakeMediationStep } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 
 /** A step that needs something written, or cannot be taken back. A new version of the agreement begins as the last one. */
 const props = defineProps<{
@@ -46,38 +46,26 @@ async function send() {
   >
     <p class="quiet">{{ $t(`mediations.hints.${step}`, { n: agreement?.version }) }}</p>
     <template v-if="step === 'visit'">
-      <label class="field">
-        <span>{{ $t('mediations.visited') }}</span>
-        <select v-model="form.side" class="input">
-          <option v-for="it in mediation.sides" :key="it.side" :value="it.side">
-            {{ partyName(view, it.side) }}
-          </option>
-          <option :value="ALL">{{ $t('mediations.both') }}</option>
-        </select>
-      </label>
-      <label class="field">
-        <span>{{ $t('mediations.day') }}</span>
-        <input v-model="form.day" type="date" class="input" required />
-      </label>
+      <Field v-model="form.side" :label="$t('mediations.visited')" optional>
+        <option v-for="it in mediation.sides" :key="it.side" :value="it.side">
+          {{ partyName(view, it.side) }}
+        </option>
+        <option :value="ALL">{{ $t('mediations.both') }}</option>
+      </Field>
+      <Field v-model="form.day" :label="$t('mediations.day')" type="date" />
     </template>
-    <TextField
+    <Field
       v-if="step === 'visit' || step === 'propose' || step === 'end'"
       v-model="form.text"
       :label="$t(`mediations.texts.${step === 'end' && !view.side ? 'reason' : step}`)"
-      :optional="step === 'end' && !!view.side"
+      limit="TakeMediationStep.text"
       :hint="readers(view, form.side)"
       testid="mediation-step-text"
-      :rows="3"
+      :optional="step === 'end' && !!view.side"
     />
     <fieldset v-for="(it, at) in form.dates" :key="at" class="stack">
-      <label class="field">
-        <span>{{ $t('mediations.by') }}</span>
-        <input v-model="it.day" type="date" class="input" required data-testid="agreed-day" />
-      </label>
-      <label class="field">
-        <span>{{ $t('mediations.what') }}</span>
-        <input v-model="it.what" class="input" required maxlength="100" data-testid="agreed-what" />
-      </label>
+      <Field v-model="it.day" :label="$t('mediations.by')" type="date" testid="agreed-day" />
+      <Field v-model="it.what" :label="$t('mediations.what')" limit="AgreedDate.what" testid="agreed-what" />
       <button type="button" class="button slim bare" @click="form.dates.splice(at, 1)">
         {{ $t('mediations.dropDate') }}
       </button>

@@ -3,9 +3,9 @@ import { computed, reactive, toRefs, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
 import Readership from '@/member/cases/Readership.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import Either from '@/shared/pages/Either.vue'
 import { keepFields } from '@/shared/pages/useKeptText'
 import { useGet } from '@/shared/reading/useGet'
@@ -72,44 +72,49 @@ async function send() {
       :off="[$t('mediations.other.name'), 'mediation-other']"
       :on="[$t('mediations.labour.name'), 'mediation-labour']"
     />
-    <label v-if="roles.length > 1" class="field">
-      <span>{{ $t('mediations.own') }}</span>
-      <select v-model="form.own" class="input" data-testid="mediation-own">
-        <option v-for="it in roles" :key="it" :value="it">
-          {{ $t(it === 'neither' ? 'mediations.neither' : `mediations.${sort}.${it}`) }}
-        </option>
-      </select>
-    </label>
-    <label
+    <Field
+      v-if="roles.length > 1"
+      v-model="form.own"
+      :label="$t('mediations.own')"
+      optional
+      testid="mediation-own"
+    >
+      <option v-for="it in roles" :key="it" :value="it">
+        {{ $t(it === 'neither' ? 'mediations.neither' : `mediations.${sort}.${it}`) }}
+      </option>
+    </Field>
+    <Field
       v-for="it in (['first', 'second'] as const).filter((it) => it !== form.own)"
       :key="it"
-      class="field"
-    >
-      <span>{{ $t('mediations.nameOf', { side: $t(`mediations.${sort}.${it}`) }) }}</span>
-      <input v-model="form[it]" class="input" required maxlength="100" :data-testid="`mediation-${it}`" />
-    </label>
-    <label v-if="form.labour" class="field">
-      <span>{{ $t('mediations.aroseOn') }}</span>
-      <input v-model="form.aroseOn" type="date" class="input" required data-testid="mediation-arose" />
-    </label>
-    <label class="field">
-      <span>{{ $t('mediations.subject') }}</span>
-      <input v-model="form.subject" class="input" required maxlength="100" data-testid="mediation-subject" />
-      <small class="small quiet">{{ $t('cases.readers.all') }}</small>
-    </label>
-    <TextField
+      v-model="form[it]"
+      :label="$t('mediations.nameOf', { side: $t(`mediations.${sort}.${it}`) })"
+      :limit="`RaiseMediation.${it}`"
+      :testid="`mediation-${it}`"
+    />
+    <Field
+      v-if="form.labour"
+      v-model="form.aroseOn"
+      :label="$t('mediations.aroseOn')"
+      type="date"
+      testid="mediation-arose"
+    />
+    <Field
+      v-model="form.subject"
+      :label="$t('mediations.subject')"
+      limit="RaiseMediation.subject"
+      :hint="$t('cases.readers.all')"
+      testid="mediation-subject"
+    />
+    <Field
       v-model="form.text"
       :label="$t('mediations.text')"
+      limit="RaiseMediation.text"
       :hint="$t(form.own === 'neither' ? 'cases.readers.desk' : 'cases.readers.own')"
       testid="mediation-text"
-      :rows="3"
     />
-    <label class="field">
-      <span>{{ $t('mediations.body') }}</span>
-      <select v-model="form.node" class="input" required data-testid="mediation-body">
-        <option v-for="it in data?.bodies" :key="it.id" :value="it.id">{{ it.readership.nodeName }}</option>
-      </select>
-    </label>
+    <Field v-model="form.node" :label="$t('mediations.body')" testid="mediation-body">
+      <option v-for="it in data?.bodies" :key="it.id" :value="it.id">{{ it.readership.nodeName }}</option>
+    </Field>
     <Readership v-if="body" :node-name="body.readership.nodeName" :officers="body.readership.officers" />
     <p v-if="form.labour && form.own !== 'second'" class="small quiet">{{ $t('mediations.unnamed') }}</p>
   </FormSheet>

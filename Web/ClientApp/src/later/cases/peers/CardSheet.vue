@@ -3,6 +3,7 @@ import { reactive } from 'vue'
 import { post } from '@/shared/api/http'
 import type { PeerCard, PeerLevel, PeersView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 
 /** Fills in the reader's card, or takes it out of the list. */
@@ -42,14 +43,21 @@ const leave = useCommand(() => set())
         <span>{{ $t(`peers.levels.${it}`) }}</span>
       </label>
     </div>
-    <label class="field">
-      <span>{{ $t('peers.industry') }}</span>
-      <input v-model="form.industry" class="input" required maxlength="30" data-testid="peer-industry" />
-    </label>
-    <label v-for="it in ['offers', 'needs'] as const" :key="it" class="field">
-      <span>{{ $t(`peers.fields.${it}`) }}</span>
-      <textarea v-model="form[it]" class="input" rows="3" :data-testid="`peer-${it}`" />
-    </label>
+    <Field
+      v-model="form.industry"
+      :label="$t('peers.industry')"
+      limit="PeerCard.industry"
+      testid="peer-industry"
+    />
+    <Field
+      v-for="it in ['offers', 'needs'] as const"
+      :key="it"
+      v-model="form[it]"
+      :label="$t(`peers.fields.${it}`)"
+      optional
+      :rows="3"
+      :testid="`peer-${it}`"
+    />
     <button v-if="card" type="button" class="button slim bare" data-testid="peer-leave" @click="leave.submit">
       {{ $t('peers.leave') }}
     </button>

@@ -2,10 +2,10 @@
 import { ref, watch } from 'vue'
 import AccordText from '@/member/cases/AccordText.vue'
 import OwnSteps from '@/member/cases/OwnSteps.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import type { CaseView, JointStep } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useGet } from '@/shared/reading/useGet'
 
 /** The part of a joint case's page that other cases don't have: the yes or no, and the outcome. */
@@ -49,12 +49,12 @@ const press = (step: JointStep) =>
       :run="() => take('propose')"
       @close="text = undefined"
     >
-      <TextField
+      <Field
         v-model="text"
         :label="$t('peers.outcome')"
+        limit="TakeJointStep.text"
         :hint="$t('cases.readers.two')"
         testid="joint-text"
-        :rows="3"
       />
     </FormSheet>
   </section>

@@ -2,10 +2,10 @@
 import { reactive, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
-import TextField from '@/shared/pages/TextField.vue'
 import { get, post } from '@/shared/api/http'
 import type { Peer, PeersView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { usePaged } from '@/shared/reading/usePaged'
 import PersonName from '@/shared/pages/PersonName.vue'
@@ -88,17 +88,19 @@ async function ask() {
         :run="ask"
         @close="asking = undefined"
       >
-        <label class="field">
-          <span>{{ $t('peers.subject') }}</span>
-          <input v-model="form.subject" class="input" required maxlength="100" data-testid="peer-subject" />
-        </label>
-        <TextField
+        <Field
+          v-model="form.subject"
+          :label="$t('peers.subject')"
+          limit="AskPeer.subject"
+          testid="peer-subject"
+        />
+        <Field
           v-model="form.text"
           :label="$t('peers.text')"
+          limit="AskPeer.text"
           optional
           :hint="$t('cases.readers.two')"
           testid="peer-text"
-          :rows="3"
         />
       </FormSheet>
     </template>

@@ -8,9 +8,9 @@ import { post } from '@/shared/api/http'
 import type { CaseView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { useGet } from '@/shared/reading/useGet'
 
 /** The part of a suggestion's page that other cases don't have: following and merging. */
@@ -57,7 +57,7 @@ const unfollow = useCommand(async () => {
       :run="() => post('/api/suggestions/{id}/unmerge', { reason }, { id })"
       @done="emit('changed')"
     >
-      <TextField v-model="reason" :label="$t('suggestions.unmergeWhy')" :rows="2" />
+      <Field v-model="reason" :label="$t('suggestions.unmergeWhy')" limit="TakeStepBack.reason" />
     </ActButton>
     <button v-if="follows" type="button" class="button slim" @click="unfollow.submit">
       {{ $t('suggestions.unfollow') }}

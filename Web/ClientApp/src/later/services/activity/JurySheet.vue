@@ -4,6 +4,7 @@ import { get, post } from '@/shared/api/http'
 import type { ActivityPage } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { fromField, toField } from '@/shared/format/time'
+import Field from '@/shared/forms/Field.vue'
 import Picker, { type Choice } from '../Picker.vue'
 
 /** Names jurors, adds some, or gives them more time. */
@@ -32,10 +33,7 @@ async function send() {
     @close="emit('close')"
   >
     <p class="quiet">{{ $t('activity.bid.juryHint') }}</p>
-    <label class="field"
-      ><span>{{ $t('activity.bid.markDeadline') }}</span
-      ><input v-model="until" class="input" type="datetime-local" required
-    /></label>
+    <Field v-model="until" :label="$t('activity.bid.markDeadline')" type="datetime-local" />
     <Picker v-model="jurors" :label="$t('activity.bid.jury')" :find="find" />
   </FormSheet>
 </template>

@@ -3,6 +3,7 @@ import { reactive } from 'vue'
 import { post } from '@/shared/api/http'
 import type { BidCriterion, BidView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 
 const props = defineProps<{
   id: string
@@ -29,17 +30,16 @@ async function send() {
     :run="send"
     @close="emit('close')"
   >
-    <label v-for="(it, nth) in criteria" :key="nth" class="field"
-      ><span>{{ $t('activity.bid.weighted', { name: it.name, n: it.weight }) }}</span
-      ><input
-        v-model.number="marks[nth]"
-        class="input"
-        type="number"
-        min="0"
-        max="10"
-        required
-        data-testid="mark"
-    /></label>
+    <Field
+      v-for="(it, nth) in criteria"
+      :key="nth"
+      v-model="marks[nth]"
+      :label="$t('activity.bid.weighted', { name: it.name, n: it.weight })"
+      type="number"
+      min="0"
+      max="10"
+      testid="mark"
+    />
     <p class="small quiet">{{ $t('activity.bid.markHint') }}</p>
   </FormSheet>
 </template>

@@ -5,7 +5,7 @@ import type { ActivityPage, HostUnit } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
-import TextField from '@/shared/pages/TextField.vue'
+import Field from '@/shared/forms/Field.vue'
 import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 import UnitSelect from '../UnitSelect.vue'
 
@@ -94,9 +94,19 @@ async function save() {
       </div>
     </fieldset>
     <p v-if="form.kind === 'aid'" class="small">{{ t('activity.households') }}</p>
-    <TextField v-model="form.title" :label="t('activity.fields.title')" testid="plan-title" :most="60" />
-    <TextField v-model="form.place" :label="t('activity.fields.place')" testid="plan-place" :most="60" />
-    <TextField v-model="form.about" :label="t('activity.fields.about')" :rows="2" optional />
+    <Field
+      v-model="form.title"
+      :label="t('activity.fields.title')"
+      limit="ActivityPlan.title"
+      testid="plan-title"
+    />
+    <Field
+      v-model="form.place"
+      :label="t('activity.fields.place')"
+      limit="ActivityPlan.place"
+      testid="plan-place"
+    />
+    <Field v-model="form.about" :label="t('activity.fields.about')" limit="ActivityPlan.about" optional />
     <fieldset>
       <legend class="legend">{{ t('activity.fields.who') }}</legend>
       <div class="choices">
@@ -108,38 +118,29 @@ async function save() {
       </div>
     </fieldset>
     <fieldset v-for="(it, nth) in options" :key="nth" class="stack">
-      <TextField
+      <Field
         v-if="options.length > 1"
         v-model="it.title"
         :label="t('activity.fields.option', { n: nth + 1 })"
+        limit="ActivityOption.title"
         optional
-        :most="60"
       />
-      <label class="field"
-        ><span>{{ t('activity.fields.from') }}</span
-        ><input v-model="it.from" class="input" type="datetime-local" required data-testid="plan-from"
-      /></label>
-      <label class="field"
-        ><span>{{ t('activity.fields.to') }}</span
-        ><input
-          v-model="it.to"
-          class="input"
-          type="datetime-local"
-          :min="it.from"
-          required
-          data-testid="plan-to"
-      /></label>
-      <label class="field"
-        ><span>{{ t('activity.fields.places') }}</span
-        ><input
-          v-model.number="it.places"
-          class="input"
-          type="number"
-          min="1"
-          max="2000"
-          required
-          data-testid="plan-places"
-      /></label>
+      <Field v-model="it.from" :label="t('activity.fields.from')" type="datetime-local" testid="plan-from" />
+      <Field
+        v-model="it.to"
+        :label="t('activity.fields.to')"
+        type="datetime-local"
+        :min="it.from"
+        testid="plan-to"
+      />
+      <Field
+        v-model="it.places"
+        :label="t('activity.fields.places')"
+        type="number"
+        min="1"
+        max="2000"
+        testid="plan-places"
+      />
     </fieldset>
     <p class="row">
       <button

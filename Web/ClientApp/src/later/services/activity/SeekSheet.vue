@@ -5,6 +5,7 @@ import type { ActivityPage } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import Picker, { type Choice } from '../Picker.vue'
 
 /** The organisers choose how a host is found. */
@@ -55,24 +56,21 @@ async function send() {
     </p>
     <Picker v-if="way === 'joint'" v-model="hosts" :label="t('activity.fields.hosts')" :find="find" />
     <template v-if="way === 'bid'">
-      <label class="field"
-        ><span>{{ t('activity.bid.deadline') }}</span
-        ><input
-          v-model="deadline"
-          class="input"
-          type="datetime-local"
-          :max="toField(activity.brief.startsAt)"
-          required
-      /></label>
+      <Field
+        v-model="deadline"
+        :label="t('activity.bid.deadline')"
+        type="datetime-local"
+        :max="toField(activity.brief.startsAt)"
+        name="deadline"
+      />
       <fieldset class="stack">
         <legend class="legend">{{ t('activity.bid.weights', { n: weights }) }}</legend>
         <div v-for="(it, nth) in criteria" :key="nth" class="criterion">
-          <input
+          <Field
             v-model="it.name"
-            class="input"
-            maxlength="60"
-            required
-            :aria-label="t('activity.bid.criterion', { n: nth + 1 })"
+            :label="t('activity.bid.criterion', { n: nth + 1 })"
+            hide-label
+            limit="BidCriterion.name"
           />
           <input
             v-model.number="it.weight"

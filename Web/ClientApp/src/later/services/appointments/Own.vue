@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommands } from '@/shared/forms/useCommand'
-import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import type { OwnAppointment } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
@@ -63,7 +63,12 @@ const dispute = () =>
       :run="dispute"
       @close="disputing = false"
     >
-      <TextField v-model="reason" :label="t('appointments.disputeReason')" :rows="2" optional />
+      <Field
+        v-model="reason"
+        :label="t('appointments.disputeReason')"
+        limit="DisputeNoShow.reason"
+        optional
+      />
     </ConfirmSheet>
   </section>
 </template>

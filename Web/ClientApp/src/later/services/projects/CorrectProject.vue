@@ -2,8 +2,8 @@
 import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { ProjectView } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import AmendButton from '@/shared/pages/AmendButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 
 const props = defineProps<{ project: ProjectView }>()
@@ -28,20 +28,21 @@ const save = (asked: { reason: string }) =>
 
 <template>
   <AmendButton kind="projectText" :run="save" @open="form = edit.begin(seen(project))" @done="emit('done')">
-    <TextField v-model="form.title" :label="$t('activity.fields.title')" :most="60" />
-    <TextField v-model="form.about" :label="$t('projects.fields.about')" :rows="2" />
-    <TextField v-model="form.sites" :label="$t('projects.fields.sites')" optional :most="60" />
-    <TextField v-model="form.partners" :label="$t('projects.fields.partners')" optional :most="60" />
-    <label class="field">
-      <span>{{ $t('projects.fields.places') }}</span>
-      <input
-        v-model.number="form.places"
-        class="input"
-        type="number"
-        :min="project.taken"
-        max="2000"
-        required
-      />
-    </label>
+    <Field v-model="form.title" :label="$t('activity.fields.title')" limit="CorrectProject.title" />
+    <Field v-model="form.about" :label="$t('projects.fields.about')" limit="CorrectProject.about" />
+    <Field v-model="form.sites" :label="$t('projects.fields.sites')" limit="CorrectProject.sites" optional />
+    <Field
+      v-model="form.partners"
+      :label="$t('projects.fields.partners')"
+      limit="CorrectProject.partners"
+      optional
+    />
+    <Field
+      v-model="form.places"
+      :label="$t('projects.fields.places')"
+      type="number"
+      :min="project.taken"
+      max="2000"
+    />
   </AmendButton>
 </template>

@@ -5,7 +5,7 @@ import { post } from '@/shared/api/http'
 import type { HostUnit, ProjectStep } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import TextField from '@/shared/pages/TextField.vue'
+import Field from '@/shared/forms/Field.vue'
 import UnitSelect from '../UnitSelect.vue'
 
 const props = defineProps<{ units: HostUnit[] }>()
@@ -38,16 +38,39 @@ async function send() {
     @close="emit('close')"
   >
     <UnitSelect v-model="node" :label="t('projects.fields.node')" :units="units" />
-    <TextField v-model="plan.title" :label="t('activity.fields.title')" testid="offer-title" :most="60" />
-    <TextField v-model="plan.about" :label="t('projects.fields.about')" :rows="2" testid="offer-about" />
-    <TextField v-model="plan.sites" :label="t('projects.fields.sites')" optional :most="60" />
-    <TextField v-model="plan.partners" :label="t('projects.fields.partners')" optional :most="60" />
-    <label class="field"
-      ><span>{{ t('projects.fields.places') }}</span
-      ><input v-model.number="plan.places" class="input" type="number" min="0" max="2000" required
-    /></label>
+    <Field
+      v-model="plan.title"
+      :label="t('activity.fields.title')"
+      limit="ProjectPlan.title"
+      testid="offer-title"
+    />
+    <Field
+      v-model="plan.about"
+      :label="t('projects.fields.about')"
+      limit="ProjectPlan.about"
+      testid="offer-about"
+    />
+    <Field v-model="plan.sites" :label="t('projects.fields.sites')" limit="ProjectPlan.sites" optional />
+    <Field
+      v-model="plan.partners"
+      :label="t('projects.fields.partners')"
+      limit="ProjectPlan.partners"
+      optional
+    />
+    <Field
+      v-model="plan.places"
+      :label="t('projects.fields.places')"
+      type="number"
+      min="0"
+      max="2000"
+      name="places"
+    />
     <fieldset v-for="(it, nth) in plan.steps" :key="nth" class="stack">
-      <TextField v-model="it.title" :label="t('projects.fields.step', { n: nth + 1 })" :most="60" />
+      <Field
+        v-model="it.title"
+        :label="t('projects.fields.step', { n: nth + 1 })"
+        limit="ProjectPlan.title"
+      />
       <input
         v-model="it.day"
         class="input"

@@ -5,7 +5,7 @@ import { preparePicture } from '@/member/gatherings/room/preparePicture'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import TextField from '@/shared/pages/TextField.vue'
+import Field from '@/shared/forms/Field.vue'
 
 const props = defineProps<{ id: string; step?: string; reload: () => Promise<unknown> }>()
 const emit = defineEmits<{ close: [] }>()
@@ -41,24 +41,21 @@ async function send() {
     :run="send"
     @close="emit('close')"
   >
-    <TextField
+    <Field
       v-model="form.text"
       :label="t('projects.fields.progress')"
+      limit="ReportProgress.text"
       :hint="t('projects.reportHint')"
-      :rows="2"
       testid="report-text"
     />
-    <label class="field"
-      ><span>{{ t('projects.fields.pictures') }}</span
-      ><input
-        class="input"
-        type="file"
-        :accept="PICTURE_TYPES.join()"
-        multiple
-        required
-        data-testid="report-pictures"
-        @change="choose"
-    /></label>
+    <Field
+      :label="t('projects.fields.pictures')"
+      type="file"
+      :accept="PICTURE_TYPES.join()"
+      multiple
+      testid="report-pictures"
+      @change="choose"
+    />
     <div class="choices">
       <label v-if="step" class="choice"
         ><input v-model="form.step" type="checkbox" /><span>{{

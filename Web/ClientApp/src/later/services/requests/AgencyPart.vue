@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
-import TextField from '@/shared/pages/TextField.vue'
 import { useCaseWords } from '@/member/cases/useCaseWords'
 import { post } from '@/shared/api/http'
 import type { AgencyPart, PartAnswer } from '@/shared/api/schema'
@@ -77,12 +77,12 @@ const press = (answer: PartAnswer) => (answer === 'yes' ? submit() : (form.value
       :run="send"
       @close="form = undefined"
     >
-      <TextField
+      <Field
         v-model="form.text"
         :label="t(form.answer ? `requests.say.${form.answer}` : 'cases.texts.write')"
+        limit="AnswerPart.text"
         :hint="t(form.answer ? 'requests.notAgencies' : 'cases.readers.own')"
         testid="part-text"
-        :rows="3"
       />
     </FormSheet>
   </section>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { reactive, watch } from 'vue'
 import { takeStep } from '@/member/cases/api'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
-import TextField from '@/shared/pages/TextField.vue'
 import type { CaseView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -38,13 +38,14 @@ const { busy, refusal, submit, attach } = useForm(async () => {
     <p class="text">{{ Object.values(answer).join('\n') }}</p>
     <details class="fold">
       <summary>{{ t('requests.approval.edit') }}</summary>
-      <TextField
+      <Field
         v-for="(_, it) in answer"
         :key="it"
         v-model="answer[it]"
         :label="t(`cases.answer.${it}`)"
-        :rows="2"
+        :limit="`WrittenAnswer.${it}`"
         optional
+        :rows="2"
         :testid="`approval-${it}`"
       />
     </details>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import type { BrokerView, CasePartyView, CaseView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import Approval from './Approval.vue'
 import CallSheet from './CallSheet.vue'
 import Contacts from './Contacts.vue'
@@ -88,12 +88,12 @@ async function drop() {
       :run="drop"
       @close="dropping = undefined"
     >
-      <TextField
+      <Field
         v-model="dropping.reason"
         :label="$t('requests.broker.why')"
+        limit="DropPart.reason"
         :hint="$t('requests.notAgencies')"
         testid="drop-reason"
-        :rows="3"
       />
     </FormSheet>
   </section>

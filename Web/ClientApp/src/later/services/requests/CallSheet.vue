@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import type { AgencyContact, CasePartyView, PartAnswer } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { fromField, toField } from '@/shared/format/time'
+import Field from '@/shared/forms/Field.vue'
 import { serverNow } from '@/shared/live/clock'
 import { ANSWERS } from './answers'
 
@@ -43,22 +43,16 @@ async function send() {
         <span>{{ $t(`requests.parts.${it}`) }}</span>
       </label>
     </div>
-    <TextField
+    <Field
       v-if="answer"
       v-model="text"
       :label="$t(`requests.say.${answer}`)"
-      :optional="answer === 'yes'"
+      limit="EnterPartAnswer.text"
       :hint="$t('requests.notAgencies')"
       testid="call-text"
-      :rows="3"
+      :optional="answer === 'yes'"
     />
-    <label class="field">
-      <span>{{ $t('requests.call.who') }}</span>
-      <input v-model="who" class="input" maxlength="100" required data-testid="call-who" />
-    </label>
-    <label class="field">
-      <span>{{ $t('requests.call.at') }}</span>
-      <input v-model="at" type="datetime-local" class="input" required />
-    </label>
+    <Field v-model="who" :label="$t('requests.call.who')" limit="EnterPartAnswer.who" testid="call-who" />
+    <Field v-model="at" :label="$t('requests.call.at')" type="datetime-local" />
   </FormSheet>
 </template>

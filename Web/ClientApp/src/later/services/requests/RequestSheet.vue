@@ -3,7 +3,6 @@ import { computed, onMounted, reactive, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
 import Readership from '@/member/cases/Readership.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { useCaseWords } from '@/member/cases/useCaseWords'
 import { useReadership } from '@/member/cases/useReadership'
 import { newReceipt } from '@/member/organisation/rights/api'
@@ -11,6 +10,7 @@ import { post } from '@/shared/api/http'
 import type { AgencyView, OfferedService } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { keepFields } from '@/shared/pages/useKeptText'
 import Papers from './Papers.vue'
 
@@ -83,32 +83,31 @@ async function send() {
       <p class="quiet">{{ bodies }} · {{ t('requests.usual', { n: service.usualDays }) }}</p>
       <Papers :papers="service.papers" />
     </template>
-    <label v-else class="field">
-      <span>{{ t('requests.subject') }}</span>
-      <input v-model="subject" class="input" maxlength="100" required data-testid="request-subject" />
-    </label>
-    <label v-if="unit" class="field">
-      <span>{{ t('requests.unit') }}</span>
-      <select v-model="unit" class="input">
-        <option v-for="it in agency!.units" :key="it.id" :value="it.id">{{ it.name }}</option>
-      </select>
-    </label>
+    <Field
+      v-else
+      v-model="subject"
+      :label="t('requests.subject')"
+      limit="FileServiceRequest.subject"
+      testid="request-subject"
+    />
+    <Field v-if="unit" v-model="unit" :label="t('requests.unit')" optional>
+      <option v-for="it in agency!.units" :key="it.id" :value="it.id">{{ it.name }}</option>
+    </Field>
     <template v-if="atCounter">
-      <label class="field">
-        <span>{{ t('requests.counter.name') }}</span>
-        <input v-model="visitor.name" class="input" maxlength="40" required data-testid="visitor-name" />
-      </label>
-      <label class="field">
-        <span>{{ t('requests.counter.phone') }}</span>
-        <input v-model="visitor.phone" type="tel" class="input" maxlength="40" />
-      </label>
+      <Field
+        v-model="visitor.name"
+        :label="t('requests.counter.name')"
+        limit="CounterVisitor.name"
+        testid="visitor-name"
+      />
+      <Field v-model="visitor.phone" :label="t('requests.counter.phone')" optional type="tel" />
     </template>
-    <TextField
+    <Field
       v-model="text"
       :label="t('requests.text')"
+      limit="FileServiceRequest.text"
       :hint="t(unit ? 'cases.readers.all' : 'requests.passedOn')"
       testid="request-text"
-      :rows="3"
     />
     <label v-if="!unit" class="row tick">
       <input v-model="named" type="checkbox" data-testid="request-named" />

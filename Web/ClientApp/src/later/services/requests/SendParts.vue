@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
-import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import type { BrokerView, CaseView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -45,12 +45,12 @@ const { busy, refusal, submit, attach } = useForm(async () => {
         :agencies="free.filter((it) => !usual.includes(it.id))"
       />
     </details>
-    <TextField
+    <Field
       v-model="text"
       :label="t('requests.broker.text')"
+      limit="SendParts.text"
       :hint="t('requests.broker.readers')"
       testid="parts-text"
-      :rows="3"
     />
     <RefusalNote :refusal="refusal" />
     <button

@@ -111,6 +111,7 @@ const cancel = (reason: string) => props.door.cancel(cancelling.value!.id, { rea
     :title="`${day(cancelling.startsAt)} ${cancelling.agencyName}`"
     :text="t('rota.cancelRule')"
     :ask="t('rota.reason')"
+    limit="ReasonedRequest.reason"
     :confirm="t('rota.cancel')"
     :run="cancel"
     @close="cancelling = undefined"

@@ -4,6 +4,7 @@ import { dayIn } from '@/later/services/minutes'
 import UnitSelect from '@/later/services/UnitSelect.vue'
 import type { DutyBoard } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import type { Door } from './door'
 import { usualHours } from './hours'
 import HoursFields from './HoursFields.vue'
@@ -28,10 +29,7 @@ async function send() {
     @close="emit('close')"
   >
     <UnitSelect v-model="form.agency" :label="$t('rota.agency')" :units="board.agencies" />
-    <label class="field"
-      ><span>{{ $t('rota.day') }}</span
-      ><input v-model="form.day" class="input" type="date" :min="dayIn(0)" :max="dayIn(90)" required
-    /></label>
+    <Field v-model="form.day" :label="$t('rota.day')" type="date" :min="dayIn(0)" :max="dayIn(90)" />
     <HoursFields v-model="form.hours" />
   </FormSheet>
 </template>

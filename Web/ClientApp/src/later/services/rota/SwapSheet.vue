@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import TextField from '@/shared/pages/TextField.vue'
 import UnitSelect from '@/later/services/UnitSelect.vue'
 import type { BoardDay } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { officers, type Door } from './door'
 
 /** One agency's consent to swap its day for one of the others. */
@@ -35,11 +35,11 @@ async function send() {
       :label="t('rota.swapWith')"
       :units="others.map((it) => ({ id: it.id, name: nameOf(it) }))"
     />
-    <TextField
+    <Field
       v-if="door === officers"
       v-model="who"
       :label="t('rota.who', { name: own.agencyName })"
-      :most="60"
+      limit="SwapDuty.who"
     />
   </FormSheet>
 </template>

@@ -4,9 +4,9 @@ import { post } from '@/shared/api/http'
 import type { VenueView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import Hours from '../Hours.vue'
 import { DAY_MINUTES, dayIn, momentOf } from '../minutes'
-import TextField from '@/shared/pages/TextField.vue'
 import UnitSelect from '../UnitSelect.vue'
 import { useVenueWords } from './useVenueWords'
 
@@ -48,30 +48,34 @@ async function send() {
     :run="send"
     @close="emit('close')"
   >
-    <TextField v-model="form.purpose" :label="t('venues.fields.purpose')" testid="book-purpose" :most="60" />
-    <label class="field"
-      ><span>{{ t('venues.fields.day') }}</span
-      ><input
-        v-model="form.day"
-        class="input"
-        type="date"
-        :min="dayIn(0)"
-        :max="dayIn(90)"
-        required
-        data-testid="book-day"
-    /></label>
+    <Field
+      v-model="form.purpose"
+      :label="t('venues.fields.purpose')"
+      limit="BookVenue.purpose"
+      testid="book-purpose"
+    />
+    <Field
+      v-model="form.day"
+      :label="t('venues.fields.day')"
+      type="date"
+      :min="dayIn(0)"
+      :max="dayIn(90)"
+      testid="book-day"
+    />
     <p v-if="taken.length" class="small quiet">{{ t('venues.takenThen', { times: taken.join(', ') }) }}</p>
     <Hours v-model:from="form.from" v-model:to="form.to" :labels="[t('venues.from'), t('venues.to')]" />
-    <label class="field"
-      ><span>{{ t('venues.fields.every') }}</span
-      ><select v-model="form.every" class="input">
-        <option v-for="it in [0, 1, 7, 14]" :key="it" :value="it">{{ t(`venues.every.${it}`) }}</option>
-      </select></label
-    >
-    <label v-if="form.every" class="field"
-      ><span>{{ t('venues.fields.times') }}</span
-      ><input v-model.number="form.times" class="input" type="number" min="2" max="90" required
-    /></label>
+    <Field v-model="form.every" :label="t('venues.fields.every')" optional name="every">
+      <option v-for="it in [0, 1, 7, 14]" :key="it" :value="it">{{ t(`venues.every.${it}`) }}</option>
+    </Field>
+    <Field
+      v-if="form.every"
+      v-model="form.times"
+      :label="t('venues.fields.times')"
+      type="number"
+      min="2"
+      max="90"
+      name="times"
+    />
     <UnitSelect v-model="form.unit" :label="t('venues.fields.unit')" :units="units" />
     <p class="small quiet">{{ t(plan.approves ? 'venues.ruleApproved' : 'venues.rule') }}</p>
   </FormSheet>

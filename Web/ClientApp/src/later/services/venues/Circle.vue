@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import Pending from '@/shared/pages/Pending.vue'
 import { get, post } from '@/shared/api/http'
 import type { CircleUnit, Coordinates } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import TextField from '@/shared/pages/TextField.vue'
 import { usePaged } from '@/shared/reading/usePaged'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 import PositionFields from './PositionFields.vue'
@@ -99,7 +99,7 @@ async function savePolicy() {
       :run="savePlace"
       @close="place = undefined"
     >
-      <TextField v-model="place.address" :label="t('venues.circle.address')" :most="60" />
+      <Field v-model="place.address" :label="t('venues.circle.address')" limit="SetRegisteredPlace.address" />
       <PositionFields v-model="place.position" />
     </FormSheet>
     <FormSheet
@@ -110,11 +110,8 @@ async function savePolicy() {
       :run="savePolicy"
       @close="policy.open = false"
     >
-      <label class="field"
-        ><span>{{ t('venues.circle.metres') }}</span
-        ><input v-model.number="policy.metres" class="input" type="number" min="100" max="10000" required
-      /></label>
-      <TextField v-model="policy.source" :label="t('venues.circle.source')" :most="60" />
+      <Field v-model="policy.metres" :label="t('venues.circle.metres')" type="number" min="100" max="10000" />
+      <Field v-model="policy.source" :label="t('venues.circle.source')" limit="SetCirclePolicy.source" />
     </FormSheet>
   </div>
 </template>

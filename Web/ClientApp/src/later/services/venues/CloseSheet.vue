@@ -4,8 +4,8 @@ import { useRouter } from 'vue-router'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { dayIn } from '../minutes'
-import TextField from '@/shared/pages/TextField.vue'
 
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ close: [] }>()
@@ -35,10 +35,20 @@ async function send() {
         ><input v-model="form.forGood" type="checkbox" /><span>{{ t('venues.close.forGood') }}</span></label
       >
     </div>
-    <label v-for="it in form.forGood ? [] : (['from', 'until'] as const)" :key="it" class="field"
-      ><span>{{ t(`venues.close.${it}`) }}</span
-      ><input v-model="form[it]" class="input" type="date" :min="dayIn(0)" :required="it === 'from'"
-    /></label>
-    <TextField v-model="form.reason" :label="t('activity.reason')" testid="close-reason" :most="60" />
+    <Field
+      v-for="it in form.forGood ? [] : (['from', 'until'] as const)"
+      :key="it"
+      v-model="form[it]"
+      :label="t(`venues.close.${it}`)"
+      type="date"
+      :min="dayIn(0)"
+      :optional="it !== 'from'"
+    />
+    <Field
+      v-model="form.reason"
+      :label="t('activity.reason')"
+      limit="CloseVenue.reason"
+      testid="close-reason"
+    />
   </FormSheet>
 </template>

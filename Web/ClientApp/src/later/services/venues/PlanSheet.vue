@@ -5,8 +5,8 @@ import { get, post } from '@/shared/api/http'
 import type { Coordinates, HostUnit, VenuePlan, VenueView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import Hours from '../Hours.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 import { clockOfMinutes } from '@/later/services/minutes'
 import UnitSelect from '../UnitSelect.vue'
@@ -70,7 +70,7 @@ async function send() {
     @close="emit('close')"
   >
     <UnitSelect v-if="units" v-model="node" :label="t('venues.fields.node')" :units="units" />
-    <TextField v-model="form.name" :label="t('venues.fields.name')" :most="60" />
+    <Field v-model="form.name" :label="t('venues.fields.name')" limit="VenuePlan.name" />
     <div class="choices">
       <label v-for="it in ['centre', 'station']" :key="it" class="choice"
         ><input v-model="form.kind" type="radio" name="kind" :value="it" /><span>{{
@@ -78,13 +78,17 @@ async function send() {
         }}</span></label
       >
     </div>
-    <TextField v-model="form.address" :label="t('venues.fields.address')" :most="60" />
+    <Field v-model="form.address" :label="t('venues.fields.address')" limit="VenuePlan.address" />
     <PositionFields v-model="position" />
-    <TextField v-model="form.phone" :label="t('venues.fields.phone')" optional :most="60" />
-    <label class="field"
-      ><span>{{ t('venues.fields.seats') }}</span
-      ><input v-model.number="form.seats" class="input" type="number" min="0" max="10000" required
-    /></label>
+    <Field v-model="form.phone" :label="t('venues.fields.phone')" limit="VenuePlan.phone" optional />
+    <Field
+      v-model="form.seats"
+      :label="t('venues.fields.seats')"
+      type="number"
+      min="0"
+      max="10000"
+      name="seats"
+    />
     <Hours
       v-model:from="form.opens"
       v-model:to="form.closes"

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { Coordinates } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import SystemSelect from './SystemSelect.vue'
 
 const position = defineModel<Partial<Coordinates>>({ required: true })
@@ -8,15 +9,14 @@ const MOST = { longitude: 180, latitude: 90 } as const
 
 <template>
   <SystemSelect v-model="position.system" />
-  <label v-for="(most, name) in MOST" :key="name" class="field"
-    ><span>{{ $t(`venues.fields.${name}`) }}</span
-    ><input
-      v-model.number="position[name]"
-      class="input"
-      type="number"
-      step="any"
-      :min="-most"
-      :max="most"
-      required
-  /></label>
+  <Field
+    v-for="(most, name) in MOST"
+    :key="name"
+    v-model="position[name]"
+    :label="$t(`venues.fields.${name}`)"
+    type="number"
+    step="any"
+    :min="-most"
+    :max="most"
+  />
 </template>

@@ -3,8 +3,8 @@ import { reactive, ref } from 'vue'
 import type { StintFacts } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
+import Field from '@/shared/forms/Field.vue'
 import { serverNow } from '@/shared/live/clock'
-import TextField from '@/shared/pages/TextField.vue'
 
 /** What was done, when and for how long. The slot says by whom or for whom. */
 const props = defineProps<{
@@ -31,21 +31,22 @@ async function run() {
     :run="run"
     @close="emit('close')"
   >
-    <TextField
+    <Field
       v-model="facts.work"
       :label="$t('volunteering.fields.work')"
+      limit="StintFacts.work"
       :hint="$t('volunteering.noPlace')"
       testid="stint-work"
-      :most="60"
     />
-    <label class="field"
-      ><span>{{ $t('volunteering.fields.day') }}</span
-      ><input v-model="facts.day" class="input" type="date" :max="today" required
-    /></label>
-    <label class="field"
-      ><span>{{ $t('volunteering.fields.hours') }}</span
-      ><input v-model.number="hours" class="input" type="number" min="0.25" max="16" step="0.25" required
-    /></label>
+    <Field v-model="facts.day" :label="$t('volunteering.fields.day')" type="date" :max="today" />
+    <Field
+      v-model="hours"
+      :label="$t('volunteering.fields.hours')"
+      type="number"
+      min="0.25"
+      max="16"
+      step="0.25"
+    />
     <div class="choices" role="radiogroup" :aria-label="$t('activity.fields.kind')">
       <label v-for="it in [true, false]" :key="`${it}`" class="choice"
         ><input v-model="facts.frontLine" type="radio" name="line" :value="it" /><span>{{

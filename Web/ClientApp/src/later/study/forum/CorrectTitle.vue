@@ -2,9 +2,9 @@
 import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { Topic } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 import AmendButton from '@/shared/pages/AmendButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 
 /** For the topic's author and its moderators. */
 const props = defineProps<{ topic: Topic }>()
@@ -27,7 +27,12 @@ const correct = ({ reason }: { reason: string }) =>
       @done="emit('done')"
     >
       <p class="quiet">{{ topic.title }}</p>
-      <TextField v-model="title" :label="$t('forum.newTitle')" testid="topic-title" />
+      <Field
+        v-model="title"
+        :label="$t('forum.newTitle')"
+        limit="CorrectTopicTitle.title"
+        testid="topic-title"
+      />
     </AmendButton>
   </p>
 </template>

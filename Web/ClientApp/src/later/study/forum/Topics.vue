@@ -2,10 +2,10 @@
 import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { useOpenPage } from '@/later/services/useOpenPage'
-import TextField from '@/shared/pages/TextField.vue'
 import { get, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { talkPath } from '@/shared/live/ids'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { usePaged } from '@/shared/reading/usePaged'
@@ -61,18 +61,22 @@ async function open() {
         :run="open"
         @close="form = undefined"
       >
-        <label class="field">
-          <span>{{ t('forum.subject') }}</span>
-          <input v-model="form.title" class="input" required maxlength="100" data-testid="topic-title" />
-        </label>
-        <TextField v-model="form.text" :label="t('forum.text')" :rows="5" testid="topic-text" />
-        <label class="field">
-          <span>{{ t('cases.whoReads') }}</span>
-          <select v-model="form.node" class="input">
-            <option v-for="it in places" :key="it.id" :value="it.id">{{ it.name }}</option>
-          </select>
-          <small class="small quiet">{{ t('forum.reach') }}</small>
-        </label>
+        <Field
+          v-model="form.title"
+          :label="t('forum.subject')"
+          limit="OpenTopic.title"
+          testid="topic-title"
+        />
+        <Field
+          v-model="form.text"
+          :label="t('forum.text')"
+          limit="OpenTopic.text"
+          :rows="5"
+          testid="topic-text"
+        />
+        <Field v-model="form.node" :label="t('cases.whoReads')" optional :hint="t('forum.reach')" name="node">
+          <option v-for="it in places" :key="it.id" :value="it.id">{{ it.name }}</option>
+        </Field>
       </FormSheet>
     </template>
   </ListPage>

@@ -3,10 +3,11 @@ import { computed, onMounted, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { TOPICS, ask } from '@/shared/api/consultations'
 import { SAVED_OTHERWISE, refusalOf } from '@/shared/api/refusal'
-import { LIMITS, type ConsultationTopic } from '@/shared/api/wire'
+import { type ConsultationTopic } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { consultationId } from '@/shared/live/ids'
 import { isTooBig } from '@/member/gatherings/chat/attach'
@@ -17,7 +18,6 @@ import { useHandedFiles } from '@/member/gatherings/room/useHandedFiles'
 import { useUpload } from '@/member/gatherings/room/useUpload'
 import { useKeptText } from '@/shared/pages/useKeptText'
 import { useConsultations } from '@/shared/stores/consultations'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useSession } from '@/shared/stores/session'
 
 const { t } = useFormat()
@@ -104,23 +104,23 @@ const session = useSession()
         </label>
       </div>
     </fieldset>
-    <label class="field">
-      <span>{{ t('ask.subject') }}</span>
-      <input
-        v-model="subject"
-        class="input"
-        :maxlength="LIMITS.topic * 2"
-        :placeholder="t('ask.subjectHint')"
-        required
-        :readonly="asked"
-        data-testid="ask-subject"
-      />
-    </label>
-    <label class="field">
-      <span>{{ t('ask.text') }}</span>
-      <textarea v-model="text" class="input" rows="4" :readonly="asked" data-testid="ask-text-field" />
-    </label>
-    <TooLong :text="text" :most="LIMITS.text" />
+    <Field
+      v-model="subject"
+      :label="t('ask.subject')"
+      limit="Ask.subject"
+      :placeholder="t('ask.subjectHint')"
+      :readonly="asked"
+      testid="ask-subject"
+    />
+    <Field
+      v-model="text"
+      :label="t('ask.text')"
+      limit="Ask.text"
+      optional
+      :readonly="asked"
+      testid="ask-text-field"
+    />
+
     <div class="row">
       <label class="button slim file">
         <Icon name="picture" />{{ t('room.addPicture') }}

@@ -2,10 +2,10 @@
 import { computed, reactive, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { ChooseAfterWait } from '@/shared/api/schema'
-import { LIMITS, type Consultation } from '@/shared/api/wire'
+import { type Consultation } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { nameOf } from '@/shared/pages/people'
 import type { ThreadView } from './useThread'
 
@@ -85,15 +85,8 @@ async function askAbove() {
         })
       }}
     </p>
-    <label class="field">
-      <span>{{ t('ask.subject') }}</span>
-      <input v-model="question.subject" class="input" maxlength="100" required />
-    </label>
-    <label class="field">
-      <span>{{ t('ask.text') }}</span>
-      <textarea v-model="question.text" class="input" rows="4" required />
-    </label>
-    <TooLong :text="question.text" :most="LIMITS.text" />
+    <Field v-model="question.subject" :label="t('ask.subject')" limit="ChooseAfterWait.subject" />
+    <Field v-model="question.text" :label="t('ask.text')" limit="ChooseAfterWait.text" />
   </FormSheet>
 </template>
 

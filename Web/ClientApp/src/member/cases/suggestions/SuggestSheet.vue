@@ -3,8 +3,8 @@ import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
 import Readership from '@/member/cases/Readership.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
-import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
@@ -69,7 +69,13 @@ const { refusal: notFollowed, submit: follow } = useCommand(async (id: string) =
   >
     <template v-if="draft">
       <p v-if="said">{{ said }}</p>
-      <TextField v-else v-model="text" :label="$t('suggestions.text')" testid="suggestion-text" :rows="3" />
+      <Field
+        v-else
+        v-model="text"
+        :label="$t('suggestions.text')"
+        limit="MakeSuggestion.text"
+        testid="suggestion-text"
+      />
       <template v-if="draft.similar.length">
         <h3>{{ $t('suggestions.similar') }}</h3>
         <ul class="list">
@@ -81,14 +87,11 @@ const { refusal: notFollowed, submit: follow } = useCommand(async (id: string) =
           </li>
         </ul>
       </template>
-      <label class="field">
-        <span>{{ $t('suggestions.owner') }}</span>
-        <select v-model="owner" class="input" required data-testid="suggestion-owner">
-          <option v-for="it in draft.owners" :key="it.member" :value="it.member">
-            {{ nameOf(it) }} · {{ it.readership.nodeName }}
-          </option>
-        </select>
-      </label>
+      <Field v-model="owner" :label="$t('suggestions.owner')" testid="suggestion-owner">
+        <option v-for="it in draft.owners" :key="it.member" :value="it.member">
+          {{ nameOf(it) }} · {{ it.readership.nodeName }}
+        </option>
+      </Field>
       <Readership
         v-if="chosen"
         :node-name="chosen.readership.nodeName"

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import type { TableDoubt, TablePreview } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import type { Choices } from './useTable'
 
 /** What the file itself speaks against. Such a line goes in only once it is ticked, or its column is explained. */
@@ -58,18 +59,19 @@ function explain(sheet: string, column: number, field: string) {
       <span class="tag ochre">{{ sheetOf(it) }} {{ t('tables.line', { n: it.line }) }}</span> {{ say(it) }}
     </p>
     <template v-if="choices">
-      <label v-for="it in columns" :key="`${it.sheet}:${it.column}`" class="field">
-        <span>{{ sheetOf(it) }} {{ t('tables.doubts.column', { name: it.heading || it.column + 1 }) }}</span>
-        <select
-          class="input"
-          data-testid="import-doubt-column"
-          @change="explain(it.sheet, it.column, ($event.target as HTMLSelectElement).value)"
-        >
-          <option value="" disabled selected>{{ t('tables.doubts.choose') }}</option>
-          <option :value="UNREAD">{{ t('tables.doubts.ignore') }}</option>
-          <option v-for="field in preview.fields" :key="field.id" :value="field.id">{{ say(field) }}</option>
-        </select>
-      </label>
+      <Field
+        v-for="it in columns"
+        :key="`${it.sheet}:${it.column}`"
+        model-value=""
+        :label="`${sheetOf(it)} ${t('tables.doubts.column', { name: it.heading || it.column + 1 })}`"
+        optional
+        testid="import-doubt-column"
+        @update:model-value="explain(it.sheet, it.column, $event!)"
+      >
+        <option value="" disabled>{{ t('tables.doubts.choose') }}</option>
+        <option :value="UNREAD">{{ t('tables.doubts.ignore') }}</option>
+        <option v-for="field in preview.fields" :key="field.id" :value="field.id">{{ say(field) }}</option>
+      </Field>
       <p v-if="lines.length" class="small quiet">{{ t('tables.doubts.how') }}</p>
     </template>
     <label v-for="it in lines.slice(0, most)" :key="keyOf(it)" class="doubt" data-testid="import-doubt">

@@ -8,6 +8,7 @@ import { idsOf } from '@/member/elections/step'
 import { post } from '@/shared/api/http'
 import type { EvaluationsView, Nominee } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import { serverNow } from '@/shared/live/clock'
 import { closingYear } from '@/shared/format/closingYear'
 import { toField } from '@/shared/format/time'
@@ -88,19 +89,16 @@ async function start() {
           [true, t('evaluations.paper')],
         ]"
       />
-      <label v-if="form.onPaper" class="field">
-        <span>{{ t('evaluations.heldOn') }}</span>
-        <input
-          v-model="form.heldOn"
-          type="date"
-          class="input"
-          :min="form.year && `${form.year}-01-01`"
-          :max="today()"
-          required
-          data-testid="evaluation-day"
-        />
-        <small class="quiet small">{{ t('evaluations.heldOnLine') }}</small>
-      </label>
+      <Field
+        v-if="form.onPaper"
+        v-model="form.heldOn"
+        :label="t('evaluations.heldOn')"
+        :hint="t('evaluations.heldOnLine')"
+        type="date"
+        :min="form.year && `${form.year}-01-01`"
+        :max="today()"
+        testid="evaluation-day"
+      />
       <NameChoices
         v-if="view.mobile.length"
         v-model="form.elsewhere"

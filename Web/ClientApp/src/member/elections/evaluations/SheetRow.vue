@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { GradeLine, SheetLine } from '@/shared/api/schema'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import PersonName from '@/shared/pages/PersonName.vue'
 import { GRADES, isDecided, resultOf, takesCommonReason, tally } from './grades'
 
@@ -48,18 +48,17 @@ const reason = computed({
             <span>{{ resultOf(it) }}</span>
           </label>
         </div>
-        <label v-if="isDecided(entry)" class="field">
-          <span class="sr-only">{{ t('evaluations.reason') }}</span>
-          <input
-            v-model="reason"
-            class="input"
-            :placeholder="t(takesCommonReason(entry) ? 'evaluations.sheet.ownReason' : 'evaluations.reason')"
-            :required="!takesCommonReason(entry)"
-            data-testid="grade-reason"
-          />
-          <small v-if="entry.exempt" class="small quiet">{{ t('evaluations.sheet.printed') }}</small>
-          <TooLong :text="reason" :most="200" />
-        </label>
+        <Field
+          v-if="isDecided(entry)"
+          v-model="reason"
+          :label="t('evaluations.reason')"
+          hide-label
+          limit="SheetLine.reason"
+          :hint="entry.exempt ? t('evaluations.sheet.printed') : undefined"
+          :placeholder="t(takesCommonReason(entry) ? 'evaluations.sheet.ownReason' : 'evaluations.reason')"
+          :optional="takesCommonReason(entry)"
+          testid="grade-reason"
+        />
       </template>
     </fieldset>
   </li>

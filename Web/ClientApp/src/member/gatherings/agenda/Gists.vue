@@ -5,13 +5,12 @@ import { useFields } from '@/member/gatherings/record/useFields'
 import { get } from '@/shared/api/http'
 import type { Proceedings } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import TooLong from '@/shared/components/TooLong.vue'
+import Counter from '@/shared/forms/Counter.vue'
 import { useNotice } from '@/shared/live/useNotice'
 import AgendaList from './AgendaList.vue'
 
 /** The agenda with a field for the gist: below every item if `all` is set, otherwise below the current one. */
 const props = defineProps<{ gathering: string; proceedings: Proceedings; all?: boolean }>()
-const LONGEST = 2000
 const { fields, save, sync, loaded, isSaved, refusal } = useFields(props.gathering, 'gists', async () =>
   (await get('/api/gatherings/{id}/gists', { id: props.gathering })).map((it) => ({
     key: `text/${it.item}`,
@@ -55,7 +54,7 @@ function leave() {
         @focus="focused = number"
         @blur="leave"
       />
-      <TooLong :text="textOf(number)" :most="LONGEST" />
+      <Counter :text="textOf(number)" limit="GistRequest.text" />
     </template>
     <span v-else class="small gist">{{ textOf(number) }}</span>
     <FieldConflict :fields="fields" :name="`text/${number}`" />

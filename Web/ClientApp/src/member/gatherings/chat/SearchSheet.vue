@@ -5,6 +5,7 @@ import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { lookUp } from '@/shared/pages/namesakes'
 import { inNameOrder, nameOf } from '@/shared/pages/people'
 import { useGet } from '@/shared/reading/useGet'
@@ -40,17 +41,18 @@ const { word, items, next, failure, more } = useChatSearch(props.room, () => ({
         />
         <button type="button" class="button bare slim" @click="emit('close')">{{ t('act.close') }}</button>
       </p>
-      <label class="field">
-        <span>{{ t('chat.author') }}</span>
-        <select v-model="author" class="input" data-testid="chat-search-author">
-          <option value="">{{ t('chat.anybody') }}</option>
-          <option v-for="it in authors" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
-        </select>
-      </label>
-      <label class="field">
-        <span>{{ t('chat.day') }}</span>
-        <input v-model="day" type="date" max="9999-12-31" class="input" data-testid="chat-search-day" />
-      </label>
+      <Field v-model="author" :label="t('chat.author')" optional testid="chat-search-author">
+        <option value="">{{ t('chat.anybody') }}</option>
+        <option v-for="it in authors" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
+      </Field>
+      <Field
+        v-model="day"
+        :label="t('chat.day')"
+        optional
+        type="date"
+        max="9999-12-31"
+        testid="chat-search-day"
+      />
     </div>
     <RefusalNote :refusal="failure" />
     <Loading v-if="!items && !failure" :rows="4" />

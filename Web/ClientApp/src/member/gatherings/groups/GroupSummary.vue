@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import TooLong from '@/shared/components/TooLong.vue'
+import Counter from '@/shared/forms/Counter.vue'
 import type { GroupsApi } from './api'
 import UnsentSummaries from './UnsentSummaries.vue'
-import { MAX_SUMMARY, useSummary } from './useSummary'
+import { useSummary } from './useSummary'
 
 /** 小结: one person at a time writes, and the group reads along. */
 const props = defineProps<{
@@ -46,7 +46,7 @@ watch(field, (it) => it?.focus())
         :aria-label="$t('groups.summary.title')"
         data-testid="summary-text"
       />
-      <TooLong :text="text" :most="MAX_SUMMARY" />
+      <Counter :text="text" limit="SummaryRequest.text" />
       <p class="row">
         <button class="button slim" data-testid="summary-hand-in">{{ $t('groups.summary.handIn') }}</button>
         <button type="button" class="button bare slim" data-testid="summary-pause" @click="end('pause')">

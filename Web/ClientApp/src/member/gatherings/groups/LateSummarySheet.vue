@@ -3,9 +3,8 @@ import { computed, onUnmounted, ref, watch } from 'vue'
 import { refusalOf } from '@/shared/api/refusal'
 import type { FormerGroup } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import TextField from '@/shared/pages/TextField.vue'
+import Field from '@/shared/forms/Field.vue'
 import type { GroupsApi } from './api'
-import { MAX_SUMMARY } from './useSummary'
 import { isUnsaved, useSummaryDrafts } from './useSummaryDrafts'
 
 /** Goes on with a draft after the recall. Nobody holds the pen now, so another's change is shown before it is replaced. */
@@ -55,11 +54,11 @@ async function showChange() {
       <b>{{ $t('groups.summary.late.current') }}</b>
       <p>{{ changed }}</p>
     </div>
-    <TextField
+    <Field
       v-model="text"
       :label="group.question"
+      limit="SummaryRequest.text"
       :rows="8"
-      :most="MAX_SUMMARY"
       testid="late-summary-text"
     />
   </FormSheet>

@@ -2,12 +2,12 @@ import { onUnmounted, ref, watch } from 'vue'
 import { isTransient, refusalOf } from '@/shared/api/refusal'
 import type { SummaryStep } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
-import { codePoints } from '@/shared/format/number'
+import { excess, lengthOf } from '@/shared/forms/limits'
 import { randomId } from '@/shared/live/ids'
 import type { GroupsApi } from './api'
 import { isUnsaved, useSummaryDrafts } from './useSummaryDrafts'
 
-export const MAX_SUMMARY = 2_000
+const LIMIT = 'SummaryRequest.text'
 const SAVE_MS = 1_500
 
 /** Writing a group's 小结. It is saved while it is typed, so the group reads along and the end of the time loses nothing. */
@@ -42,13 +42,13 @@ export function useSummary(api: GroupsApi, group: string, stored: () => string) 
 
   async function save() {
     timer = undefined
-    if (!editing.value || text.value === saved || codePoints(text.value.trim()) > MAX_SUMMARY) return
+    if (!editing.value || text.value === saved || excess(text.value, LIMIT) > 0) return
     await send('write', text.value)
     if (refusal.value && (isTransient(refusal.value) || refusal.value.rule.startsWith('client.'))) saveSoon()
   }
   // Each save sends the whole text to the whole group, so a long one goes less often.
   function saveSoon() {
-    timer ??= setTimeout(save, SAVE_MS + Math.min(text.value.length, MAX_SUMMARY))
+    timer ??= setTimeout(save, SAVE_MS + Math.min(text.value.length, lengthOf(LIMIT)))
   }
 
   async function begin() {

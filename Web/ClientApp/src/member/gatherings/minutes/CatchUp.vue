@@ -8,6 +8,7 @@ import type { CatchUpTask } from '@/shared/api/schema'
 import type { Brief } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { useKeptText } from '@/shared/pages/useKeptText'
 
@@ -41,10 +42,12 @@ const { busy, refusal, submit, attach } = useForm(() =>
         }}</span>
       </li>
     </ul>
-    <label class="field"
-      ><span>{{ t('minutes.catchUp.text') }}</span
-      ><textarea v-model="text" class="input" required data-testid="catch-up-text" />
-    </label>
+    <Field
+      v-model="text"
+      :label="t('minutes.catchUp.text')"
+      limit="CatchUpRequest.text"
+      testid="catch-up-text"
+    />
     <p class="tiny quiet">{{ t('minutes.catchUp.count', { n: different }) }}</p>
     <RefusalNote :refusal="refusal" />
     <button

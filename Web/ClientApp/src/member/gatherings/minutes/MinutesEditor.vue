@@ -4,7 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { RecordDoubt } from '@/shared/api/schema'
-import { LIMITS, type Brief, type Minutes } from '@/shared/api/wire'
+import { type Brief, type Minutes } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -91,7 +91,7 @@ const { busy, refusal, submit } = useCommand(() => save('').then(() => router.re
       :title="t(signed ? 'minutes.edit.amend' : 'minutes.edit.sign')"
       :text="signed ? undefined : t('minutes.edit.signAsk')"
       :ask="signed ? t('minutes.edit.amendReason') : undefined"
-      :limit="LIMITS.reason"
+      limit="SignMinutes.reason"
       :confirm="t(signed ? 'minutes.edit.amendSubmit' : 'minutes.edit.sign')"
       :run="save"
       @close="asking = false"

@@ -4,6 +4,7 @@ import { fileCorrection } from '@/member/registry/data/api'
 import type { Brief } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { serverNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
 import { useGet } from '@/shared/reading/useGet'
@@ -72,9 +73,7 @@ watch(data, (it) => it?.mark && emit('shown'))
           >
         </div>
       </fieldset>
-      <label class="field"
-        ><span>{{ t('minutes.own.reason') }}</span><textarea v-model="form.reason" class="input" rows="2" />
-      </label>
+      <Field v-model="form.reason" :label="t('minutes.own.reason')" limit="FileCorrection.reason" optional />
     </FormSheet>
   </section>
   <section v-if="data?.notes.length" class="card stack" data-testid="catch-up-notes">

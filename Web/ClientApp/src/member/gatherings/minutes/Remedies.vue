@@ -4,13 +4,12 @@ import { useRouter } from 'vue-router'
 import { post } from '@/shared/api/http'
 import type { RemediesView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useNow } from '@/shared/live/clock'
 
 /** The ways back from a meeting that is over: go on with it, void it, or take the voiding back. */
 const props = defineProps<{ id: string; remedies: RemediesView; reload: () => Promise<void> }>()
-const REASON_MOST = 200
 const { t, clock, say } = useFormat()
 const router = useRouter()
 const now = useNow()
@@ -63,11 +62,12 @@ async function run() {
       <p class="quiet">{{ t(`minutes.${sheet}.ask`) }}</p>
       <template v-if="sheet === 'void'">
         <p v-if="remedies.hasResult">{{ t('minutes.void.resultStays') }}</p>
-        <label class="field">
-          <span>{{ t('minutes.void.reason') }}</span>
-          <input v-model="reason" class="input" required data-testid="void-reason" />
-          <TooLong :text="reason" :most="REASON_MOST" />
-        </label>
+        <Field
+          v-model="reason"
+          :label="t('minutes.void.reason')"
+          limit="VoidMeeting.reason"
+          testid="void-reason"
+        />
       </template>
     </FormSheet>
   </div>

@@ -3,6 +3,7 @@ import { watch } from 'vue'
 import { get } from '@/shared/api/http'
 import type { Brief } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
 import { closingYear } from '@/shared/format/closingYear'
@@ -40,12 +41,15 @@ const session = useSession()
 </script>
 
 <template>
-  <label v-if="signed && proof && proof.kinds.length > 1" class="field">
-    <span>{{ t('minutes.edit.kind') }}</span>
-    <select v-model="kind" class="input" data-testid="minutes-kind">
-      <option v-for="it in proof.kinds" :key="it" :value="it">{{ term('type', it) }}</option>
-    </select>
-  </label>
+  <Field
+    v-if="signed && proof && proof.kinds.length > 1"
+    v-model="kind"
+    :label="t('minutes.edit.kind')"
+    optional
+    testid="minutes-kind"
+  >
+    <option v-for="it in proof.kinds" :key="it" :value="it">{{ term('type', it) }}</option>
+  </Field>
   <fieldset v-if="session.has('records') && duties && proof?.duties.length" data-testid="minutes-duties">
     <legend class="legend">{{ t('minutes.edit.duties') }}</legend>
     <div class="choices">

@@ -52,6 +52,7 @@ const answer = (coming: boolean) =>
     v-if="explaining"
     :title="t('plans.reply.explain')"
     :ask="t('now.reason')"
+    limit="ExcuseRequest.reason"
     :hint="t('now.reasonHint')"
     :confirm="t('act.save')"
     :run="(reason) => excuseMyself(id, reason).then(reload)"

@@ -2,12 +2,11 @@
 import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { MeetingPlanView } from '@/shared/api/schema'
-import { LIMITS } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useCommands } from '@/shared/forms/useCommand'
 
 /** Members propose agenda items. Each one is accepted, or declined with a reason. */
@@ -69,16 +68,18 @@ const decide = (proposal: string, accept: boolean, answer?: string) =>
     :run="propose"
     @close="title = undefined"
   >
-    <label class="field"
-      ><span>{{ t('plans.proposal.what') }}</span
-      ><input v-model="title" class="input" required data-testid="propose-title"
-    /></label>
-    <TooLong :text="title" :most="LIMITS.topic" />
+    <Field
+      v-model="title"
+      :label="t('plans.proposal.what')"
+      limit="ProposeItem.title"
+      testid="propose-title"
+    />
   </FormSheet>
   <ConfirmSheet
     v-if="declining"
     :title="t('plans.proposal.decline')"
     :ask="t('plans.reason')"
+    limit="DecideProposal.answer"
     :confirm="t('plans.proposal.send')"
     :run="(why) => decide(declining!, false, why).then(reload)"
     @close="declining = undefined"

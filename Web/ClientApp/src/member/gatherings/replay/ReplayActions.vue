@@ -4,8 +4,8 @@ import { useRouter } from 'vue-router'
 import { lessonPath } from '@/member/study/lessons/lesson'
 import { del, link, post } from '@/shared/api/http'
 import type { ReplayView } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { useSession } from '@/shared/stores/session'
 import ReplayEditing from './ReplayEditing.vue'
 import { positionText } from './timeline'
@@ -48,7 +48,7 @@ const withdraw = () => del('/api/gatherings/{id}/replay/own', { id: props.id }).
       @open="beginLesson"
     >
       <p>{{ $t('replay.publishAsk', { from: positionText(lesson.from) }) }}</p>
-      <TextField v-model="lesson.title" :label="$t('replay.lessonTitle')" :most="60" />
+      <Field v-model="lesson.title" :label="$t('replay.lessonTitle')" limit="ReplayLesson.title" />
     </ActButton>
     <ActButton
       v-if="replay.turns.some((it) => it.own)"

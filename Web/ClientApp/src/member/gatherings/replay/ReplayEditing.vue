@@ -3,8 +3,8 @@ import { computed, ref } from 'vue'
 import { del, post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { CutRequest, ReplayView } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { isSpoken, momentOf, positionOf, positionText } from './timeline'
 
 /** The chair cuts a part of the recording, or deletes all of it. */
@@ -58,8 +58,8 @@ async function remove(): Promise<void> {
 <template>
   <ActButton :label="$t('replay.cut')" testid="replay-cut" :blocked="!range" :run="cut" @open="propose">
     <p>{{ $t('replay.cutAsk') }}</p>
-    <TextField v-model="from" :label="$t('replay.cutFrom')" autocomplete="off" testid="replay-cut-from" />
-    <TextField v-model="to" :label="$t('replay.cutTo')" autocomplete="off" testid="replay-cut-to" />
+    <Field v-model="from" :label="$t('replay.cutFrom')" testid="replay-cut-from" />
+    <Field v-model="to" :label="$t('replay.cutTo')" testid="replay-cut-to" />
     <label v-if="wouldLoseScreen" class="choice">
       <input v-model="acceptsLoss" type="checkbox" data-testid="replay-cut-anyway" />
       <span>{{ $t('replay.cutAnyway') }}</span>

@@ -2,9 +2,9 @@
 import { ref } from 'vue'
 import { LIMITS } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import type { RoomView } from './useRoom'
-import TooLong from '@/shared/components/TooLong.vue'
 
 /** Changes one's own message. */
 const props = defineProps<{ room: RoomView; message: RoomMessage }>()
@@ -29,10 +29,13 @@ async function save() {
     :run="save"
     @close="emit('close')"
   >
-    <label class="field">
-      <span class="small quiet">{{ $t('room.editHint') }}</span>
-      <textarea v-model="text" class="input" rows="3" :required="needed" data-testid="edit-text" />
-      <TooLong :text="text" :most="LIMITS.text" />
-    </label>
+    <Field
+      v-model="text"
+      :label="$t('room.editHint')"
+      :limit="LIMITS.text"
+      :rows="3"
+      :optional="!needed"
+      testid="edit-text"
+    />
   </FormSheet>
 </template>

@@ -5,11 +5,11 @@ import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { codePoints } from '@/shared/format/number'
 import { useFormat } from '@/shared/format/useFormat'
+import Counter from '@/shared/forms/Counter.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { mergedInto, UP_VOTE } from '@/shared/live/questions'
 import { useQuestions } from './useQuestions'
 import type { RoomView } from './useRoom'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useKeptText } from '@/shared/pages/useKeptText'
 import { nameOf } from '@/shared/pages/people'
 
@@ -93,7 +93,7 @@ function ask() {
         {{ t('room.question.send') }}
       </button>
     </form>
-    <TooLong :text="text" :most="LIMITS.question" />
+    <Counter :text="text" :limit="LIMITS.question" />
   </div>
 </template>
 

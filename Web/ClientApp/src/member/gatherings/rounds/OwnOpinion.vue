@@ -2,10 +2,9 @@
 import { computed, ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { useReader } from '@/shared/reading/useReader'
-import { MAX_LENGTH } from './limits'
 import ReplyNote from './ReplyNote.vue'
 import { useKeptOpinion } from './useKeptOpinion'
 import { useRoundWords } from './useRoundWords'
@@ -50,12 +49,11 @@ const dispute = () =>
         :run="dispute"
         @done="load"
       >
-        <TextField
+        <Field
           v-model="text"
           :label="t('rounds.own.disputeWhy')"
+          limit="DisputeHiding.text"
           :hint="t('rounds.own.disputeHint')"
-          :rows="3"
-          :most="MAX_LENGTH.dispute"
           testid="dispute-text"
         />
       </ActButton>

@@ -3,9 +3,8 @@ import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { OpinionReply, PromiseOutcome } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
-import { MAX_LENGTH } from './limits'
 
 /** The owner of a promise, or an officer, says what has become of it. */
 const props = defineProps<{ gathering: string; opinion: string; reply: OpinionReply }>()
@@ -39,17 +38,13 @@ const settle = () =>
         <span>{{ t(`rounds.settle.${it}`) }}</span>
       </label>
     </fieldset>
-    <TextField
+    <Field
       v-model="text"
       :label="t('rounds.settle.text')"
+      limit="SettlePromise.text"
       :hint="t('rounds.settle.hint')"
-      :rows="3"
-      :most="MAX_LENGTH.reply"
       testid="settle-text"
     />
-    <label v-if="outcome === 'planned'" class="field">
-      <span>{{ t('rounds.reply.due') }}</span>
-      <input v-model="due" class="input" type="date" required />
-    </label>
+    <Field v-if="outcome === 'planned'" v-model="due" :label="t('rounds.reply.due')" type="date" name="due" />
   </ActButton>
 </template>

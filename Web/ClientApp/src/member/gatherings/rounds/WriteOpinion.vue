@@ -4,8 +4,8 @@ import RulesGate from '@/member/gatherings/room/RulesGate.vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import type { OpinionText, RoundNotice } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Counter from '@/shared/forms/Counter.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useForm } from '@/shared/forms/useForm'
 import { MAX_LENGTH } from './limits'
@@ -68,7 +68,7 @@ const joining = useCommand(async (opinion: string) => {
         :placeholder="t('rounds.write.hint')"
         data-testid="opinion-text"
       />
-      <TooLong :text="text" :most="MAX_LENGTH.opinion" />
+      <Counter :text="text" :limit="MAX_LENGTH.opinion" />
       <label class="row small">
         <input v-model="isUnnamed" type="checkbox" data-testid="opinion-unnamed" />
         {{ t('rounds.write.unnamed') }}

@@ -1,6 +1,6 @@
 import type { RoundNotice } from '@/shared/api/schema'
 
-export const MAX_LENGTH = { question: 100, opinion: 140, reply: 500, reason: 200, dispute: 500 }
+export const MAX_LENGTH = { question: 100, opinion: 140 }
 /** How many opinions each person is asked to judge. */
 export const HAND = 10
 export const MAX_MINUTES = 30

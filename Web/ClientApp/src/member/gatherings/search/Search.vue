@@ -104,7 +104,6 @@ function pathOf(it: SearchHit): string {
         type="search"
         enterkeyhint="search"
         autocomplete="off"
-        maxlength="100"
         :aria-label="t('nav.search')"
         data-testid="search-words"
         @keydown.down.prevent="toFirst"

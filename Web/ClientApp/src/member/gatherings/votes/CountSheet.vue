@@ -6,6 +6,7 @@ import type { Marks, PaperSums, VoteRecord } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { nameOf } from '@/shared/pages/people'
 import NumberFields from './NumberFields.vue'
 import WriteInField from './WriteInField.vue'
@@ -84,17 +85,7 @@ async function save() {
       <template v-if="mine?.electable">
         <div v-for="(it, at) in writeIns" :key="at" class="write-in">
           <WriteInField v-model="it.person" :people="mine.electable" />
-          <label class="field">
-            <span>{{ t('votes.ayes') }}</span>
-            <input
-              v-model.number="it.ayes"
-              class="input"
-              type="number"
-              min="1"
-              required
-              data-testid="count-write-in"
-            />
-          </label>
+          <Field v-model="it.ayes" :label="t('votes.ayes')" type="number" min="1" testid="count-write-in" />
         </div>
         <button
           type="button"

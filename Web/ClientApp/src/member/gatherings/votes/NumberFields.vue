@@ -1,4 +1,6 @@
 <script setup lang="ts" generic="Name extends string">
+import Field from '@/shared/forms/Field.vue'
+
 /** A row of whole numbers, with the server's objection under it. */
 defineProps<{ legend: string; names: readonly Name[]; testid: string; candidate?: boolean; fault?: string }>()
 const model = defineModel<Partial<Record<Name, number>>>({ required: true })
@@ -13,20 +15,18 @@ function set(name: Name, event: Event) {
   <fieldset>
     <legend class="legend">{{ legend }}</legend>
     <div class="numbers">
-      <label v-for="it in names" :key="it" class="field">
-        <span>{{ $t(`votes.${candidate && it === 'noes' ? 'against' : it}`) }}</span>
-        <input
-          :value="model[it]"
-          class="input"
-          type="number"
-          inputmode="numeric"
-          min="0"
-          required
-          :aria-invalid="!!fault"
-          :data-testid="`${testid}-${it}`"
-          @input="set(it, $event)"
-        />
-      </label>
+      <Field
+        v-for="it in names"
+        :key="it"
+        :model-value="model[it]"
+        :label="$t(`votes.${candidate && it === 'noes' ? 'against' : it}`)"
+        type="number"
+        inputmode="numeric"
+        min="0"
+        :aria-invalid="!!fault"
+        :testid="`${testid}-${it}`"
+        @input="set(it, $event)"
+      />
     </div>
     <p v-if="fault" class="fault small" role="alert">{{ fault }}</p>
   </fieldset>
@@ -39,10 +39,10 @@ function set(name: Name, event: Event) {
   align-items: start;
   gap: 8px;
 }
-.field > span {
+.field > :deep(span) {
   font-weight: 400;
 }
-.input {
+:deep(.input) {
   padding-inline: 8px;
 }
 </style>

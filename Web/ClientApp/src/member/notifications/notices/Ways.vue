@@ -4,6 +4,7 @@ import { readChannels } from '@/shared/api/gatherings'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { askCode, chooseWay, confirmCode, stopWay, type OwnPhone, type Way } from './api'
 import { canPush, pushHere } from './push'
@@ -130,32 +131,22 @@ function run(it: () => Promise<unknown>) {
   >
     <template v-if="sent">
       <p>{{ t('notices.codeLine') }}</p>
-      <div class="field">
-        <label for="way-code">{{ t('notices.code') }}</label>
-        <input
-          id="way-code"
-          v-model="code"
-          class="input"
-          inputmode="numeric"
-          autocomplete="one-time-code"
-          maxlength="6"
-          required
-          data-testid="way-code"
-        />
-      </div>
-    </template>
-    <div v-else-if="asked === 'mail'" class="field">
-      <label for="way-address">{{ t('notices.address') }}</label>
-      <input
-        id="way-address"
-        v-model="address"
-        class="input"
-        type="email"
-        autocomplete="email"
-        required
-        data-testid="way-address"
+      <Field
+        v-model="code"
+        :label="t('notices.code')"
+        inputmode="numeric"
+        autocomplete="one-time-code"
+        testid="way-code"
       />
-    </div>
+    </template>
+    <Field
+      v-else-if="asked === 'mail'"
+      v-model="address"
+      :label="t('notices.address')"
+      type="email"
+      autocomplete="email"
+      testid="way-address"
+    />
     <p v-else>{{ t('notices.smsLine') }}</p>
   </FormSheet>
 </template>

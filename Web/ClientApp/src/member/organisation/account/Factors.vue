@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import QrCode from '@/shared/pages/QrCode.vue'
 import { askBrowser } from '@/public/organisation/factor/passkey'
@@ -139,10 +140,12 @@ const renew = () =>
       :run="confirm"
       @close="waiting = undefined"
     >
-      <label class="field">
-        <span>{{ t('signIn.password') }}</span>
-        <input v-model="password" class="input" type="password" autocomplete="current-password" required />
-      </label>
+      <Field
+        v-model="password"
+        :label="t('signIn.password')"
+        type="password"
+        autocomplete="current-password"
+      />
       <p class="small quiet">{{ t('account.confirmLine') }}</p>
     </FormSheet>
     <FormSheet
@@ -158,17 +161,13 @@ const renew = () =>
       <a class="link key" :href="offer.address" data-testid="app-key">{{
         offer.key.replace(/(.{4})/g, '$1 ').trim()
       }}</a>
-      <label class="field">
-        <span>{{ t('account.code') }}</span>
-        <input
-          v-model="code"
-          class="input"
-          inputmode="numeric"
-          autocomplete="one-time-code"
-          required
-          data-testid="app-code"
-        />
-      </label>
+      <Field
+        v-model="code"
+        :label="t('account.code')"
+        inputmode="numeric"
+        autocomplete="one-time-code"
+        testid="app-code"
+      />
     </FormSheet>
     <RecoveryCodes v-else-if="codes.length" :codes="codes" @close="codes = []" />
   </section>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { usePaged } from '@/shared/reading/usePaged'
 import { linkClub } from './api'
@@ -30,10 +31,7 @@ const {
   <Sheet :title="t('club.link')" @close="emit('close')">
     <p class="small quiet">{{ t('club.lead') }}</p>
     <form class="stack" role="search" @submit.prevent="search">
-      <label class="field">
-        <span>{{ t('club.words') }}</span>
-        <input v-model="words" class="input" type="search" maxlength="60" data-testid="club-words" />
-      </label>
+      <Field v-model="words" :label="t('club.words')" optional type="search" testid="club-words" />
       <button class="button" data-testid="club-search">{{ t('club.search') }}</button>
     </form>
     <RefusalNote :refusal="refusal ?? unread" />

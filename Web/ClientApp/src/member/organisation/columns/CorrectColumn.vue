@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { get, post } from '@/shared/api/http'
 import type { KeptColumnsKeeper, KeptValue } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 
 /** Corrects or drops one member's value, or renames or drops its whole column. */
@@ -39,10 +40,7 @@ async function saveColumn() {
     :run="saveValue"
     @close="emit('close')"
   >
-    <label class="field">
-      <span>{{ heading }}</span>
-      <input v-model="text" class="input" autocomplete="off" data-testid="kept-text" />
-    </label>
+    <Field v-model="text" :label="heading" limit="CorrectKeptValue.text" optional testid="kept-text" />
     <p class="small quiet">{{ $t('columns.emptyDrops') }}</p>
     <div class="row small">
       <button type="button" class="link" data-testid="kept-rename" @click="step = 'rename'">
@@ -61,10 +59,13 @@ async function saveColumn() {
     :run="saveColumn"
     @close="emit('close')"
   >
-    <label v-if="step === 'rename'" class="field">
-      <span>{{ $t('columns.heading') }}</span>
-      <input v-model="renamed" class="input" required autocomplete="off" data-testid="kept-heading" />
-    </label>
+    <Field
+      v-if="step === 'rename'"
+      v-model="renamed"
+      :label="$t('columns.heading')"
+      limit="CorrectKeptColumn.newHeading"
+      testid="kept-heading"
+    />
     <p class="quiet">
       {{
         $t(step === 'drop' ? 'columns.dropEffect' : 'columns.renameEffect', { heading, name: keeper.name })

@@ -4,6 +4,7 @@ import { find, readCounties } from '@/member/organisation/rights/api'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { usePaged } from '@/shared/reading/usePaged'
 import { useReader } from '@/shared/reading/useReader'
@@ -48,24 +49,14 @@ const session = useSession()
       <div class="field">
         <label for="find-words">{{ t(`find.words.${kind}`) }}</label>
         <div class="line">
-          <input
-            id="find-words"
-            v-model="words"
-            class="input"
-            type="search"
-            maxlength="60"
-            data-testid="find-words"
-          />
+          <input id="find-words" v-model="words" class="input" type="search" data-testid="find-words" />
           <button class="button primary" data-testid="find-go">{{ t('find.go') }}</button>
         </div>
       </div>
-      <div v-if="counties?.length" class="field">
-        <label for="find-region">{{ t('find.region') }}</label>
-        <select id="find-region" v-model="region" class="input" data-testid="find-region">
-          <option value="">{{ t('find.anywhere') }}</option>
-          <option v-for="it in counties" :key="it.region" :value="it.region">{{ it.name }}</option>
-        </select>
-      </div>
+      <Field v-if="counties?.length" v-model="region" :label="t('find.region')" optional testid="find-region">
+        <option value="">{{ t('find.anywhere') }}</option>
+        <option v-for="it in counties" :key="it.region" :value="it.region">{{ it.name }}</option>
+      </Field>
     </form>
     <StateBlock v-if="refusal" :refusal="refusal" retry @retry="search()" />
     <Loading v-else-if="!items" />

@@ -4,6 +4,7 @@ import { post } from '@/shared/api/http'
 import type { BotChat, TokenScope } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { sayIfSecretLost } from './lostSecret'
 
 /** Makes a token or, with the chats to choose from, a bot. */
@@ -25,23 +26,10 @@ async function make() {
 
 <template>
   <FormSheet :title="title" :confirm="title" testid="token-make" :run="make" @close="emit('close')">
-    <div class="field">
-      <label for="token-name">{{ t('programs.name') }}</label>
-      <input
-        id="token-name"
-        v-model.trim="name"
-        class="input"
-        required
-        maxlength="20"
-        data-testid="token-name"
-      />
-    </div>
-    <div v-if="chats" class="field">
-      <label for="token-chat">{{ t('programs.chat') }}</label>
-      <select id="token-chat" v-model="node" class="input">
-        <option v-for="it in chats" :key="it.node" :value="it.node">{{ it.name }}</option>
-      </select>
-    </div>
+    <Field v-model="name" :label="t('programs.name')" limit="NewToken.name" testid="token-name" />
+    <Field v-if="chats" v-model="node" :label="t('programs.chat')" optional>
+      <option v-for="it in chats" :key="it.node" :value="it.node">{{ it.name }}</option>
+    </Field>
     <fieldset v-else>
       <legend class="legend">{{ t('programs.scopes') }}</legend>
       <div class="choices">

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref, useTemplateRef, watch } from 'vue'
 import Unconfirmed from '@/member/organisation/sights/Unconfirmed.vue'
+import Counter from '@/shared/forms/Counter.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { useReader } from '@/shared/reading/useReader'
 import { readPrivacy, savePrivacy, type Audience } from './api'
@@ -111,7 +112,6 @@ const {
             class="input"
             :placeholder="t('rights.privacy.name')"
             :aria-label="t('rights.privacy.name')"
-            maxlength="40"
             data-testid="privacy-name"
             @keydown.enter.prevent="add"
           />
@@ -119,6 +119,7 @@ const {
             {{ t('rights.privacy.add') }}
           </button>
         </div>
+        <Counter :text="typed" limit="SetPrivacy.conflicts" />
       </section>
       <RefusalNote :refusal="refusal" />
       <p v-if="saved" class="quiet" role="status" data-testid="privacy-saved">

@@ -3,9 +3,9 @@ import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { RosterChangeView } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import HistoryEntry from '@/shared/pages/HistoryEntry.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { nameOf } from '@/shared/pages/people'
 import { useChangeWords } from './useChangeWords'
 
@@ -59,7 +59,12 @@ const whole = (it: RosterChangeView) =>
               @done="emit('changed')"
             >
               <p>{{ whole(it) }}</p>
-              <TextField v-model="reason" :label="t('roll.reason')" :most="200" testid="change-reason" />
+              <Field
+                v-model="reason"
+                :label="t('roll.reason')"
+                limit="DecideRosterChange.reason"
+                testid="change-reason"
+              />
             </ActButton>
           </template>
           <ActButton
@@ -72,7 +77,12 @@ const whole = (it: RosterChangeView) =>
           >
             <p>{{ whole(it) }}</p>
             <p v-if="it.state === 'done'" class="quiet">{{ t('roll.undoEffect') }}</p>
-            <TextField v-model="reason" :label="t('roll.reasonOptional')" :most="200" optional />
+            <Field
+              v-model="reason"
+              :label="t('roll.reasonOptional')"
+              limit="DecideRosterChange.reason"
+              optional
+            />
           </ActButton>
         </div>
       </HistoryEntry>

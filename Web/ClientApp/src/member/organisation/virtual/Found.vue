@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import DraftNote from '@/shared/forms/DraftNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { useReader } from '@/shared/reading/useReader'
 import { found, readTexts } from './api'
@@ -12,11 +13,9 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
 import CountyPicker from './CountyPicker.vue'
 import TextCard from './TextCard.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 
 /** One form, two signatures, and it exists. */
 const props = defineProps<{ kind: string }>()
-const NAME_MOST = 40
 const { t } = useFormat()
 const router = useRouter()
 const session = useSession()
@@ -58,34 +57,27 @@ const { busy, refusal, submit, attach, draft } = useForm(
     <form :ref="attach" class="stack" @submit.prevent="submit">
       <DraftNote :draft="draft" />
       <section class="card stack">
-        <label class="field">
-          <span>{{ t('virtual.name') }}</span>
-          <input
-            v-model="name"
-            class="input"
-            :maxlength="NAME_MOST * 2"
-            :placeholder="t('virtual.nameHint')"
-            required
-            data-testid="virtual-name"
-          />
-          <TooLong :text="name" :most="NAME_MOST" />
-        </label>
-        <label class="field">
-          <span>{{ t('virtual.topic') }}</span>
-          <input
-            v-model="topic"
-            class="input"
-            :maxlength="NAME_MOST * 2"
-            :placeholder="t('virtual.topicHint')"
-            required
-            data-testid="virtual-topic"
-          />
-          <TooLong :text="topic" :most="NAME_MOST" />
-        </label>
-        <label class="field">
-          <span>{{ t('virtual.about') }}</span>
-          <textarea v-model="about" class="input" rows="2" data-testid="virtual-about" />
-        </label>
+        <Field
+          v-model="name"
+          :label="t('virtual.name')"
+          limit="FoundVirtual.name"
+          :placeholder="t('virtual.nameHint')"
+          testid="virtual-name"
+        />
+        <Field
+          v-model="topic"
+          :label="t('virtual.topic')"
+          limit="FoundVirtual.topic"
+          :placeholder="t('virtual.topicHint')"
+          testid="virtual-topic"
+        />
+        <Field
+          v-model="about"
+          :label="t('virtual.about')"
+          limit="FoundVirtual.about"
+          optional
+          testid="virtual-about"
+        />
         <fieldset class="field">
           <legend class="legend">{{ t('virtual.joining') }}</legend>
           <div class="choices">

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { nextTick, ref, watch } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useForm } from '@/shared/forms/useForm'
 import { readMembers, type Run, type VirtualMember, type VirtualView } from './api'
@@ -77,15 +78,9 @@ const offer = (member?: string) =>
   <details class="card fold">
     <summary data-testid="virtual-settings">{{ t('virtual.settings') }}</summary>
     <form :ref="attach" class="stack" @submit.prevent="save">
-      <label class="field">
-        <span>{{ t('virtual.name') }}</span><input v-model="form.name" class="input" required />
-      </label>
-      <label class="field">
-        <span>{{ t('virtual.topic') }}</span><input v-model="form.topic" class="input" required />
-      </label>
-      <label class="field">
-        <span>{{ t('virtual.about') }}</span><textarea v-model="form.about" class="input" rows="2" />
-      </label>
+      <Field v-model="form.name" :label="t('virtual.name')" limit="ChangeVirtual.name" />
+      <Field v-model="form.topic" :label="t('virtual.topic')" limit="ChangeVirtual.topic" />
+      <Field v-model="form.about" :label="t('virtual.about')" limit="ChangeVirtual.about" optional />
       <label class="row check"
         ><input v-model="form.openJoining" type="checkbox" />{{ t('virtual.joinOpen') }}</label
       >

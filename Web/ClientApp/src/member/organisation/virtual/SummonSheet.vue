@@ -2,12 +2,11 @@
 import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { summon } from '@/shared/api/gatherings'
+import Field from '@/shared/forms/Field.vue'
 import type { VirtualView } from './api'
-import { LIMITS } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNowStore } from '@/shared/stores/now'
-import TooLong from '@/shared/components/TooLong.vue'
 
 /** A gathering called by any member: opens at once, and who summons keeps order in it. */
 const props = defineProps<{ view: VirtualView }>()
@@ -49,11 +48,12 @@ async function submit() {
         <span>{{ term('type', it) }}</span>
       </label>
     </div>
-    <label class="field">
-      <span>{{ t('virtual.summonTopic') }}</span>
-      <input v-model="topic" class="input" required data-testid="virtual-summon-topic" />
-      <TooLong :text="topic" :most="LIMITS.topic" />
-    </label>
+    <Field
+      v-model="topic"
+      :label="t('virtual.summonTopic')"
+      limit="SummonRequest.topic"
+      testid="virtual-summon-topic"
+    />
     <fieldset>
       <legend class="sr-only">{{ t('common.minutes', { n: '' }) }}</legend>
       <div class="choices">

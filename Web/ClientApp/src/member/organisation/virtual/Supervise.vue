@@ -60,6 +60,7 @@ const title = (it: string) => t(it === 'county' ? 'virtual.move' : `virtual.${it
       :text="verb === 'dissolve' ? t('virtual.dissolveAsk') : undefined"
       :confirm="title(verb)"
       :ask="t('virtual.reason')"
+      limit="SuperviseVirtual.reason"
       :hint="t('virtual.reasonHint')"
       :run="(reason) => run(verb!, { reason, county: county || undefined })"
       @close="verb = undefined"

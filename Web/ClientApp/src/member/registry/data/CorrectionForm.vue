@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { fileCorrection } from './api'
 import type { CorrectionField } from './api'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import TooLong from '@/shared/components/TooLong.vue'
 
 /** Asks for one field to be put right. */
 const emit = defineEmits<{ close: []; filed: [] }>()
@@ -22,7 +22,6 @@ const CHOICES: Partial<Record<CorrectionField, readonly string[]>> = {
   ],
   relation: ['registered', 'temporaryLetter', 'activityCard', 'pocket', 'unknown'],
 }
-const REASON_MOST = 500
 const { t, term } = useFormat()
 const field = ref<CorrectionField>('name')
 const wanted = ref('')
@@ -45,12 +44,9 @@ async function submit() {
     :run="submit"
     @close="emit('close')"
   >
-    <div class="field">
-      <label for="correction-field">{{ t('data.mine.field') }}</label>
-      <select id="correction-field" v-model="field" class="input" data-testid="correction-field">
-        <option v-for="it in FIELDS" :key="it" :value="it">{{ t(`data.fields.${it}`) }}</option>
-      </select>
-    </div>
+    <Field v-model="field" :label="t('data.mine.field')" optional testid="correction-field">
+      <option v-for="it in FIELDS" :key="it" :value="it">{{ t(`data.fields.${it}`) }}</option>
+    </Field>
     <div class="field">
       <label for="correction-wanted">{{ t('data.mine.wanted') }}</label>
       <select
@@ -74,18 +70,12 @@ async function submit() {
         data-testid="correction-wanted"
       />
     </div>
-    <div class="field">
-      <label for="correction-reason">{{ t('data.mine.reason') }}</label>
-      <textarea
-        id="correction-reason"
-        v-model="reason"
-        class="input"
-        rows="3"
-        required
-        :placeholder="t('data.mine.reasonHint')"
-        data-testid="correction-reason"
-      />
-      <TooLong :text="reason" :most="REASON_MOST" />
-    </div>
+    <Field
+      v-model="reason"
+      :label="t('data.mine.reason')"
+      limit="FileCorrection.reason"
+      :placeholder="t('data.mine.reasonHint')"
+      testid="correction-reason"
+    />
   </FormSheet>
 </template>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { advance, type Transfer, type TransferPage } from './api'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -45,14 +46,21 @@ async function submit() {
     </p>
     <p class="quiet small">{{ t(`transfer.yesMeans.${yesOf(item)}`) }}</p>
     <template v-if="issues || receives">
-      <label class="field">
-        <span>{{ t(needed ? 'transfer.letterNumber' : 'transfer.letterOptional') }}</span>
-        <input v-model="letter" class="input" maxlength="40" :required="needed" data-testid="letter" />
-      </label>
-      <label v-if="issues && letter" class="field">
-        <span>{{ t('transfer.letterDays') }}</span>
-        <input v-model.number="days" class="input" type="number" min="1" max="90" required />
-      </label>
+      <Field
+        v-model="letter"
+        :label="t(needed ? 'transfer.letterNumber' : 'transfer.letterOptional')"
+        :limit="40"
+        :optional="!needed"
+        testid="letter"
+      />
+      <Field
+        v-if="issues && letter"
+        v-model="days"
+        :label="t('transfer.letterDays')"
+        type="number"
+        min="1"
+        max="90"
+      />
     </template>
   </FormSheet>
 </template>

@@ -5,6 +5,7 @@ import type { CardMonth } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 
 /** The host notes a month's dues on the card, or takes a wrong note off. */
 const props = defineProps<{ id: string; month: CardMonth }>()
@@ -53,18 +54,14 @@ async function remove(reason: string) {
     :run="enter"
     @close="open = undefined"
   >
-    <label class="field">
-      <span>{{ t('transfer.cardDues.amount') }}</span>
-      <input
-        v-model.number="yuan"
-        class="input"
-        type="number"
-        inputmode="decimal"
-        min="0.01"
-        step="0.01"
-        required
-      />
-    </label>
+    <Field
+      v-model="yuan"
+      :label="t('transfer.cardDues.amount')"
+      type="number"
+      inputmode="decimal"
+      min="0.01"
+      step="0.01"
+    />
     <p class="small quiet">{{ t('transfer.cardDues.enterText') }}</p>
   </FormSheet>
   <ConfirmSheet
@@ -72,6 +69,7 @@ async function remove(reason: string) {
     :title="t('transfer.cardDues.title', { month: month.month })"
     :text="t('transfer.cardDues.removeText')"
     :ask="t('transfer.reasonAsk')"
+    limit="RemoveCardDues.reason"
     :confirm="t('transfer.cardDues.remove')"
     :run="remove"
     @close="open = undefined"

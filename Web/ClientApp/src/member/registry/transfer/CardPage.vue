@@ -106,6 +106,7 @@ useNotice(['card', 'transfer'], load)
       v-if="ending && page"
       :title="t('transfer.cardEnd')"
       :ask="page.card.as === 'home' ? t('transfer.reasonAsk') : undefined"
+      limit="EndCard.why"
       :confirm="t('act.confirm')"
       :run="end"
       @close="ending = false"

@@ -5,6 +5,7 @@ import type { Invitation } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { answerInvitation } from './api'
 
@@ -68,10 +69,7 @@ async function decline() {
       :run="decline"
       @close="declining = false"
     >
-      <label class="field">
-        <span>{{ t('transfer.invite.where') }}</span>
-        <input v-model="place" class="input" maxlength="100" />
-      </label>
+      <Field v-model="place" :label="t('transfer.invite.where')" limit="AnswerInvitation.place" optional />
     </FormSheet>
   </section>
 </template>

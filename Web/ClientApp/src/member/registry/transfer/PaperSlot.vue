@@ -110,6 +110,7 @@ const reject = async (why: string) => emit('changed', await checkPaper(props.id,
       v-if="rejecting"
       :title="t('transfer.paper.reject')"
       :ask="t('transfer.paper.why')"
+      limit="CheckPaper.why"
       :confirm="t('transfer.paper.reject')"
       :run="reject"
       @close="rejecting = false"

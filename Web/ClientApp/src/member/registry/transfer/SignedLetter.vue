@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { useGet } from '@/shared/reading/useGet'
 import type { Transfer } from './api'
@@ -29,12 +30,9 @@ const { busy, refusal, submit, attach } = useForm(() =>
   </section>
   <form v-else-if="data?.partners.length" :ref="attach" class="card stack" @submit.prevent="submit">
     <h2>{{ t('transfer.signed.out') }}</h2>
-    <label class="field">
-      <span>{{ t('transfer.signed.to') }}</span>
-      <select v-model="partner" class="input" required data-testid="letter-partner">
-        <option v-for="it in data.partners" :key="it.id" :value="it.id">{{ it.name }}</option>
-      </select>
-    </label>
+    <Field v-model="partner" :label="t('transfer.signed.to')" testid="letter-partner">
+      <option v-for="it in data.partners" :key="it.id" :value="it.id">{{ it.name }}</option>
+    </Field>
     <p class="small quiet">{{ t('transfer.signed.holds') }}</p>
     <RefusalNote :refusal="refusal" />
     <p>

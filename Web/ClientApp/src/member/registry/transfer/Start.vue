@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useReader } from '@/shared/reading/useReader'
 import { beginTransfer, CONTACT, readOwnTransfers, REASONS, type Target, type TransferReason } from './api'
@@ -85,10 +86,14 @@ function cancel() {
         <span aria-hidden="true"> → </span><span class="sr-only">{{ t('transfer.to') }}</span>
         <b>{{ target.name }}</b>
       </p>
-      <label v-if="outside || !own.registered" class="field">
-        <span>{{ t(outside ? 'transfer.placeTo' : 'transfer.placeFrom') }}</span>
-        <input v-model="place" class="input" maxlength="100" :required="outside" data-testid="place" />
-      </label>
+      <Field
+        v-if="outside || !own.registered"
+        v-model="place"
+        :label="t(outside ? 'transfer.placeTo' : 'transfer.placeFrom')"
+        limit="BeginTransfer.place"
+        :optional="!outside"
+        testid="place"
+      />
       <fieldset class="field">
         <legend class="legend">{{ t('transfer.reasonLabel') }}</legend>
         <div class="choices">
@@ -100,10 +105,15 @@ function cancel() {
       </fieldset>
       <fieldset class="field stack">
         <legend class="legend">{{ t('transfer.contactAsk') }}</legend>
-        <label v-for="line in contact" :key="line.field" class="field">
-          <span>{{ t(`transfer.contact.${line.field}`) }}</span>
-          <input v-model="line.text" class="input" maxlength="100" :data-testid="`contact-${line.field}`" />
-        </label>
+        <Field
+          v-for="line in contact"
+          :key="line.field"
+          v-model="line.text"
+          :label="t(`transfer.contact.${line.field}`)"
+          limit="ContactLine.text"
+          optional
+          :testid="`contact-${line.field}`"
+        />
       </fieldset>
       <p class="small quiet">{{ t('transfer.confirmText') }}</p>
       <button

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { useReader } from '@/shared/reading/useReader'
 import { findTargets, type Target } from './api'
 import Icon from '@/shared/components/Icon.vue'
@@ -27,17 +28,14 @@ const found = computed(() => data.value?.filter((it) => it.id !== props.except &
 
 <template>
   <div class="stack">
-    <label class="field">
-      <span>{{ t('transfer.search') }}</span>
-      <input
-        v-model="text"
-        class="input"
-        type="search"
-        maxlength="40"
-        :placeholder="t('transfer.searchHint')"
-        data-testid="target-search"
-      />
-    </label>
+    <Field
+      v-model="text"
+      :label="t('transfer.search')"
+      optional
+      type="search"
+      :placeholder="t('transfer.searchHint')"
+      testid="target-search"
+    />
     <StateBlock v-if="refusal && !found" :refusal="refusal" retry @retry="search" />
     <RefusalNote v-else :refusal="refusal" />
     <Loading v-if="!found && !refusal" :rows="5" />

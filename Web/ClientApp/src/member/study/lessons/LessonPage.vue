@@ -157,6 +157,7 @@ const withdraw = (why: string) => post('/api/lessons/{id}/withdraw', { why }, { 
       :title="t('lessons.withdraw')"
       :text="t('lessons.withdrawNote')"
       :ask="t('lessons.why')"
+      limit="WithdrawLesson.why"
       :confirm="t('lessons.withdraw')"
       :run="withdraw"
       @close="sheet = undefined"

@@ -9,8 +9,8 @@ import AudioPlayer from '@/member/gatherings/sound/AudioPlayer.vue'
 import { get } from '@/shared/api/http'
 import BarHeader from '@/shared/components/BarHeader.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { randomId } from '@/shared/live/ids'
 import { useGet } from '@/shared/reading/useGet'
@@ -113,18 +113,17 @@ const isPlainHttp = window.isSecureContext === false
           :aria-label="t('lessons.preview')"
           data-testid="lesson-preview"
         />
-        <label class="field">
-          <span>{{ t('lessons.heading') }}</span>
-          <input v-model="title" class="input" required data-testid="lesson-title" />
-          <TooLong :text="title" :most="60" />
-        </label>
-        <label v-if="overview?.calls.length" class="field">
-          <span>{{ t('lessons.forCall') }}</span>
-          <select v-model="call" class="input">
-            <option :value="undefined">{{ t('lessons.noCall') }}</option>
-            <option v-for="it in overview.calls" :key="it.id" :value="it.id">{{ it.topic }}</option>
-          </select>
-        </label>
+        <Field v-model="title" :label="t('lessons.heading')" limit="SendLesson.title" testid="lesson-title" />
+        <Field
+          v-if="overview?.calls.length"
+          v-model="call"
+          :label="t('lessons.forCall')"
+          optional
+          name="call"
+        >
+          <option :value="undefined">{{ t('lessons.noCall') }}</option>
+          <option v-for="it in overview.calls" :key="it.id" :value="it.id">{{ it.topic }}</option>
+        </Field>
         <p class="small quiet">{{ t('lessons.audience') }}</p>
         <RefusalNote v-if="refused?.blob === made.blob" :refusal="outbox.refusal" />
         <div class="row">

@@ -10,6 +10,7 @@ import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { talkPath } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
@@ -84,17 +85,15 @@ const isKept = (it: MonthLine['figures'][number]) =>
       <StateBlock v-if="refusal && !line" :refusal="refusal" retry @retry="load" />
       <Loading v-else-if="!line" :rows="8" />
       <section v-else class="card stack">
-        <label class="field">
-          <span>{{ t('month.month') }}</span>
-          <select
-            class="input"
-            :value="line.month"
-            data-testid="month"
-            @change="((month = ($event.target as HTMLSelectElement).value), (shown = undefined))"
-          >
-            <option v-for="it in months" :key="it" :value="it">{{ yearMonth(it) }}</option>
-          </select>
-        </label>
+        <Field
+          :model-value="line.month"
+          :label="t('month.month')"
+          optional
+          testid="month"
+          @update:model-value="((month = $event!), (shown = undefined))"
+        >
+          <option v-for="it in months" :key="it" :value="it">{{ yearMonth(it) }}</option>
+        </Field>
         <RefusalNote :refusal="refusal" />
         <p v-if="!line.figures.length" class="quiet">{{ t('month.none') }}</p>
         <template v-else>

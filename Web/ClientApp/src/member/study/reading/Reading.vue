@@ -7,6 +7,7 @@ import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { talkPath } from '@/shared/live/ids'
 import PageTitle from '@/shared/pages/PageTitle.vue'
@@ -71,10 +72,7 @@ async function clear() {
           {{ t('reading.remind') }}</label
         >
         <template v-if="reminds">
-          <label class="field">
-            <span>{{ t('reading.remindAt') }}</span>
-            <input v-model="time" class="input" type="time" required @change="remind.submit" />
-          </label>
+          <Field v-model="time" :label="t('reading.remindAt')" type="time" @change="remind.submit" />
           <p class="small quiet">{{ t('reading.remindLine') }}</p>
         </template>
         <RefusalNote :refusal="aim.refusal.value ?? remind.refusal.value" />

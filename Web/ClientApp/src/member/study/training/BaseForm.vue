@@ -4,6 +4,7 @@ import { post } from '@/shared/api/http'
 import type { BaseView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 
 /** Edits a training base, or creates one for `node`. */
@@ -45,17 +46,9 @@ async function save() {
     :run="save"
     @close="emit('close')"
   >
-    <label class="field"
-      ><span>{{ t('training.fields.title') }}</span><input v-model="form.name" class="input" required
-    /></label>
-    <label class="field"
-      ><span>{{ t('training.base.address') }}</span><input v-model="form.address" class="input" required
-    /></label>
-    <label class="field"
-      ><span>{{ t('training.base.about') }}</span><textarea v-model="form.about" class="input" />
-    </label>
-    <label class="field"
-      ><span>{{ t('training.base.hostLines') }}</span><textarea v-model="form.hosts" class="input" required />
-    </label>
+    <Field v-model="form.name" :label="t('training.fields.title')" limit="SaveBase.name" />
+    <Field v-model="form.address" :label="t('training.base.address')" limit="SaveBase.address" />
+    <Field v-model="form.about" :label="t('training.base.about')" limit="SaveBase.about" optional />
+    <Field v-model="form.hosts" :label="t('training.base.hostLines')" :rows="2" name="hosts" />
   </FormSheet>
 </template>

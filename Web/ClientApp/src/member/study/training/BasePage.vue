@@ -8,6 +8,7 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useCommands } from '@/shared/forms/useCommand'
 import { serverNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
@@ -118,16 +119,13 @@ const cancel = (id: string) => act(() => post('/api/training/visits/{id}/cancel'
         :run="book"
         @close="booking = undefined"
       >
-        <label class="field"
-          ><span>{{ t('training.base.people') }}</span
-          ><input
-            v-model.number="people"
-            class="input"
-            type="number"
-            min="1"
-            :max="booking.places - booking.booked"
-            required
-        /></label>
+        <Field
+          v-model="people"
+          :label="t('training.base.people')"
+          type="number"
+          min="1"
+          :max="booking.places - booking.booked"
+        />
         <p class="small quiet">{{ t('training.nameShown') }}</p>
       </FormSheet>
       <ConfirmSheet

@@ -5,6 +5,7 @@ import { post } from '@/shared/api/http'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useCommands } from '@/shared/forms/useCommand'
 import { useNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
@@ -87,17 +88,7 @@ watch(
               }}
             </h2>
             <form v-if="mustCheckIn" class="stack" @submit.prevent="checkIn(code)">
-              <label class="field"
-                ><span>{{ t('training.code') }}</span
-                ><input
-                  v-model="code"
-                  class="input"
-                  inputmode="numeric"
-                  autocomplete="off"
-                  maxlength="6"
-                  required
-                  data-testid="class-code"
-              /></label>
+              <Field v-model="code" :label="t('training.code')" inputmode="numeric" testid="class-code" />
               <button class="button primary" :aria-busy="busy" data-testid="class-check-in">
                 {{ t('training.checkIn') }}
               </button>

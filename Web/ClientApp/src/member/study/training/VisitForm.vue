@@ -5,6 +5,7 @@ import type { BaseView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { fromField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 
 /** Adds a time at which a base receives visitors. */
 const props = defineProps<{ base: BaseView }>()
@@ -32,19 +33,22 @@ async function save() {
     :run="save"
     @close="emit('close')"
   >
-    <label class="field"
-      ><span>{{ t('training.fields.starts') }}</span
-      ><input v-model="form.startsAt" class="input" type="datetime-local" required
-    /></label>
-    <label class="field"
-      ><span>{{ t('training.base.host') }}</span
-      ><select v-model="form.host" class="input">
-        <option v-for="it in base.hosts" :key="it" :value="it">{{ it }}</option>
-      </select></label
-    >
-    <label class="field"
-      ><span>{{ t('training.fields.places') }}</span
-      ><input v-model.number="form.places" class="input" type="number" min="1" max="2000" required
-    /></label>
+    <Field
+      v-model="form.startsAt"
+      :label="t('training.fields.starts')"
+      type="datetime-local"
+      name="startsAt"
+    />
+    <Field v-model="form.host" :label="t('training.base.host')" optional name="host">
+      <option v-for="it in base.hosts" :key="it" :value="it">{{ it }}</option>
+    </Field>
+    <Field
+      v-model="form.places"
+      :label="t('training.fields.places')"
+      type="number"
+      min="1"
+      max="2000"
+      name="places"
+    />
   </FormSheet>
 </template>

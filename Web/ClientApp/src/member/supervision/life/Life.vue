@@ -3,6 +3,7 @@ import { defineAsyncComponent, ref } from 'vue'
 import Unconfirmed from '@/member/organisation/sights/Unconfirmed.vue'
 import { fileCorrection } from '@/member/registry/data/api'
 import ExcuseButton from '@/member/now/ExcuseButton.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import Pending from '@/shared/pages/Pending.vue'
 import { readGathering } from '@/shared/api/gatherings'
@@ -133,18 +134,12 @@ useNotice(['life'], load)
         :run="sendClaim"
         @close="claim = undefined"
       >
-        <label class="field">
-          <span>{{ t('life.which') }}</span>
-          <select v-model="claim.about" class="input" required>
-            <option v-for="it in data.missed" :key="it.id" :value="it.id">
-              {{ date(it.at) }} {{ it.topic }}
-            </option>
-          </select>
-        </label>
-        <label class="field">
-          <span>{{ t('life.note') }}</span>
-          <textarea v-model="claim.reason" class="input" rows="2" maxlength="500" />
-        </label>
+        <Field v-model="claim.about" :label="t('life.which')">
+          <option v-for="it in data.missed" :key="it.id" :value="it.id">
+            {{ date(it.at) }} {{ it.topic }}
+          </option>
+        </Field>
+        <Field v-model="claim.reason" :label="t('life.note')" limit="FileCorrection.reason" optional />
       </FormSheet>
       <FormSheet
         v-if="denying"

@@ -2,9 +2,9 @@
 import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 
 /** Writes, corrects or removes the note of a talk that the reader recorded. */
 const props = defineProps<{ talk: { id: string; note?: string }; other: string }>()
@@ -27,13 +27,12 @@ const save = () =>
     @open="form = edit.begin({ note: talk.note ?? '' })"
     @done="emit('done')"
   >
-    <TextField
+    <Field
       v-model="form.note"
       :label="t('life.talkNote.label')"
-      :hint="t('life.talkNote.readers', { name: other })"
-      :rows="4"
-      :most="2000"
+      limit="CorrectTalkNote.note"
       optional
+      :hint="t('life.talkNote.readers', { name: other })"
       testid="talk-note-text"
     />
     <p v-if="talk.note" class="small quiet">{{ t('life.talkNote.remove') }}</p>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { reactive, ref, watch } from 'vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 import { useForm } from '@/shared/forms/useForm'
-import TextField from '@/shared/pages/TextField.vue'
 
 /** A stored text that is edited in place. */
 const props = defineProps<{
@@ -36,13 +36,13 @@ watch(
 
 <template>
   <form :ref="attach" class="stack" @submit.prevent="submit" @input="isSaved = false">
-    <TextField
+    <Field
       v-model="form.text"
       :label="label"
+      limit="SaveYearText.text"
+      optional
       :hint="hint"
       :rows="6"
-      :most="8000"
-      optional
       :testid="testid"
     />
     <RefusalNote :refusal="refusal" />

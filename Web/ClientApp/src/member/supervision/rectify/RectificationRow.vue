@@ -4,11 +4,11 @@ import { post } from '@/shared/api/http'
 import type { Rectification } from '@/shared/api/schema'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import AmendButton from '@/shared/pages/AmendButton.vue'
 import AmendmentList from '@/shared/pages/AmendmentList.vue'
 import { nameOf } from '@/shared/pages/people'
-import TextField from '@/shared/pages/TextField.vue'
 
 /** A line of a 整改清单. `keeps`: the reader keeps the list, and the slot holds their further buttons. */
 const props = defineProps<{ line: Rectification; keeps?: boolean }>()
@@ -55,17 +55,13 @@ const finish = () => post('/api/rectifications/{id}/finish', outcome.value, { id
         :run="finish"
         @done="emit('changed')"
       >
-        <TextField
+        <Field
           v-model="outcome.result"
           :label="t('rectify.result')"
-          :rows="3"
-          :most="500"
+          limit="FinishRectification.result"
           testid="rectify-result"
         />
-        <label class="field">
-          <span>{{ t('rectify.doneOn') }}</span>
-          <input v-model="outcome.day" class="input" type="date" :max="today" required />
-        </label>
+        <Field v-model="outcome.day" :label="t('rectify.doneOn')" type="date" :max="today" />
       </ActButton>
       <AmendButton
         v-else

@@ -2,12 +2,12 @@
 import { reactive, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { post } from '@/shared/api/http'
+import Field from '@/shared/forms/Field.vue'
 import { randomId } from '@/shared/live/ids'
 import { useSession } from '@/shared/stores/session'
 import ActButton from '@/shared/pages/ActButton.vue'
 import LinkSheet from './LinkSheet.vue'
 import PersonFields from './PersonFields.vue'
-import TextField from '@/shared/pages/TextField.vue'
 
 /** 个人自荐, with or without an account. */
 const props = defineProps<{ id: string; title: string }>()
@@ -30,11 +30,10 @@ async function apply() {
 <template>
   <ActButton :label="$t('selections.apply')" :title="title" testid="apply" :run="apply" @done="emit('done')">
     <PersonFields v-model:name="form.name" v-model:phone="form.phone" :known="known" />
-    <TextField
+    <Field
       v-model="form.statement"
       :label="$t('selections.statement')"
-      :rows="3"
-      :most="500"
+      limit="EnterSelection.statement"
       testid="text"
     />
     <p class="small quiet">{{ $t('selections.privacy') }}</p>

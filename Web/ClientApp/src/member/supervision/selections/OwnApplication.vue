@@ -4,11 +4,11 @@ import { toggled } from '@/member/study/options'
 import { post } from '@/shared/api/http'
 import type { CandidateStep, OwnApplication, ScorePart } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import AppealLink from '@/shared/pages/AppealLink.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import PostFacts from './PostFacts.vue'
 import ScoreList from './ScoreList.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import AmendmentList from '@/shared/pages/AmendmentList.vue'
 
 /** An application as the candidate reads it: by their link, or as a member. */
@@ -55,7 +55,12 @@ const take = (step: CandidateStep, part?: ScorePart) => () =>
         @open="text = ''"
         @done="emit('done')"
       >
-        <TextField v-model="text" :label="t('selections.whatIsWrong')" :rows="3" :most="500" testid="text" />
+        <Field
+          v-model="text"
+          :label="t('selections.whatIsWrong')"
+          limit="TakeCandidateStep.text"
+          testid="text"
+        />
       </ActButton>
     </ScoreList>
     <AmendmentList :lines="application.amendments" />

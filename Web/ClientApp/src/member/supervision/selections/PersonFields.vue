@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import Field from '@/shared/forms/Field.vue'
+
 /** Who somebody without an account is. A member is asked only for a phone. */
 defineProps<{ known?: boolean }>()
 const name = defineModel<string>('name', { required: true })
@@ -6,12 +8,12 @@ const phone = defineModel<string>('phone', { required: true })
 </script>
 
 <template>
-  <label v-if="!known" class="field">
-    <span>{{ $t('selections.name') }}</span>
-    <input v-model="name" class="input" maxlength="40" required data-testid="name" />
-  </label>
-  <label class="field">
-    <span>{{ $t('selections.phone') }}</span>
-    <input v-model="phone" class="input" type="tel" :required="!known" data-testid="phone" />
-  </label>
+  <Field
+    v-if="!known"
+    v-model="name"
+    :label="$t('selections.name')"
+    limit="EnterSelection.name"
+    testid="name"
+  />
+  <Field v-model="phone" :label="$t('selections.phone')" type="tel" :optional="known" testid="phone" />
 </template>

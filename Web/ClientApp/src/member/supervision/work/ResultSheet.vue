@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { get, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
 import PersonName from '@/shared/pages/PersonName.vue'
@@ -13,7 +13,7 @@ const props = defineProps<{ node?: string }>()
 const emit = defineEmits<{ close: []; entered: [] }>()
 const { t } = useFormat()
 const { me } = useSession()
-const form = reactive({ title: '', day: '', link: '' })
+const form = ref({ title: '', day: '', link: '' })
 const chosen = ref(props.node || !me ? [] : [{ member: me.member, name: me.name }])
 // Each look is on record, so nobody is looked up before a name is typed.
 const { word, items, refusal } = usePaged(
@@ -29,7 +29,7 @@ const offered = computed(() => [
 async function enter() {
   await post('/api/results', {
     node: props.node,
-    ...form,
+    ...form.value,
     people: chosen.value.map((it) => it.member),
   })
   emit('entered')
@@ -46,33 +46,21 @@ async function enter() {
     :run="enter"
     @close="emit('close')"
   >
-    <label class="field">
-      <span>{{ t('work.what') }}</span>
-      <input v-model="form.title" class="input" required data-testid="result-title" />
-      <TooLong :text="form.title" :most="500" />
-    </label>
-    <label class="field">
-      <span>{{ t('work.day') }}</span>
-      <input v-model="form.day" type="date" class="input" required data-testid="result-day" />
-    </label>
-    <label class="field">
-      <span>{{ t('work.people') }}</span>
-      <input
-        v-model="word"
-        type="search"
-        class="input"
-        :placeholder="t('work.search')"
-        @keydown.enter.prevent
-      />
-    </label>
+    <Field v-model="form.title" :label="t('work.what')" limit="EnterResult.title" testid="result-title" />
+    <Field v-model="form.day" :label="t('work.day')" type="date" testid="result-day" />
+    <Field
+      v-model="word"
+      :label="t('work.people')"
+      optional
+      type="search"
+      :placeholder="t('work.search')"
+      @keydown.enter.prevent
+    />
     <div class="choices" role="group" :aria-label="t('work.people')">
       <label v-for="it in offered" :key="it.member" class="choice">
         <input v-model="chosen" type="checkbox" :value="it" /><span><PersonName :of="it" /></span>
       </label>
     </div>
-    <label class="field">
-      <span>{{ t('work.link') }}</span>
-      <input v-model="form.link" type="url" class="input" placeholder="https://" />
-    </label>
+    <Field v-model="form.link" :label="t('work.link')" optional type="url" placeholder="https://" />
   </FormSheet>
 </template>

@@ -5,6 +5,7 @@ import type { JobFamily, WorkStatement } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 
 /** What the member says of their own work. Others see it only as part of a count. */
@@ -33,20 +34,14 @@ const { busy, refusal, submit, attach } = useForm(() =>
   <form :ref="attach" class="card stack" @submit.prevent="submit" @input="saved = false">
     <h2>{{ t('work.job') }}</h2>
     <p class="small quiet">{{ t('work.jobLine') }}</p>
-    <label class="field">
-      <span>{{ t('work.family') }}</span>
-      <select v-model="form.family" class="input" data-testid="work-family">
-        <option :value="undefined">{{ t('work.unsaid') }}</option>
-        <option v-for="it in FAMILIES" :key="it" :value="it">{{ t(`work.families.${it}`) }}</option>
-      </select>
-    </label>
-    <label class="field">
-      <span>{{ t('work.keySince') }}</span>
-      <select v-model="form.keySince" class="input" data-testid="work-key-since">
-        <option :value="undefined">{{ t('work.notKey') }}</option>
-        <option v-for="it in YEARS" :key="it" :value="it">{{ it }}</option>
-      </select>
-    </label>
+    <Field v-model="form.family" :label="t('work.family')" optional testid="work-family">
+      <option :value="undefined">{{ t('work.unsaid') }}</option>
+      <option v-for="it in FAMILIES" :key="it" :value="it">{{ t(`work.families.${it}`) }}</option>
+    </Field>
+    <Field v-model="form.keySince" :label="t('work.keySince')" optional testid="work-key-since">
+      <option :value="undefined">{{ t('work.notKey') }}</option>
+      <option v-for="it in YEARS" :key="it" :value="it">{{ it }}</option>
+    </Field>
     <div v-if="form.keySince" class="choices">
       <label class="choice"
         ><input v-model="form.keyBeforeJoining" type="checkbox" /><span>{{

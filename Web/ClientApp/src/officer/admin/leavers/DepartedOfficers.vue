@@ -2,9 +2,9 @@
 import { ref } from 'vue'
 import type { DecideReading, DepartedOfficer } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import PersonName from '@/shared/pages/PersonName.vue'
-import TextField from '@/shared/pages/TextField.vue'
 
 /** Officers who have left the company, for the level above and for operators. Its page needs the words of `leavers`. */
 defineProps<{
@@ -41,10 +41,10 @@ const STEPS = { waiting: ['resume', 'pause'], paused: ['resume'], reads: ['pause
             @done="emit('changed')"
           >
             <p class="quiet"><PersonName :of="it" /> {{ it.nodeName }} · {{ term('role', it.role) }}</p>
-            <TextField
+            <Field
               v-model="reason"
               :label="t('leavers.officers.reason')"
-              :most="200"
+              limit="DecideReading.reason"
               testid="reading-reason"
             />
           </ActButton>

@@ -5,6 +5,7 @@ import TargetPicker from '@/member/registry/transfer/TargetPicker.vue'
 import type { BeginTransfer } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Sheet from '@/shared/components/Sheet.vue'
+import Field from '@/shared/forms/Field.vue'
 
 /** An officer drafts a member's transfer: first where to, then the confirmation. */
 const props = defineProps<{ name: string; run: (asked: BeginTransfer) => Promise<unknown> }>()
@@ -34,10 +35,13 @@ function draft() {
     :run="draft"
     @close="emit('close')"
   >
-    <label v-if="target === 'outside'" class="field">
-      <span>{{ $t('transfer.placeTo') }}</span>
-      <input v-model="place" class="input" maxlength="100" required data-testid="place" />
-    </label>
+    <Field
+      v-if="target === 'outside'"
+      v-model="place"
+      :label="$t('transfer.placeTo')"
+      limit="BeginTransfer.place"
+      testid="place"
+    />
     <p v-else>
       <b>{{ target.name }}</b>
     </p>

@@ -4,6 +4,7 @@ import type { MessagesPolicyView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 import { readMessagePolicy, setMessagePolicy } from './api'
 
@@ -110,57 +111,38 @@ async function decide() {
         <input v-model="form.topic" type="checkbox" data-testid="policy-topic" />
         {{ t('operate.policy.topic') }}
       </label>
-      <div class="field">
-        <label for="policy-founded">{{ t('operate.policy.foundedField') }}</label>
-        <input
-          id="policy-founded"
-          v-model.number="form.founded"
-          class="input"
-          type="number"
-          min="0"
-          max="10"
-          required
-        />
-      </div>
-      <div class="field">
-        <label for="policy-sms">{{ t('operate.policy.smsField') }}</label>
-        <input id="policy-sms" v-model.number="form.sms" class="input" type="number" min="0" />
-      </div>
-      <div class="field">
-        <label for="policy-proof">{{ t('operate.policy.proofField') }}</label>
-        <input
-          id="policy-proof"
-          v-model.number="form.proofMonths"
-          class="input"
-          type="number"
-          min="1"
-          max="36"
-          required
-        />
-      </div>
-      <label class="field">
-        <span>{{ t('operate.policy.outsideField') }}</span>
-        <input v-model.number="form.outsideDays" class="input" type="number" min="1" max="30" required />
-      </label>
-      <label class="field">
-        <span>{{ t('operate.policy.factorField') }}</span>
-        <input v-model.number="form.factorOver" class="input" type="number" min="0" required />
-      </label>
-      <div v-for="it in ['reason', 'source'] as const" :key="it" class="field">
-        <label :for="`policy-${it}`">{{ t(`operate.policy.${it}`) }}</label>
-        <input
-          :id="`policy-${it}`"
-          v-model="form[it]"
-          class="input"
-          maxlength="200"
-          required
-          :data-testid="`policy-${it}`"
-        />
-      </div>
-      <div class="field">
-        <label for="policy-day">{{ t('operate.policy.since') }}</label>
-        <input id="policy-day" v-model="form.day" class="input" type="date" required />
-      </div>
+      <Field
+        v-model="form.founded"
+        :label="t('operate.policy.foundedField')"
+        type="number"
+        min="0"
+        max="10"
+      />
+      <Field v-model="form.sms" :label="t('operate.policy.smsField')" optional type="number" min="0" />
+      <Field
+        v-model="form.proofMonths"
+        :label="t('operate.policy.proofField')"
+        type="number"
+        min="1"
+        max="36"
+      />
+      <Field
+        v-model="form.outsideDays"
+        :label="t('operate.policy.outsideField')"
+        type="number"
+        min="1"
+        max="30"
+      />
+      <Field v-model="form.factorOver" :label="t('operate.policy.factorField')" type="number" min="0" />
+      <Field
+        v-for="it in ['reason', 'source'] as const"
+        :key="it"
+        v-model="form[it]"
+        :label="t(`operate.policy.${it}`)"
+        :limit="`SetMessagePolicy.${it}`"
+        :testid="`policy-${it}`"
+      />
+      <Field v-model="form.day" :label="t('operate.policy.since')" type="date" />
     </FormSheet>
   </section>
 </template>

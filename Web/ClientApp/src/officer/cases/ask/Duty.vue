@@ -6,6 +6,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useGet } from '@/shared/reading/useGet'
 import { useEdit } from '@/shared/forms/edits/useEdit'
@@ -116,20 +117,23 @@ async function save() {
       :run="save"
       @close="hours = undefined"
     >
-      <label v-for="it in ['opens', 'closes'] as const" :key="it" class="field">
-        <span>{{ t(`ask.duty.${it}`) }}</span>
-        <input v-model.number="hours[it]" type="number" min="0" max="24" class="input" required />
-      </label>
-      <label v-for="it in ['starts', 'source'] as const" :key="it" class="field">
-        <span>{{ t(`ask.duty.${it}`) }}</span>
-        <input
-          v-model="hours[it]"
-          :type="it === 'starts' ? 'date' : 'text'"
-          class="input"
-          maxlength="500"
-          required
-        />
-      </label>
+      <Field
+        v-for="it in ['opens', 'closes'] as const"
+        :key="it"
+        v-model="hours[it]"
+        :label="t(`ask.duty.${it}`)"
+        type="number"
+        min="0"
+        max="24"
+      />
+      <Field
+        v-for="it in ['starts', 'source'] as const"
+        :key="it"
+        v-model="hours[it]"
+        :label="t(`ask.duty.${it}`)"
+        limit="SetDeskHours.source"
+        :type="it === 'starts' ? 'date' : 'text'"
+      />
     </FormSheet>
   </div>
 </template>

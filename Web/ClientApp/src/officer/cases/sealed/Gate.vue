@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import type { Unlocked } from '@/shared/api/schema'
-import { vFault } from '@/shared/components/faults'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useGet } from '@/shared/reading/useGet'
@@ -46,33 +46,22 @@ const print = () => window.print()
     </section>
     <form v-else class="card stack" autocomplete="off" @submit.prevent="submit">
       <p>{{ $t(`sealed.lead.${way}`) }}</p>
-      <label v-if="way === 'change'" class="field">
-        <span>{{ $t('sealed.proof') }}</span>
-        <input v-model="proof" class="input" type="password" autocomplete="off" required />
-      </label>
-      <label class="field">
-        <span>{{ $t(way === 'unlock' ? 'sealed.passphrase' : 'sealed.fresh') }}</span>
-        <input
-          v-model="text"
-          class="input"
-          type="password"
-          autocomplete="off"
-          maxlength="128"
-          required
-          data-testid="sealed-passphrase"
-        />
-      </label>
-      <label v-if="way !== 'unlock'" class="field">
-        <span>{{ $t('sealed.again') }}</span>
-        <input
-          v-model="again"
-          v-fault="again !== text && $t('sealed.differs')"
-          class="input"
-          type="password"
-          autocomplete="off"
-          data-testid="sealed-again"
-        />
-      </label>
+      <Field v-if="way === 'change'" v-model="proof" :label="$t('sealed.proof')" type="password" />
+      <Field
+        v-model="text"
+        :label="$t(way === 'unlock' ? 'sealed.passphrase' : 'sealed.fresh')"
+        type="password"
+        testid="sealed-passphrase"
+      />
+      <Field
+        v-if="way !== 'unlock'"
+        v-model="again"
+        :label="$t('sealed.again')"
+        optional
+        :fault="again !== text && $t('sealed.differs')"
+        type="password"
+        testid="sealed-again"
+      />
       <RefusalNote :refusal="refusal" />
       <button class="button primary" :aria-busy="busy" data-testid="sealed-unlock">
         {{ $t(`sealed.go.${way}`) }}

@@ -7,6 +7,7 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { serverNow } from '@/shared/live/clock'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useGet } from '@/shared/reading/useGet'
@@ -63,24 +64,18 @@ async function save() {
       :run="save"
       @close="form = undefined"
     >
-      <label class="field">
-        <span>{{ t('sealed.hours') }}</span>
-        <select v-model="form.hours" class="input">
-          <option v-for="it in HOURS" :key="it" :value="it">{{ it }}</option>
-        </select>
-      </label>
-      <label class="field">
-        <span>{{ t('sealed.years') }}</span>
-        <input v-model.number="form.years" class="input" type="number" min="1" max="30" required />
-      </label>
-      <label v-for="it in ['reason', 'source'] as const" :key="it" class="field">
-        <span>{{ t(`sealed.${it}`) }}</span>
-        <input v-model="form[it]" class="input" maxlength="200" required />
-      </label>
-      <label class="field">
-        <span>{{ t('sealed.since') }}</span>
-        <input v-model="form.since" class="input" type="date" :min="tomorrow" required />
-      </label>
+      <Field v-model="form.hours" :label="t('sealed.hours')" optional>
+        <option v-for="it in HOURS" :key="it" :value="it">{{ it }}</option>
+      </Field>
+      <Field v-model="form.years" :label="t('sealed.years')" type="number" min="1" max="30" />
+      <Field
+        v-for="it in ['reason', 'source'] as const"
+        :key="it"
+        v-model="form[it]"
+        :label="t(`sealed.${it}`)"
+        :limit="`SetDisclosurePolicy.${it}`"
+      />
+      <Field v-model="form.since" :label="t('sealed.since')" type="date" :min="tomorrow" />
       <p class="small quiet">{{ t('sealed.amendLine') }}</p>
     </FormSheet>
   </div>

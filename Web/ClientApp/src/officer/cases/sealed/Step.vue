@@ -3,6 +3,7 @@ import { ref, shallowRef } from 'vue'
 import UnitPicker from '@/box/cases/UnitPicker.vue'
 import type { DeskStep, NamedUnit } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 
 /** One step of the desk, with its text. */
 const props = defineProps<{
@@ -33,19 +34,15 @@ const run = () => props.send({ act: props.act, text: text.value, node: unit.valu
       :hint="$t('sealed.bodyLine')"
       :change="$t('sealed.change')"
     />
-    <label class="field">
-      <span>{{ $t(`sealed.text.${act}`) }}</span>
-      <textarea
-        v-model="text"
-        class="input"
-        rows="6"
-        maxlength="4000"
-        autocomplete="off"
-        spellcheck="false"
-        :required="!['accept', 'end', 'passOn'].includes(act)"
-        data-testid="sealed-text"
-      />
-    </label>
+    <Field
+      v-model="text"
+      :label="$t(`sealed.text.${act}`)"
+      limit="DeskStep.text"
+      :rows="6"
+      spellcheck="false"
+      :optional="['accept', 'end', 'passOn'].includes(act)"
+      testid="sealed-text"
+    />
     <p class="small quiet">{{ $t(act === 'sheet' ? 'sealed.sheetLine' : 'sealed.toReporter') }}</p>
   </FormSheet>
 </template>

@@ -5,6 +5,7 @@ import type { DuesWay, SheetPerson } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import BigAmount from '@/member/dues/BigAmount.vue'
 import { today, useMoney } from '@/member/dues/money'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { nameOf } from '@/shared/pages/people'
 import { totalOf } from './sheet'
@@ -59,10 +60,7 @@ watch([day, () => props.people.map((it) => it.member).join()], () => (isAnother.
         }}</span>
       </label>
     </div>
-    <label class="field">
-      <span>{{ t('dues.receivedOn') }}</span>
-      <input v-model="day" class="input" type="date" :max="today()" required data-testid="sheet-day" />
-    </label>
+    <Field v-model="day" :label="t('dues.receivedOn')" type="date" :max="today()" testid="sheet-day" />
     <RefusalNote :refusal="refusal" />
     <label v-if="isAnother !== undefined" class="choice"
       ><input v-model="isAnother" type="checkbox" data-testid="sheet-another" /><span>{{

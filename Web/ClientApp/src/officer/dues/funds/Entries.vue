@@ -3,8 +3,8 @@ import { ref } from 'vue'
 import { get, link, post } from '@/shared/api/http'
 import type { FundEntry, FundEntryView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { useMoney } from '@/member/dues/money'
+import Field from '@/shared/forms/Field.vue'
 import type { Draft } from './entries'
 import EntrySheet from './EntrySheet.vue'
 import Paged from './Paged.vue'
@@ -122,11 +122,11 @@ async function sign() {
     @close="signing = undefined"
   >
     <p>{{ signing.entry.memo }}</p>
-    <TextField
+    <Field
       v-if="signing.step === 'sendBack'"
       v-model="reason"
       :label="t('dues.reason')"
-      autocomplete="off"
+      limit="SignFundEntry.reason"
     />
   </FormSheet>
   <EntrySheet v-if="draft" :draft="draft" @close="draft = undefined" />

@@ -8,7 +8,7 @@ import BigAmount from '@/member/dues/BigAmount.vue'
 import { useMoney } from '@/member/dues/money'
 import MoneyField from '@/member/dues/MoneyField.vue'
 import SelectField from '@/member/dues/SelectField.vue'
-import TextField from '@/shared/pages/TextField.vue'
+import Field from '@/shared/forms/Field.vue'
 import { accountsOf, FIELDS, isAdded, SOURCES, UNSIGNED, type Draft } from './entries'
 import EvidenceFields from './EvidenceFields.vue'
 import { useAccounts } from './useAccounts'
@@ -80,15 +80,20 @@ async function save() {
     />
     <MoneyField v-if="has('fen')" v-model="form.fen" :label="t('funds.columns.sum')" />
     <BigAmount v-else-if="form.fen" :fen="form.fen" />
-    <label v-if="has('percent')" class="field">
-      <span>{{ t('funds.percent') }}</span>
-      <input v-model.number="form.percent" class="input" type="number" min="1" max="100" required />
-    </label>
-    <TextField
+    <Field
+      v-if="has('percent')"
+      v-model="form.percent"
+      :label="t('funds.percent')"
+      type="number"
+      min="1"
+      max="100"
+      name="percent"
+    />
+    <Field
       v-if="has('memo')"
       v-model="form.memo"
       :label="form.kind === 'void' ? t('dues.reason') : t('funds.memo')"
-      autocomplete="off"
+      limit="MakeFundEntry.memo"
     />
     <template v-if="has('decision')">
       <EvidenceFields
@@ -97,7 +102,7 @@ async function save() {
         v-model:attachment="form.attachment"
         :node="node"
       />
-      <TextField v-model="form.document" :label="t('funds.document')" optional autocomplete="off" />
+      <Field v-model="form.document" :label="t('funds.document')" limit="MakeFundEntry.document" optional />
     </template>
     <p v-if="!UNSIGNED.includes(form.kind)" class="small quiet">
       {{ form.kind === 'handover' ? t('funds.handoverLine') : t('funds.signLine') }}

@@ -5,6 +5,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { today, useMoney } from '@/member/dues/money'
 import SelectField from '@/member/dues/SelectField.vue'
 import { useFigures } from '@/member/dues/useFigures'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 
 /** What spending rests on: signed minutes or the date of the decision, and a document. */
@@ -50,10 +51,7 @@ function choose(event: Event) {
     :label="t('funds.minutes')"
     :options="decisions"
   />
-  <label v-if="!minutes" class="field">
-    <span>{{ t('funds.decidedOn') }}</span>
-    <input v-model="decidedOn" class="input" type="date" :max="today()" required />
-  </label>
+  <Field v-if="!minutes" v-model="decidedOn" :label="t('funds.decidedOn')" type="date" :max="today()" />
   <label class="button" :aria-busy="busy">
     {{ attachment ? t('funds.replaceDocument') : t('funds.uploadDocument') }}
     <input

@@ -4,10 +4,10 @@ import { useRoute, useRouter } from 'vue-router'
 import { post } from '@/shared/api/http'
 import type { BalanceLine, NodeAmount } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { useMoney } from '@/member/dues/money'
 import MoneyField from '@/member/dues/MoneyField.vue'
 import SelectField from '@/member/dues/SelectField.vue'
+import Field from '@/shared/forms/Field.vue'
 import { SOURCES } from './entries'
 
 /** Puts one opening balance right. `booked` holds them as they stand. */
@@ -51,7 +51,7 @@ async function save() {
     />
     <p>{{ t('funds.opening.booked', { amount: amount(now?.fen ?? 0) }) }}</p>
     <MoneyField v-model="form.fen" :label="t('funds.opening.right')" />
-    <TextField v-model="form.memo" :label="t('dues.reason')" autocomplete="off" />
+    <Field v-model="form.memo" :label="t('dues.reason')" limit="MakeFundEntry.memo" />
     <p class="small quiet">{{ t('funds.opening.line') }}</p>
   </FormSheet>
 </template>

@@ -3,7 +3,6 @@ import { computed, ref } from 'vue'
 import BackfillTag from '@/member/gatherings/minutes/BackfillTag.vue'
 import AddPhotos from '@/member/gatherings/record/AddPhotos.vue'
 import { post } from '@/shared/api/http'
-import { LIMITS } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
@@ -124,7 +123,7 @@ async function run(reason: string) {
       :title="wordOf(asking)"
       :text="t(`backfills.batch.ask.${asking}`)"
       :ask="needsReason(asking) ? t('backfills.batch.reason') : undefined"
-      :limit="LIMITS.reason"
+      limit="VoidMeeting.reason"
       :confirm="wordOf(asking)"
       :run="run"
       @close="asking = undefined"

@@ -11,6 +11,7 @@ import type { KindOffer } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { useNow } from '@/shared/live/clock'
 import PageTitle from '@/shared/pages/PageTitle.vue'
@@ -151,40 +152,32 @@ const { busy, refusal, submit, attach } = useForm(async () => {
     <template v-else>
       <NodePicker v-model="node" :nodes="nodes" />
       <article class="card stack">
-        <label class="field">
-          <span>{{ t('backfills.one.kind') }}</span>
-          <select v-model="kind" class="input" required data-testid="late-kind" @change="type = kind!.type">
-            <option v-for="it in kinds" :key="it.type" :value="it">{{ term('type', it.type) }}</option>
-          </select>
-        </label>
-        <label class="field">
-          <span>{{ t('backfills.one.topic') }}</span>
-          <input v-model="topic" class="input" maxlength="100" required data-testid="late-topic" />
-        </label>
-        <label class="field">
-          <span>{{ t('backfills.one.start') }}</span>
-          <input
-            v-model="start"
-            class="input"
-            type="datetime-local"
-            required
-            data-testid="late-start"
-            @change="preview.load()"
-          />
-        </label>
-        <label class="field">
-          <span>{{ t('backfills.one.minutes') }}</span>
-          <input
-            v-model.number="minutes"
-            class="input"
-            type="number"
-            min="5"
-            :max="kind?.type === 'themeDay' ? 1440 : 240"
-            :required="!isBackfill"
-            data-testid="late-minutes"
-          />
-          <small v-if="isBackfill" class="small quiet">{{ t('backfills.one.noLength') }}</small>
-        </label>
+        <Field v-model="kind" :label="t('backfills.one.kind')" testid="late-kind" @change="type = kind!.type">
+          <option v-for="it in kinds" :key="it.type" :value="it">{{ term('type', it.type) }}</option>
+        </Field>
+        <Field
+          v-model="topic"
+          :label="t('backfills.one.topic')"
+          limit="EnterLate.topic"
+          testid="late-topic"
+        />
+        <Field
+          v-model="start"
+          :label="t('backfills.one.start')"
+          type="datetime-local"
+          testid="late-start"
+          @change="preview.load()"
+        />
+        <Field
+          v-model="minutes"
+          :label="t('backfills.one.minutes')"
+          :hint="isBackfill ? t('backfills.one.noLength') : undefined"
+          type="number"
+          min="5"
+          :max="kind?.type === 'themeDay' ? 1440 : 240"
+          :optional="isBackfill"
+          testid="late-minutes"
+        />
         <label v-if="takesDebrief" class="row tick"
           ><input v-model="withDebrief" type="checkbox" data-testid="late-debrief" />{{
             t('backfills.one.debrief')
@@ -196,10 +189,7 @@ const { busy, refusal, submit, attach } = useForm(async () => {
           <template #attendance
             ><RecordAttendance :fields="sheet" :people="[...(preview.data.value ?? [])]"
           /></template>
-          <label class="field">
-            <span>{{ t('backfills.one.decisions') }}</span>
-            <textarea v-model="decisions" class="input" rows="2" />
-          </label>
+          <Field v-model="decisions" :label="t('backfills.one.decisions')" optional :rows="2" />
         </RecordSheet>
       </article>
       <p class="small quiet">{{ t(isBackfill ? 'backfills.one.old' : 'backfills.one.recent') }}</p>

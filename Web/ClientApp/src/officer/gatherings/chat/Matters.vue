@@ -2,7 +2,6 @@
 import { shallowRef } from 'vue'
 import { judge, readMatters, type ChatMatter } from '@/member/gatherings/chat/api'
 import { mediaPath } from '@/shared/api/media'
-import { LIMITS } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -57,7 +56,7 @@ const mediaOf = (it: ChatMatter) => it.pic?.media ?? it.clip?.media ?? it.file?.
       v-if="hiding"
       :title="t(hiding.appeal ? 'chat.keep' : 'room.hide')"
       :ask="t(hiding.appeal ? 'chat.keepReason' : 'room.hideReason')"
-      :limit="LIMITS.reason"
+      limit="JudgeMessage.reason"
       :confirm="t(hiding.appeal ? 'chat.keep' : 'room.hide')"
       :run="(reason) => decide(hiding!, false, reason)"
       @close="hiding = undefined"

@@ -1,14 +1,13 @@
 <script setup lang="ts">
-import { ref, useId } from 'vue'
+import { ref } from 'vue'
 import { LIMITS, type Question } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
-import TooLong from '@/shared/components/TooLong.vue'
+import Field from '@/shared/forms/Field.vue'
 
 /** Marks a question answered; what was answered may be written down. */
 const props = defineProps<{ room: RoomView; question: Question }>()
 const emit = defineEmits<{ close: [] }>()
-const field = useId()
 const text = ref('')
 
 async function submit() {
@@ -28,10 +27,13 @@ async function submit() {
     @close="emit('close')"
   >
     <p class="quiet">{{ question.text }}</p>
-    <div class="field">
-      <label :for="field">{{ $t('room.question.answerText') }}</label>
-      <textarea :id="field" v-model="text" class="input" rows="2" data-testid="answer-text" />
-      <TooLong :text="text" :most="LIMITS.answer" />
-    </div>
+    <Field
+      v-model="text"
+      :label="$t('room.question.answerText')"
+      :limit="LIMITS.answer"
+      optional
+      :rows="2"
+      testid="answer-text"
+    />
   </FormSheet>
 </template>

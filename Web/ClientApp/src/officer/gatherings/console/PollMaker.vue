@@ -1,19 +1,19 @@
 <script setup lang="ts">
-import { computed, nextTick, ref, useId } from 'vue'
+import { computed, nextTick, ref } from 'vue'
 import { LIMITS, type Electorate, type PollForm } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Counter from '@/shared/forms/Counter.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { randomId } from '@/shared/live/ids'
 import type { PollDesk } from './usePolls'
-import TooLong from '@/shared/components/TooLong.vue'
 
 /** Makes a poll: kept for later, or put to the room at once. */
 const props = defineProps<{ desk: PollDesk; form?: PollForm; live: boolean }>()
 const emit = defineEmits<{ close: [] }>()
 const ELECTORATES: Electorate[] = ['everyone', 'members']
 const { t } = useFormat()
-const field = useId()
 // One id for the poll being made: sent again after a lost answer it is still one poll.
 const id = props.form?.id ?? randomId()
 const title = ref(props.form?.title ?? '')
@@ -59,18 +59,13 @@ const kept = useCommand(() => save(false))
     :run="() => save(live)"
     @close="emit('close')"
   >
-    <div class="field">
-      <label :for="field">{{ t('console.polls.title') }}</label>
-      <input
-        :id="field"
-        v-model="title"
-        class="input"
-        required
-        data-testid="poll-title"
-        @keydown.enter.prevent="next(0)"
-      />
-      <TooLong :text="title" :most="LIMITS.pollTitle" />
-    </div>
+    <Field
+      v-model="title"
+      :label="t('console.polls.title')"
+      :limit="LIMITS.pollTitle"
+      testid="poll-title"
+      @keydown.enter.prevent="next(0)"
+    />
     <div class="field" role="group" :aria-label="t('console.polls.options')">
       <span>{{ t('console.polls.options') }}</span>
       <input
@@ -85,7 +80,7 @@ const kept = useCommand(() => save(false))
         data-testid="poll-option-text"
         @keydown.enter.prevent="next(index + 1)"
       />
-      <TooLong v-for="(option, index) in options" :key="index" :text="option" :most="LIMITS.pollOption" />
+      <Counter v-for="(option, index) in options" :key="index" :text="option" :limit="LIMITS.pollOption" />
       <button
         v-if="options.length < LIMITS.pollOptions"
         type="button"
@@ -108,17 +103,16 @@ const kept = useCommand(() => save(false))
         }}</span></label
       >
     </div>
-    <div v-if="multiple" class="field">
-      <label :for="field + 'most'">{{ t('console.polls.most') }}</label>
-      <input
-        :id="field + 'most'"
-        v-model.number="most"
-        class="input"
-        type="number"
-        min="2"
-        :max="filled.length"
-      />
-    </div>
+    <Field
+      v-if="multiple"
+      v-model="most"
+      :label="t('console.polls.most')"
+      optional
+      type="number"
+      min="2"
+      :max="filled.length"
+      name="most"
+    />
     <div class="field" role="radiogroup" :aria-label="t('console.polls.electorate')">
       <span>{{ t('console.polls.electorate') }}</span>
       <div class="choices">

@@ -4,6 +4,7 @@ import { readRoster } from '@/shared/api/gatherings'
 import { get, post } from '@/shared/api/http'
 import type { NamedPerson } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import { inNameOrder, nameOf } from '@/shared/pages/people'
 import { usePaged } from '@/shared/reading/usePaged'
 import type { ConsoleView } from './useConsole'
@@ -54,12 +55,14 @@ async function save() {
     :run="save"
     @close="emit('close')"
   >
-    <div v-if="chairing && chairing.chairs.length > 1" class="field">
-      <label for="chair">{{ $t('console.roles.chair') }}</label>
-      <select id="chair" v-model="chair" class="input">
-        <option v-for="it in chairing.chairs" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
-      </select>
-    </div>
+    <Field
+      v-if="chairing && chairing.chairs.length > 1"
+      v-model="chair"
+      :label="$t('console.roles.chair')"
+      optional
+    >
+      <option v-for="it in chairing.chairs" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
+    </Field>
     <input
       v-model="word"
       class="input"
@@ -68,19 +71,13 @@ async function save() {
       :aria-label="$t('console.search')"
       @keydown.enter.prevent
     />
-    <div class="field">
-      <label for="recorder">{{ $t('summon.recorder') }}</label>
-      <select id="recorder" v-model="recorder" class="input">
-        <option :value="undefined">{{ $t('summon.unnamed') }}</option>
-        <option v-for="it in choices(recorder, false)" :key="it.member" :value="it">{{ nameOf(it) }}</option>
-      </select>
-    </div>
-    <div class="field">
-      <label for="lecturer">{{ $t('voice.lecturer') }}</label>
-      <select id="lecturer" v-model="lecturer" class="input" data-testid="roles-lecturer">
-        <option :value="undefined">{{ $t('summon.unnamed') }}</option>
-        <option v-for="it in choices(lecturer, true)" :key="it.member" :value="it">{{ nameOf(it) }}</option>
-      </select>
-    </div>
+    <Field v-model="recorder" :label="$t('summon.recorder')" optional>
+      <option :value="undefined">{{ $t('summon.unnamed') }}</option>
+      <option v-for="it in choices(recorder, false)" :key="it.member" :value="it">{{ nameOf(it) }}</option>
+    </Field>
+    <Field v-model="lecturer" :label="$t('voice.lecturer')" optional testid="roles-lecturer">
+      <option :value="undefined">{{ $t('summon.unnamed') }}</option>
+      <option v-for="it in choices(lecturer, true)" :key="it.member" :value="it">{{ nameOf(it) }}</option>
+    </Field>
   </FormSheet>
 </template>

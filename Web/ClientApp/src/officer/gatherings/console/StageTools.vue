@@ -8,9 +8,9 @@ import SplitSheet from '@/officer/gatherings/groups/SplitSheet.vue'
 import Summaries from '@/officer/gatherings/groups/Summaries.vue'
 import { get, post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { useReader } from '@/shared/reading/useReader'
 import type { ConsoleView } from './useConsole'
 
@@ -104,12 +104,13 @@ const saveLink = () => post('/api/gatherings/{id}/conference', { link: link.valu
         :run="saveLink"
         @open="readLink"
       >
-        <TextField
+        <Field
           v-model="link"
           :label="$t('stage.conference.field')"
-          :hint="$t('stage.conference.hint')"
-          :rows="3"
           optional
+          :hint="$t('stage.conference.hint')"
+          :limit="1000"
+          :rows="3"
           testid="conference-text"
         />
       </ActButton>

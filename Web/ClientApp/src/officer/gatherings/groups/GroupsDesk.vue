@@ -6,6 +6,7 @@ import { post } from '@/shared/api/http'
 import type { GroupSplit } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Counter from '@/shared/forms/Counter.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import Pending from '@/shared/pages/Pending.vue'
 import { useKeptText } from '@/shared/pages/useKeptText'
@@ -113,6 +114,7 @@ const tell = useCommand(async () => {
           />
           <button class="button soft" :aria-busy="tell.busy.value">{{ t('room.send') }}</button>
         </div>
+        <Counter :text="text" limit="GroupsNotice.text" />
       </form>
     </aside>
   </div>

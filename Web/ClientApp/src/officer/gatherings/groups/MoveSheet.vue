@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import TextField from '@/shared/pages/TextField.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useGet } from '@/shared/reading/useGet'
 import { nameOf } from '@/shared/pages/people'
 
@@ -48,31 +48,19 @@ async function move() {
     :run="move"
     @close="emit('close')"
   >
-    <TextField
-      v-model="search"
-      :label="t('groups.move.search')"
-      optional
-      autocomplete="off"
-      testid="move-search"
-    />
+    <Field v-model="search" :label="t('groups.move.search')" optional testid="move-search" />
     <p v-if="data && !people.length" class="small quiet" role="status">{{ t('groups.move.nobody') }}</p>
-    <label class="field">
-      <span>{{ t('groups.move.who') }}</span>
-      <select v-model="member" class="input" required data-testid="move-who">
-        <option value="" disabled>{{ t('groups.move.choose') }}</option>
-        <optgroup v-for="group in found" :key="group.id" :label="group.name">
-          <option v-for="it in group.people" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
-        </optgroup>
-      </select>
-    </label>
-    <label class="field">
-      <span>{{ t('groups.move.to') }}</span>
-      <select v-model="target" class="input" required data-testid="move-to">
-        <option value="" disabled>{{ t('groups.move.choose') }}</option>
-        <option v-for="it in targets" :key="it.id" :value="it.id">
-          {{ t('groups.move.option', { name: it.name, n: it.people.length }) }}
-        </option>
-      </select>
-    </label>
+    <Field v-model="member" :label="t('groups.move.who')" testid="move-who">
+      <option value="" disabled>{{ t('groups.move.choose') }}</option>
+      <optgroup v-for="group in found" :key="group.id" :label="group.name">
+        <option v-for="it in group.people" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
+      </optgroup>
+    </Field>
+    <Field v-model="target" :label="t('groups.move.to')" testid="move-to">
+      <option value="" disabled>{{ t('groups.move.choose') }}</option>
+      <option v-for="it in targets" :key="it.id" :value="it.id">
+        {{ t('groups.move.option', { name: it.name, n: it.people.length }) }}
+      </option>
+    </Field>
   </FormSheet>
 </template>

@@ -4,8 +4,8 @@ import { post } from '@/shared/api/http'
 import type { SplitBy } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { serverNow } from '@/shared/live/clock'
-import TextField from '@/shared/pages/TextField.vue'
 import { useReader } from '@/shared/reading/useReader'
 
 /** The question, the time and the way to split, with the groups that would come of it. */
@@ -50,7 +50,12 @@ async function split() {
     :run="split"
     @close="emit('close')"
   >
-    <TextField v-model="question" :label="t('groups.split.question')" :most="200" testid="split-question" />
+    <Field
+      v-model="question"
+      :label="t('groups.split.question')"
+      limit="SplitRequest.question"
+      testid="split-question"
+    />
     <fieldset>
       <legend class="legend">{{ t('groups.split.how') }}</legend>
       <div class="choices">
@@ -61,30 +66,23 @@ async function split() {
       </div>
     </fieldset>
     <div class="numbers">
-      <label class="field">
-        <span>{{ t('groups.split.minutes') }}</span>
-        <input
-          v-model="minutes"
-          class="input"
-          type="number"
-          min="1"
-          max="120"
-          required
-          data-testid="split-minutes"
-        />
-      </label>
-      <label v-if="by === 'random'" class="field">
-        <span>{{ t('groups.split.size') }}</span>
-        <input
-          v-model="size"
-          class="input"
-          type="number"
-          min="2"
-          max="50"
-          required
-          data-testid="split-size"
-        />
-      </label>
+      <Field
+        v-model="minutes"
+        :label="t('groups.split.minutes')"
+        type="number"
+        min="1"
+        max="120"
+        testid="split-minutes"
+      />
+      <Field
+        v-if="by === 'random'"
+        v-model="size"
+        :label="t('groups.split.size')"
+        type="number"
+        min="2"
+        max="50"
+        testid="split-size"
+      />
     </div>
     <p v-if="by === 'partyGroup'" class="small quiet">{{ t('groups.split.noPartyGroup') }}</p>
     <div v-if="preview" class="preview small" tabindex="0" data-testid="split-preview">

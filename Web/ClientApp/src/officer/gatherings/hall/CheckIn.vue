@@ -4,6 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import { post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { useSession } from '@/shared/stores/session'
 
@@ -26,16 +27,7 @@ onMounted(() => signedIn && code.value && submit())
   <div class="page narrow stack">
     <h1>{{ t('hall.checkIn.title') }}</h1>
     <form v-if="signedIn" :ref="attach" class="card stack" @submit.prevent="submit">
-      <label class="field"
-        ><span>{{ t('hall.checkIn.code') }}</span
-        ><input
-          v-model="code"
-          class="input"
-          inputmode="numeric"
-          autocomplete="off"
-          required
-          data-testid="check-in-code"
-      /></label>
+      <Field v-model="code" :label="t('hall.checkIn.code')" inputmode="numeric" testid="check-in-code" />
       <RefusalNote :refusal="refusal" />
       <button class="button primary" :aria-busy="busy" data-testid="check-in-send">
         {{ t('hall.checkIn.send') }}

@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { del, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useCommands } from '@/shared/forms/useCommand'
 import { sharedOrigin } from '@/shared/pages/https'
 import { useGet } from '@/shared/reading/useGet'
@@ -33,16 +34,7 @@ async function pair() {
     @close="emit('close')"
   >
     <p class="quiet">{{ t('hall.tools.how', { address: `${sharedOrigin()}/hall` }) }}</p>
-    <label class="field"
-      ><span>{{ t('hall.tools.code') }}</span
-      ><input
-        v-model="code"
-        class="input"
-        inputmode="numeric"
-        autocomplete="off"
-        required
-        data-testid="hall-pair-code"
-    /></label>
+    <Field v-model="code" :label="t('hall.tools.code')" inputmode="numeric" testid="hall-pair-code" />
     <p v-if="data?.paired" class="spread">
       {{ t('hall.tools.paired', { n: data.paired })
       }}<button

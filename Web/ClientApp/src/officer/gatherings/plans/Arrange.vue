@@ -5,6 +5,7 @@ import { post } from '@/shared/api/http'
 import type { AgendaItem, MeetingPlanView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useAgendaEdit } from './useAgendaEdit'
 import NewTime from './NewTime.vue'
 import RepeatSheet from './RepeatSheet.vue'
@@ -76,10 +77,12 @@ const cancel = () => post('/api/gatherings/{id}/cancel', cancellation.value, { i
       @close="close"
     >
       <p class="quiet">{{ t('plans.cancel.hint') }}</p>
-      <label class="field"
-        ><span>{{ t('plans.reason') }}</span
-        ><input v-model="cancellation.reason" class="input" required data-testid="cancel-reason"
-      /></label>
+      <Field
+        v-model="cancellation.reason"
+        :label="t('plans.reason')"
+        limit="CancelRequest.reason"
+        testid="cancel-reason"
+      />
       <label v-if="plan.series.length" class="row"
         ><input v-model="cancellation.following" type="checkbox" />{{ t('plans.cancel.following') }}</label
       >

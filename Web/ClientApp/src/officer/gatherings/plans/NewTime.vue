@@ -2,10 +2,10 @@
 import { computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { AgendaItem, BriefView } from '@/shared/api/schema'
-import { vFault } from '@/shared/components/faults'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { serverNow } from '@/shared/live/clock'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 import ForYearChoice from '@/member/gatherings/minutes/ForYearChoice.vue'
@@ -59,23 +59,15 @@ async function save() {
     @close="emit('close')"
   >
     <p class="quiet">{{ t('plans.move.hint') }}</p>
-    <label class="field">
-      <span>{{ t('plans.move.topic') }}</span>
-      <input v-model="topic" class="input" maxlength="100" required data-testid="new-time-topic" />
-    </label>
-    <label class="field"
-      ><span>{{ t('plans.move.time') }}</span
-      ><input
-        v-model="time"
-        v-fault="opensAt <= serverNow() && t('plans.move.past')"
-        class="input"
-        type="datetime-local"
-        required
-        data-testid="new-time-opens-at"
-    /></label>
-    <label class="field"
-      ><span>{{ t('plans.move.place') }}</span><input v-model="newPlace" class="input"
-    /></label>
+    <Field v-model="topic" :label="t('plans.move.topic')" limit="TimeRequest.topic" testid="new-time-topic" />
+    <Field
+      v-model="time"
+      :label="t('plans.move.time')"
+      :fault="opensAt <= serverNow() && t('plans.move.past')"
+      type="datetime-local"
+      testid="new-time-opens-at"
+    />
+    <Field v-model="newPlace" :label="t('plans.move.place')" limit="TimeRequest.place" optional />
     <ForYearChoice v-if="yearly && time" v-model="year" :day="time" />
   </FormSheet>
 </template>

@@ -5,6 +5,7 @@ import type { Brief } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useReader } from '@/shared/reading/useReader'
 import UnknownHolidays from './UnknownHolidays.vue'
 import WeekdayFields from './WeekdayFields.vue'
@@ -56,30 +57,23 @@ async function save() {
       </label>
     </div>
     <div v-if="on" class="row"><WeekdayFields v-model:week="rule.week" v-model:weekday="rule.weekday" /></div>
-    <label class="field">
-      <span>{{ t('plans.repeat.times') }}</span>
-      <input v-model.number="series.times" class="input" type="number" min="2" max="26" required />
-    </label>
+    <Field v-model="series.times" :label="t('plans.repeat.times')" type="number" min="2" max="26" />
     <label class="row tick"
       ><input v-model="series.workingDays" type="checkbox" />{{ t('plans.repeat.workingDays') }}</label
     >
     <UnknownHolidays v-if="data && series.workingDays" :years="data.unknownYears" />
-    <label v-for="(it, nth) in data?.meetings" :key="nth" class="field" data-testid="repeat-meeting">
-      <span>
-        {{ day(it.opensAt) }}
-        <span v-if="it.movedFrom" class="tag">{{
-          t('plans.holidays.avoids', { day: dayOnly(Date.parse(it.movedFrom)) })
-        }}</span>
-        <span v-if="it.onHoliday" class="tag ochre">{{ t('plans.holidays.on') }}</span>
-      </span>
-      <input
-        class="input"
-        :value="typed[nth] ?? it.topic"
-        maxlength="100"
-        required
-        @input="typed[nth] = ($event.target as HTMLInputElement).value"
+    <div v-for="(it, nth) in data?.meetings" :key="nth" data-testid="repeat-meeting">
+      <Field
+        :model-value="typed[nth] ?? it.topic"
+        :label="day(it.opensAt)"
+        limit="RepeatMeeting.topics"
+        @update:model-value="typed[nth] = $event!"
       />
-    </label>
+      <span v-if="it.movedFrom" class="tag">{{
+        t('plans.holidays.avoids', { day: dayOnly(Date.parse(it.movedFrom)) })
+      }}</span>
+      <span v-if="it.onHoliday" class="tag ochre">{{ t('plans.holidays.on') }}</span>
+    </div>
   </FormSheet>
 </template>
 

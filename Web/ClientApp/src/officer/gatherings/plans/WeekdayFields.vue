@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 
 /** A day of each month, such as its second Friday. */
 const week = defineModel<number>('week', { required: true })
@@ -8,16 +9,10 @@ const { t } = useFormat()
 </script>
 
 <template>
-  <label class="field">
-    <span>{{ t('plans.rule.week') }}</span>
-    <select v-model="week" class="input" data-testid="rule-week">
-      <option v-for="it in 5" :key="it" :value="it">{{ t(`plans.rule.weeks.${it}`) }}</option>
-    </select>
-  </label>
-  <label class="field">
-    <span>{{ t('plans.rule.weekday') }}</span>
-    <select v-model="weekday" class="input" data-testid="rule-weekday">
-      <option v-for="it in 7" :key="it" :value="it">{{ t(`plans.rule.weekdays.${it}`) }}</option>
-    </select>
-  </label>
+  <Field v-model="week" :label="t('plans.rule.week')" optional testid="rule-week">
+    <option v-for="it in 5" :key="it" :value="it">{{ t(`plans.rule.weeks.${it}`) }}</option>
+  </Field>
+  <Field v-model="weekday" :label="t('plans.rule.weekday')" optional testid="rule-weekday">
+    <option v-for="it in 7" :key="it" :value="it">{{ t(`plans.rule.weekdays.${it}`) }}</option>
+  </Field>
 </template>

@@ -3,8 +3,8 @@ import { ref } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import { MAX_LENGTH, MAX_MINUTES } from '@/member/gatherings/rounds/limits'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 
 const props = defineProps<{ room: RoomView; label: string }>()
 const { t } = useFormat()
@@ -26,25 +26,21 @@ async function open(): Promise<void> {
     draft
     :run="open"
   >
-    <TextField
+    <Field
       v-model="question"
       :label="t('rounds.desk.question')"
+      :limit="MAX_LENGTH.question"
       :hint="t('rounds.desk.example')"
-      :most="MAX_LENGTH.question"
       testid="round-question"
     />
-    <label class="field">
-      <span>{{ t('rounds.desk.minutes') }}</span>
-      <input
-        v-model.number="minutes"
-        class="input"
-        type="number"
-        min="1"
-        :max="MAX_MINUTES"
-        required
-        data-testid="round-minutes"
-      />
-      <small class="small quiet">{{ t('rounds.desk.minutesHint') }}</small>
-    </label>
+    <Field
+      v-model="minutes"
+      :label="t('rounds.desk.minutes')"
+      :hint="t('rounds.desk.minutesHint')"
+      type="number"
+      min="1"
+      :max="MAX_MINUTES"
+      testid="round-minutes"
+    />
   </ActButton>
 </template>

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { MAX_LENGTH } from '@/member/gatherings/rounds/limits'
 import OpinionCard from '@/member/gatherings/rounds/OpinionCard.vue'
 import { post } from '@/shared/api/http'
 import type { OpinionText, OpinionView } from '@/shared/api/schema'
@@ -138,7 +137,7 @@ function close(): void {
         :text="opinion.text"
         :confirm="t(`rounds.desk.${sheet}`)"
         :ask="t('rounds.desk.hideWhy')"
-        :limit="MAX_LENGTH.reason"
+        limit="RuleOnOpinion.reason"
         :run="sheet === 'hide' ? hide : uphold"
         @close="close"
       >

@@ -1,15 +1,14 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { MAX_LENGTH } from '@/member/gatherings/rounds/limits'
 import { readRoster } from '@/shared/api/gatherings'
 import { post } from '@/shared/api/http'
 import type { NamedPerson, OpinionView, ReplyKind } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { serverNow } from '@/shared/live/clock'
 import { inNameOrder, nameOf } from '@/shared/pages/people'
-import TextField from '@/shared/pages/TextField.vue'
 import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
 
@@ -78,14 +77,13 @@ async function reply(): Promise<void> {
         <span>{{ t(it === 'withdrawn' ? 'rounds.reply.withdraw' : `rounds.reply.${it}`) }}</span>
       </label>
     </fieldset>
-    <TextField
+    <Field
       v-if="kind !== 'withdrawn'"
       v-model="text"
       :label="t(`rounds.reply.${LABELS[kind]}`)"
-      :rows="2"
-      :most="MAX_LENGTH.reply"
-      :optional="kind === 'later'"
+      limit="ReplyToOpinion.text"
       testid="reply-text"
+      :optional="kind === 'later'"
     />
     <template v-if="promises">
       <div class="field">
@@ -112,10 +110,7 @@ async function reply(): Promise<void> {
           </option>
         </select>
       </div>
-      <label class="field">
-        <span>{{ t('rounds.reply.due') }}</span>
-        <input v-model="due" class="input" type="date" :min="today" required data-testid="reply-due" />
-      </label>
+      <Field v-model="due" :label="t('rounds.reply.due')" type="date" :min="today" testid="reply-due" />
       <p class="small quiet">{{ t('rounds.reply.follows') }}</p>
     </template>
   </FormSheet>

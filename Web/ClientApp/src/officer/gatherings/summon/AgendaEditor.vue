@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
 import type { AgendaItem } from '@/shared/api/schema'
-import { LIMITS } from '@/shared/api/wire'
+
 import Icon from '@/shared/components/Icon.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Counter from '@/shared/forms/Counter.vue'
+import { lengthOf } from '@/shared/forms/limits'
 
 /** Edits an agenda. Its page loads the words `agenda`. */
 const props = defineProps<{
@@ -43,7 +44,10 @@ function addTopic(steps: AgendaItem[]) {
 function addStudy(select: HTMLSelectElement) {
   const { id, title } = props.material!.find((it) => it.id === select.value)!
   select.value = ''
-  return add({ title: [...t('agenda.studyTitle', { title })].slice(0, LIMITS.topic).join(''), study: id })
+  return add({
+    title: [...t('agenda.studyTitle', { title })].slice(0, lengthOf('AgendaItem.title')).join(''),
+    study: id,
+  })
 }
 </script>
 
@@ -64,7 +68,7 @@ function addStudy(select: HTMLSelectElement) {
               @input="splice(index, 1, { ...item, title: ($event.target as HTMLInputElement).value })"
               @keydown.enter.prevent
             />
-            <TooLong :text="item.title" :most="LIMITS.topic" />
+            <Counter :text="item.title" limit="AgendaItem.title" />
             <p v-if="item.study" class="tiny quiet">{{ t('agenda.material') }}</p>
           </div>
           <button

@@ -4,9 +4,8 @@ import { useRoute, useRouter } from 'vue-router'
 import { readChannels, readSummonNodes, summon } from '@/shared/api/gatherings'
 import { get } from '@/shared/api/http'
 import type { AgendaItem, SummonRequest, VoiceMode } from '@/shared/api/schema'
-import { LIMITS, type GatheringType } from '@/shared/api/wire'
+import { type GatheringType } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
-import { vFault } from '@/shared/components/faults'
 import Icon from '@/shared/components/Icon.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -14,12 +13,13 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import DraftNote from '@/shared/forms/DraftNote.vue'
+import Field from '@/shared/forms/Field.vue'
+import { lengthOf } from '@/shared/forms/limits'
 import { useForm } from '@/shared/forms/useForm'
 import { serverNow } from '@/shared/live/clock'
 import { useReader } from '@/shared/reading/useReader'
 import { useNowStore } from '@/shared/stores/now'
 import { useSession } from '@/shared/stores/session'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useWide } from '@/shared/components/useWide'
 import { inNameOrder, nameOf } from '@/shared/pages/people'
 import { settlePool } from '@/officer/services/agencies/settlePool'
@@ -208,7 +208,12 @@ async function submit() {
 /** 马上闪聚 is the same form, except that it needs no topic. */
 function quick() {
   const fields = [...(form.value?.querySelectorAll<HTMLInputElement>('input, select, textarea') ?? [])]
-  if (fields.every((it) => (it.id === 'topic' && !it.value.trim()) || it.reportValidity())) return submit()
+  if (
+    fields.every(
+      (it) => (it.dataset.name === 'SummonRequest.topic' && !it.value.trim()) || it.reportValidity(),
+    )
+  )
+    return submit()
 }
 function shown(): Call {
   return {
@@ -268,23 +273,20 @@ function shown(): Call {
       <Loading v-else-if="!offer && !offered.refusal.value" :rows="6" />
       <form v-else :ref="attach" class="stack" @submit.prevent="submit">
         <DraftNote :draft="draft" />
-        <div v-if="toVote" class="field">
-          <label for="motion">{{ t('summon.motion') }}</label>
-          <input id="motion" v-model="motion" class="input" required data-testid="summon-motion" />
-          <TooLong :text="motion" :most="LIMITS.topic - t('summon.voteItem', { motion: '' }).length" />
-        </div>
-        <div class="field">
-          <label for="topic">{{ t('summon.topic') }}</label>
-          <input
-            id="topic"
-            v-model="topic"
-            class="input"
-            required
-            :placeholder="t('summon.topicHint')"
-            data-testid="summon-topic"
-          />
-          <TooLong :text="topic" :most="LIMITS.topic" />
-        </div>
+        <Field
+          v-if="toVote"
+          v-model="motion"
+          :label="t('summon.motion')"
+          :limit="lengthOf('AgendaItem.title') - t('summon.voteItem', { motion: '' }).length"
+          testid="summon-motion"
+        />
+        <Field
+          v-model="topic"
+          :label="t('summon.topic')"
+          limit="SummonRequest.topic"
+          :placeholder="t('summon.topicHint')"
+          testid="summon-topic"
+        />
         <label v-if="mayTry" class="row check"
           ><input v-model="tried" type="checkbox" data-testid="summon-trial" />{{ t('summon.trial') }}</label
         >
@@ -300,12 +302,9 @@ function shown(): Call {
           retry
           @retry="offered.load()"
         />
-        <div class="field">
-          <label for="node">{{ t('summon.node') }}</label>
-          <select id="node" v-model="nodeId" class="input" data-testid="summon-node">
-            <option v-for="it in nodes" :key="it.id" :value="it.id">{{ it.name }}</option>
-          </select>
-        </div>
+        <Field v-model="nodeId" :label="t('summon.node')" optional testid="summon-node">
+          <option v-for="it in nodes" :key="it.id" :value="it.id">{{ it.name }}</option>
+        </Field>
         <fieldset v-if="node && layered && kind?.hasScope">
           <legend class="legend">{{ t('summon.scope') }}</legend>
           <div class="choices">
@@ -330,25 +329,31 @@ function shown(): Call {
           />
           <p v-if="groupStudy" class="tiny quiet">{{ t('summon.groupStudy') }}</p>
         </fieldset>
-        <div v-if="agenda.length && preview?.names.length" class="field">
-          <label for="recorder">{{ t('summon.recorder') }}</label>
-          <select id="recorder" v-model="recorder" class="input" data-testid="summon-recorder">
-            <option value="">{{ t('summon.unnamed') }}</option>
-            <option v-for="it in inNameOrder(preview.names)" :key="it.member" :value="it.member">
-              {{ nameOf(it) }}
-            </option>
-          </select>
-        </div>
+        <Field
+          v-if="agenda.length && preview?.names.length"
+          v-model="recorder"
+          :label="t('summon.recorder')"
+          optional
+          testid="summon-recorder"
+        >
+          <option value="">{{ t('summon.unnamed') }}</option>
+          <option v-for="it in inNameOrder(preview.names)" :key="it.member" :value="it.member">
+            {{ nameOf(it) }}
+          </option>
+        </Field>
         <VoiceChoice :chosen="voice" @choose="chosenVoice = $event" />
-        <div v-if="type === 'lesson' && preview?.names.length" class="field">
-          <label for="lecturer">{{ t('voice.lecturer') }}</label>
-          <select id="lecturer" v-model="lecturer" class="input" data-testid="summon-lecturer">
-            <option value="">{{ t('summon.unnamed') }}</option>
-            <option v-for="it in inNameOrder(preview.names)" :key="it.member" :value="it.member">
-              {{ nameOf(it) }}
-            </option>
-          </select>
-        </div>
+        <Field
+          v-if="type === 'lesson' && preview?.names.length"
+          v-model="lecturer"
+          :label="t('voice.lecturer')"
+          optional
+          testid="summon-lecturer"
+        >
+          <option value="">{{ t('summon.unnamed') }}</option>
+          <option v-for="it in inNameOrder(preview.names)" :key="it.member" :value="it.member">
+            {{ nameOf(it) }}
+          </option>
+        </Field>
         <Delegation
           v-if="offer"
           :node="nodeId"
@@ -356,11 +361,13 @@ function shown(): Call {
           :centre="offer.centre"
           @changed="offered.load()"
         />
-        <div class="field">
-          <label for="place">{{ t('summon.place') }}</label>
-          <input id="place" v-model="place" class="input" data-testid="summon-place" />
-          <TooLong :text="place" :most="LIMITS.topic" />
-        </div>
+        <Field
+          v-model="place"
+          :label="t('summon.place')"
+          limit="SummonRequest.place"
+          optional
+          testid="summon-place"
+        />
         <fieldset>
           <legend class="legend">{{ t('summon.minutes') }}</legend>
           <div class="choices">
@@ -379,18 +386,14 @@ function shown(): Call {
             </label>
           </div>
         </fieldset>
-        <div v-if="planned" class="field">
-          <label for="opens">{{ t('summon.opensAt') }}</label>
-          <input
-            id="opens"
-            v-model="opensAt"
-            v-fault="past && t('summon.past')"
-            class="input"
-            type="datetime-local"
-            required
-            data-testid="summon-opens-at"
-          />
-        </div>
+        <Field
+          v-if="planned"
+          v-model="opensAt"
+          :label="t('summon.opensAt')"
+          :fault="past && t('summon.past')"
+          type="datetime-local"
+          testid="summon-opens-at"
+        />
         <ForYearChoice v-if="yearly" v-model="forYear" :day="heldOn" />
         <label v-if="kind?.takesGuests" class="row check"
           ><input v-model="guests" type="checkbox" data-testid="summon-guests" />{{
@@ -408,12 +411,9 @@ function shown(): Call {
             t('summon.emergency')
           }}</label
         >
-        <div v-if="urgent" class="field">
-          <label for="why">{{ t('summon.why') }}</label>
-          <select id="why" v-model="reason" class="input" required data-testid="summon-why">
-            <option v-for="it in REASONS" :key="it" :value="it">{{ t(`summon.reason.${it}`) }}</option>
-          </select>
-        </div>
+        <Field v-if="urgent" v-model="reason" :label="t('summon.why')" testid="summon-why">
+          <option v-for="it in REASONS" :key="it" :value="it">{{ t(`summon.reason.${it}`) }}</option>
+        </Field>
         <RefusalNote :refusal="refusal" />
         <button class="button primary" :aria-busy="busy" data-testid="summon-submit">
           {{ people ? submitText : t('summon.submitPlain') }}

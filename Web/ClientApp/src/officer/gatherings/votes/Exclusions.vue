@@ -9,6 +9,7 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useCommands } from '@/shared/forms/useCommand'
 import { nameOf } from '@/shared/pages/people'
 
@@ -93,18 +94,16 @@ async function ask() {
       @close="form = undefined"
     >
       <PersonPicker v-model="form.person" :node="node" />
-      <label class="field">
-        <span>{{ t('votes.reason') }}</span>
-        <select v-model="form.ground" class="input" required data-testid="exclusion-ground">
-          <option v-for="it in GROUNDS" :key="it" :value="it">{{ t(`votes.exclusion.ground.${it}`) }}</option>
-        </select>
-      </label>
+      <Field v-model="form.ground" :label="t('votes.reason')" testid="exclusion-ground">
+        <option v-for="it in GROUNDS" :key="it" :value="it">{{ t(`votes.exclusion.ground.${it}`) }}</option>
+      </Field>
       <Purpose of="health" />
     </FormSheet>
     <ConfirmSheet
       v-if="declining"
       :title="t('votes.exclusion.title')"
       :ask="t('votes.reason')"
+      limit="DecideExclusion.reason"
       :confirm="t('votes.exclusion.decline')"
       :run="(reason) => decide(declining!, 'declined', reason).then(() => reload())"
       @close="declining = undefined"

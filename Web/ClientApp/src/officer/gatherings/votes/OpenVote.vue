@@ -3,8 +3,8 @@ import { computed, ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
 import type { VoteMethod } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useGet } from '@/shared/reading/useGet'
 import PersonName from '@/shared/pages/PersonName.vue'
 
@@ -57,11 +57,13 @@ async function open() {
     @close="emit('close')"
   >
     <template v-if="!title">
-      <label class="field">
-        <span>{{ t('votes.chair.motion') }}</span>
-        <textarea v-model="form.title" class="input" rows="2" required data-testid="vote-title" />
-        <TooLong :text="form.title" :most="200" />
-      </label>
+      <Field
+        v-model="form.title"
+        :label="t('votes.chair.motion')"
+        limit="VoteRequest.title"
+        :rows="2"
+        testid="vote-title"
+      />
       <div v-if="committee" class="choices" role="radiogroup" :aria-label="t('votes.chair.motion')">
         <label v-for="it in ['resolution', 'personnel']" :key="it" class="choice">
           <input
@@ -75,15 +77,21 @@ async function open() {
         </label>
       </div>
     </template>
-    <label v-if="ON_PEOPLE.includes(topic)" class="field">
-      <span>{{ t('votes.chair.conduct') }}</span>
-      <textarea v-model="form.note" class="input" required data-testid="vote-note" />
-      <TooLong :text="form.note" :most="500" />
-    </label>
-    <label v-if="topic === 'extension'" class="field">
-      <span>{{ t('votes.chair.months') }}</span>
-      <input v-model.number="form.months" class="input" type="number" min="6" max="12" required />
-    </label>
+    <Field
+      v-if="ON_PEOPLE.includes(topic)"
+      v-model="form.note"
+      :label="t('votes.chair.conduct')"
+      limit="VoteRequest.note"
+      testid="vote-note"
+    />
+    <Field
+      v-if="topic === 'extension'"
+      v-model="form.months"
+      :label="t('votes.chair.months')"
+      type="number"
+      min="6"
+      max="12"
+    />
     <template v-if="desk">
       <fieldset>
         <legend class="legend">{{ t('votes.chair.method') }}</legend>

@@ -4,6 +4,7 @@ import { post } from '@/shared/api/http'
 import type { NodeVotingView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 
 /** Whether an organisation may hold secret votes on phones. The level above grants and withdraws it. */
 const props = defineProps<{ node: string; view: NodeVotingView; reload: () => Promise<unknown> }>()
@@ -42,21 +43,20 @@ async function save() {
       :run="save"
       @close="form = undefined"
     >
-      <label class="field">
-        <span>{{ t('votes.reason') }}</span>
-        <input v-model="form.reason" class="input" maxlength="200" required data-testid="phones-reason" />
-      </label>
-      <label v-if="!allowed" class="field">
-        <span>{{ t('votes.phones.lastDay') }}</span>
-        <input
-          v-model="form.until"
-          class="input"
-          type="date"
-          :min="view.today"
-          required
-          data-testid="phones-until"
-        />
-      </label>
+      <Field
+        v-model="form.reason"
+        :label="t('votes.reason')"
+        limit="AllowPhones.reason"
+        testid="phones-reason"
+      />
+      <Field
+        v-if="!allowed"
+        v-model="form.until"
+        :label="t('votes.phones.lastDay')"
+        type="date"
+        :min="view.today"
+        testid="phones-until"
+      />
     </FormSheet>
   </section>
 </template>

@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { get, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useGet } from '@/shared/reading/useGet'
 import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 
@@ -95,28 +96,32 @@ async function save() {
       :run="save"
       @close="form = undefined"
     >
-      <label v-for="it in SWITCHES" :key="it" class="field">
-        <span>{{ t(`votes.policy.${it}.name`) }}</span>
-        <select v-model="form.policy[it]" class="input">
-          <option :value="false">{{ t(`votes.policy.${it}.off`) }}</option>
-          <option :value="true">{{ t(`votes.policy.${it}.on`) }}</option>
-        </select>
-      </label>
-      <label class="field">
-        <span>{{ t('votes.policy.logYears') }}</span>
-        <input v-model.number="form.policy.logYears" class="input" type="number" min="1" max="30" required />
-      </label>
-      <label class="field">
-        <span>{{ t('votes.policy.graceMinutes') }}</span>
-        <input
-          v-model.number="form.policy.graceMinutes"
-          class="input"
-          type="number"
-          min="1"
-          max="5"
-          required
-        />
-      </label>
+      <Field
+        v-for="it in SWITCHES"
+        :key="it"
+        v-model="form.policy[it]"
+        :label="t(`votes.policy.${it}.name`)"
+        optional
+      >
+        <option :value="false">{{ t(`votes.policy.${it}.off`) }}</option>
+        <option :value="true">{{ t(`votes.policy.${it}.on`) }}</option>
+      </Field>
+      <Field
+        v-model="form.policy.logYears"
+        :label="t('votes.policy.logYears')"
+        type="number"
+        min="1"
+        max="30"
+        name="logYears"
+      />
+      <Field
+        v-model="form.policy.graceMinutes"
+        :label="t('votes.policy.graceMinutes')"
+        type="number"
+        min="1"
+        max="5"
+        name="graceMinutes"
+      />
       <details v-if="data.committees.length" class="fold">
         <summary class="small">{{ t('votes.policy.notApproving') }}</summary>
         <div class="choices">
@@ -126,18 +131,25 @@ async function save() {
           </label>
         </div>
       </details>
-      <label class="field">
-        <span>{{ t('votes.reason') }}</span>
-        <input v-model="form.reason" class="input" maxlength="200" required data-testid="policy-reason" />
-      </label>
-      <label class="field">
-        <span>{{ t('votes.policy.source') }}</span>
-        <input v-model="form.source" class="input" maxlength="200" required data-testid="policy-source" />
-      </label>
-      <label class="field">
-        <span>{{ t('votes.policy.since') }}</span>
-        <input v-model="form.since" class="input" type="date" :min="data.today" required />
-      </label>
+      <Field
+        v-model="form.reason"
+        :label="t('votes.reason')"
+        limit="SetMeetingPolicy.reason"
+        testid="policy-reason"
+      />
+      <Field
+        v-model="form.source"
+        :label="t('votes.policy.source')"
+        limit="SetMeetingPolicy.source"
+        testid="policy-source"
+      />
+      <Field
+        v-model="form.since"
+        :label="t('votes.policy.since')"
+        type="date"
+        :min="data.today"
+        name="since"
+      />
     </FormSheet>
   </section>
 </template>

@@ -56,6 +56,7 @@ const annul = (reason: string) =>
       v-if="ending === 'void'"
       :title="open.title"
       :ask="$t('votes.chair.whyVoid')"
+      limit="VoidVoteRequest.reason"
       :confirm="$t('votes.void')"
       :run="annul"
       @close="ending = undefined"

@@ -63,7 +63,6 @@ async function submit() {
         v-fault="!into && t('fault.choose')"
         class="input"
         type="search"
-        maxlength="60"
         :aria-label="t('enterprise.search')"
       />
       <label v-for="it in hits" :key="it.id" class="row">

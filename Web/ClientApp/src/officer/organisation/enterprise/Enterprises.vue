@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { usePaged } from '@/shared/reading/usePaged'
 import { readEnterprises } from './api'
 import Icon from '@/shared/components/Icon.vue'
@@ -77,10 +78,13 @@ function registered() {
           </dd>
         </div>
       </dl>
-      <label class="field">
-        <span>{{ t('enterprise.search') }}</span>
-        <input v-model="typed" class="input" type="search" maxlength="60" data-testid="enterprise-search" />
-      </label>
+      <Field
+        v-model="typed"
+        :label="t('enterprise.search')"
+        optional
+        type="search"
+        testid="enterprise-search"
+      />
       <div class="choices" role="group" :aria-label="t('enterprise.filter.label')">
         <label v-for="it in FILTERS" :key="it" class="choice">
           <input v-model="filter" type="radio" name="filter" :value="it" :data-testid="`filter-${it}`" />

@@ -2,10 +2,10 @@
 import { computed, ref } from 'vue'
 import type { DeclareMember } from '@/shared/api/schema'
 import type { Category } from '@/shared/api/wire'
-import { vFault } from '@/shared/components/faults'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { digitsOf } from '@/shared/format/number'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 
 /** Names a person: by name and registration number, where the person has one. What was typed is sent, never shown again. */
@@ -36,27 +36,29 @@ const { busy, refusal, submit, attach } = useForm(async () => {
 
 <template>
   <form :ref="attach" class="stack" @submit.prevent="submit">
-    <label class="field">
-      <span>{{ t('enterprise.field.person') }}</span>
-      <input v-model="name" class="input" maxlength="60" required data-testid="person-name" />
-    </label>
-    <label class="field">
-      <span>{{ t(required ? 'enterprise.field.number' : 'enterprise.field.numberOptional') }}</span>
-      <input
-        v-model="number"
-        v-fault="short && t('signIn.numberWhole')"
-        class="input"
-        inputmode="numeric"
-        maxlength="30"
-        data-testid="person-number"
-      />
-    </label>
-    <label v-if="categories" class="field">
-      <span>{{ t('enterprise.field.category') }}</span>
-      <select v-model="category" class="input" data-testid="person-category">
-        <option v-for="it in categories" :key="it" :value="it">{{ term('category', it) }}</option>
-      </select>
-    </label>
+    <Field
+      v-model="name"
+      :label="t('enterprise.field.person')"
+      limit="DeclareMember.name"
+      testid="person-name"
+    />
+    <Field
+      v-model="number"
+      :label="t(required ? 'enterprise.field.number' : 'enterprise.field.numberOptional')"
+      optional
+      :fault="short && t('signIn.numberWhole')"
+      inputmode="numeric"
+      testid="person-number"
+    />
+    <Field
+      v-if="categories"
+      v-model="category"
+      :label="t('enterprise.field.category')"
+      optional
+      testid="person-category"
+    >
+      <option v-for="it in categories" :key="it" :value="it">{{ term('category', it) }}</option>
+    </Field>
     <RefusalNote :refusal="refusal" />
     <div class="row">
       <button class="button slim" :aria-busy="busy" data-testid="person-submit">

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import { useRouter } from 'vue-router'
+import Field from '@/shared/forms/Field.vue'
 import { changeEnterprise, registerEnterprise, type Enterprise } from './api'
 import { UNIT_KINDS } from '@/officer/supervision/coverage/api'
 import type { NodeKind, TreeNode } from '@/officer/organisation/tree/api'
@@ -58,16 +59,15 @@ async function submit() {
     :run="submit"
     @close="emit('close')"
   >
-    <label class="field">
-      <span>{{ t('enterprise.field.name') }}</span>
-      <input v-model="name" class="input" maxlength="120" required data-testid="enterprise-name" />
-    </label>
-    <label class="field">
-      <span>{{ t('coverage.kindLabel') }}</span>
-      <select v-model="kind" class="input" data-testid="enterprise-kind">
-        <option v-for="it in UNIT_KINDS" :key="it" :value="it">{{ t(`coverage.kind.${it}`) }}</option>
-      </select>
-    </label>
+    <Field
+      v-model="name"
+      :label="t('enterprise.field.name')"
+      limit="RegisterEnterprise.name"
+      testid="enterprise-name"
+    />
+    <Field v-model="kind" :label="t('coverage.kindLabel')" optional testid="enterprise-kind">
+      <option v-for="it in UNIT_KINDS" :key="it" :value="it">{{ t(`coverage.kind.${it}`) }}</option>
+    </Field>
     <div class="choices">
       <label class="choice">
         <input v-model="large" type="checkbox" data-testid="enterprise-large" />
@@ -75,19 +75,30 @@ async function submit() {
       </label>
     </div>
     <div class="pair">
-      <label class="field">
-        <span>{{ t('enterprise.field.region') }}</span>
-        <input v-model="region" class="input" maxlength="30" data-testid="enterprise-region" />
-      </label>
-      <label class="field">
-        <span>{{ t('enterprise.field.industry') }}</span>
-        <input v-model="industry" class="input" maxlength="30" />
-      </label>
+      <Field
+        v-model="region"
+        :label="t('enterprise.field.region')"
+        limit="RegisterEnterprise.region"
+        optional
+        testid="enterprise-region"
+      />
+      <Field
+        v-model="industry"
+        :label="t('enterprise.field.industry')"
+        limit="RegisterEnterprise.industry"
+        optional
+      />
     </div>
-    <label class="field">
-      <span>{{ t('enterprise.field.staff') }}</span>
-      <input v-model="staff" class="input" type="number" min="0" max="10000000" inputmode="numeric" />
-    </label>
+    <Field
+      v-model="staff"
+      :label="t('enterprise.field.staff')"
+      optional
+      type="number"
+      min="0"
+      max="10000000"
+      inputmode="numeric"
+      name="staff"
+    />
     <NodePicker
       v-if="!props.enterprise"
       v-model="node"

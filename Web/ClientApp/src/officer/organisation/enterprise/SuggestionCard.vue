@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { changeEnterprise, ruleKey, type EnterprisePage } from './api'
 import { foundNode, readPlace, type LineStep, type OrganisationAck } from '@/officer/organisation/tree/api'
@@ -89,10 +90,13 @@ const button = computed(() =>
               })
         }}
       </p>
-      <label v-if="advice !== 'joinJoint'" class="field">
-        <span>{{ t('enterprise.suggestion.name') }}</span>
-        <input v-model="name" class="input" maxlength="120" required data-testid="suggestion-name" />
-      </label>
+      <Field
+        v-if="advice !== 'joinJoint'"
+        v-model="name"
+        :label="t('enterprise.suggestion.name')"
+        limit="FoundNode.name"
+        testid="suggestion-name"
+      />
     </FormSheet>
   </section>
 </template>

@@ -4,8 +4,8 @@ import { foundNode, readTree } from '@/officer/organisation/tree/api'
 import { post } from '@/shared/api/http'
 import type { RosterOutcome } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { useReader } from '@/shared/reading/useReader'
 
 /** Puts the chosen people into a group of their branch, which may be a new one. */
@@ -51,18 +51,16 @@ async function assign() {
   >
     <p>{{ names }}</p>
     <RefusalNote :refusal="refusal" />
-    <label v-if="groups" class="field">
-      <span>{{ $t('members.group.title') }}</span>
-      <select v-model="group" class="input" data-testid="group-choice">
-        <option v-for="it in groups" :key="it.id" :value="it.id">{{ it.name }}</option>
-        <option :value="NEW">{{ $t('members.group.new') }}</option>
-        <option v-if="groups.length" :value="branch">{{ $t('members.group.none') }}</option>
-      </select>
-    </label>
-    <TextField
+    <Field v-if="groups" v-model="group" :label="$t('members.group.title')" optional testid="group-choice">
+      <option v-for="it in groups" :key="it.id" :value="it.id">{{ it.name }}</option>
+      <option :value="NEW">{{ $t('members.group.new') }}</option>
+      <option v-if="groups.length" :value="branch">{{ $t('members.group.none') }}</option>
+    </Field>
+    <Field
       v-if="groups && group === NEW"
       v-model="name"
       :label="$t('members.group.name')"
+      limit="FoundNode.name"
       testid="group-name"
     />
     <p class="small quiet">{{ $t('members.group.leader') }}</p>

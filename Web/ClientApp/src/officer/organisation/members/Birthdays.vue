@@ -4,6 +4,7 @@ import { get } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
 import { useDeskNode } from '@/officer/organisation/offices/useDeskNode'
@@ -35,17 +36,15 @@ const {
       <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load" />
       <Loading v-else-if="!page" :rows="5" />
       <section v-else class="card stack">
-        <label class="field">
-          <span>{{ t('members.month') }}</span>
-          <select
-            class="input"
-            :value="page.month"
-            data-testid="birthday-month"
-            @change="month = Number(($event.target as HTMLSelectElement).value)"
-          >
-            <option v-for="n in 12" :key="n" :value="n">{{ monthOf(n) }}</option>
-          </select>
-        </label>
+        <Field
+          :model-value="page.month"
+          :label="t('members.month')"
+          optional
+          testid="birthday-month"
+          @update:model-value="month = $event"
+        >
+          <option v-for="n in 12" :key="n" :value="n">{{ monthOf(n) }}</option>
+        </Field>
         <p class="small quiet">{{ t('members.noted') }}</p>
         <p v-if="page.more" class="small">{{ t('development.more') }}</p>
         <p v-if="!page.birthdays.length" class="quiet">{{ t('members.noBirthdays') }}</p>

@@ -4,9 +4,9 @@ import TargetPicker from '@/member/registry/transfer/TargetPicker.vue'
 import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { MemberLine, RosterOutcome, TransferTarget } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import { nameOf, placeOf } from '@/shared/pages/people'
-import TextField from '@/shared/pages/TextField.vue'
 
 /** Moves somebody who was entered in the wrong branch. */
 const props = defineProps<{ person: MemberLine; ownBranch: string }>()
@@ -51,7 +51,12 @@ async function correct() {
         <b>{{ [branch.name, branch.above].filter(Boolean).join(' · ') }}</b>
         <button type="button" class="button slim" @click="choose()">{{ $t('members.branch.other') }}</button>
       </p>
-      <TextField v-model="reason" :label="$t('roll.reason')" :most="200" testid="branch-reason" />
+      <Field
+        v-model="reason"
+        :label="$t('roll.reason')"
+        limit="CorrectBranch.reason"
+        testid="branch-reason"
+      />
       <label v-if="isNamesake !== undefined" class="choice">
         <input v-model="isNamesake" type="checkbox" data-testid="branch-namesake" />
         {{ $t('members.branch.namesake') }}

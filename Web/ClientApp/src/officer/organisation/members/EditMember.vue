@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { get, post } from '@/shared/api/http'
+import Field from '@/shared/forms/Field.vue'
 import { onlyChanged } from '@/shared/forms/edits/values'
 import type { Category, MemberFileView, Relation, RosterOutcome } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 import { nameOf } from '@/shared/pages/people'
 import { today } from './today'
@@ -72,78 +72,66 @@ const save = () =>
     :run="save"
     @open="begin"
   >
-    <TextField
-      v-model="typed.name"
-      :label="t('roll.kinds.name')"
-      :most="50"
-      autocomplete="off"
-      testid="edit-name"
-    />
-    <TextField
+    <Field v-model="typed.name" :label="t('roll.kinds.name')" limit="EditMember.name" testid="edit-name" />
+    <Field
       v-model="typed.phone"
       :label="t('roll.kinds.phone')"
+      optional
       :hint="
         typed.phone !== stored.phone && !file.person.notJoined ? t('members.edit.phoneInUse') : undefined
       "
-      optional
-      autocomplete="off"
       testid="edit-phone"
     />
-    <label class="field">
-      <span>{{ t('roll.kinds.joined') }}</span>
-      <input v-model="typed.joined" class="input" type="date" :max="today()" data-testid="edit-joined" />
-    </label>
-    <TextField
+    <Field
+      v-model="typed.joined"
+      :label="t('roll.kinds.joined')"
+      optional
+      type="date"
+      :max="today()"
+      testid="edit-joined"
+    />
+    <Field
       v-model="typed.department"
       :label="t('roll.kinds.department')"
-      :most="100"
+      limit="EditMember.department"
       optional
       testid="edit-department"
     />
     <details class="fold">
       <summary data-testid="edit-standing">{{ t('members.edit.standing') }}</summary>
       <div class="stack">
-        <label class="field">
-          <span>{{ t('roll.kinds.category') }}</span>
-          <select v-model="typed.category" class="input" data-testid="edit-category">
-            <option v-for="it in categories" :key="it" :value="it">{{ term('category', it) }}</option>
-          </select>
-        </label>
-        <label class="field">
-          <span>{{ t('roll.kinds.relation') }}</span>
-          <select v-model="typed.relation" class="input" data-testid="edit-relation">
-            <option v-for="it in RELATIONS" :key="it" :value="it">{{ term('relation', it) }}</option>
-          </select>
-        </label>
-        <label v-if="stored.category === 'full' || stored.confirmed" class="field">
-          <span>{{ t('roll.kinds.confirmed') }}</span>
-          <input
-            v-model="typed.confirmed"
-            class="input"
-            type="date"
-            :max="today()"
-            data-testid="edit-confirmed"
-          />
-        </label>
-        <label class="field">
-          <span>{{ t('roll.kinds.arrived') }}</span>
-          <input
-            v-model="typed.arrived"
-            class="input"
-            type="date"
-            :max="today()"
-            data-testid="edit-arrived"
-          />
-          <small class="small quiet">{{ t('members.edit.arrived') }}</small>
-        </label>
+        <Field v-model="typed.category" :label="t('roll.kinds.category')" optional testid="edit-category">
+          <option v-for="it in categories" :key="it" :value="it">{{ term('category', it) }}</option>
+        </Field>
+        <Field v-model="typed.relation" :label="t('roll.kinds.relation')" optional testid="edit-relation">
+          <option v-for="it in RELATIONS" :key="it" :value="it">{{ term('relation', it) }}</option>
+        </Field>
+        <Field
+          v-if="stored.category === 'full' || stored.confirmed"
+          v-model="typed.confirmed"
+          :label="t('roll.kinds.confirmed')"
+          optional
+          type="date"
+          :max="today()"
+          testid="edit-confirmed"
+        />
+        <Field
+          v-model="typed.arrived"
+          :label="t('roll.kinds.arrived')"
+          optional
+          :hint="t('members.edit.arrived')"
+          type="date"
+          :max="today()"
+          testid="edit-arrived"
+        />
       </div>
     </details>
-    <TextField
+    <Field
       v-if="changesVotes"
       v-model="reason"
       :label="t('roll.reason')"
+      limit="EditMember.reason"
       :hint="t('members.edit.votes')"
-      :most="200"
       testid="edit-reason"
     />
   </ActButton>

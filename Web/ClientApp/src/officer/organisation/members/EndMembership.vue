@@ -4,8 +4,8 @@ import type { Target } from '@/member/registry/transfer/api'
 import TargetPicker from '@/member/registry/transfer/TargetPicker.vue'
 import { post } from '@/shared/api/http'
 import type { EndReason, RosterOutcome } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { today } from './today'
 
 /** Records that a membership has ended, or sends off a transfer to another branch of this hub on somebody's behalf. */
@@ -61,13 +61,10 @@ async function end() {
     @open="begin"
   >
     <p>{{ names }}</p>
-    <label class="field">
-      <span>{{ $t('members.end.why') }}</span>
-      <select v-model="why" class="input" data-testid="end-why">
-        <option v-for="it in REASONS" :key="it" :value="it">{{ $t(`roll.why.${it}`) }}</option>
-        <option v-if="members.length === 1" value="inside">{{ $t('members.end.inside') }}</option>
-      </select>
-    </label>
+    <Field v-model="why" :label="$t('members.end.why')" optional testid="end-why">
+      <option v-for="it in REASONS" :key="it" :value="it">{{ $t(`roll.why.${it}`) }}</option>
+      <option v-if="members.length === 1" value="inside">{{ $t('members.end.inside') }}</option>
+    </Field>
     <template v-if="why === 'inside'">
       <p v-if="target" class="spread">
         <strong>{{ target.name }}</strong>
@@ -77,11 +74,8 @@ async function end() {
       </p>
       <TargetPicker v-else @chosen="target = $event" />
     </template>
-    <label v-else class="field">
-      <span>{{ $t('members.end.day') }}</span>
-      <input v-model="day" class="input" type="date" required :max="today()" data-testid="end-day" />
-    </label>
-    <TextField
+    <Field v-else v-model="day" :label="$t('members.end.day')" type="date" :max="today()" testid="end-day" />
+    <Field
       v-model="reason"
       :label="
         $t(
@@ -92,9 +86,9 @@ async function end() {
               : 'members.end.note',
         )
       "
-      :most="200"
-      :optional="why !== 'other'"
+      limit="EndMemberships.reason"
       testid="end-reason"
+      :optional="why !== 'other'"
     />
     <p class="small quiet">{{ $t(why === 'inside' ? 'members.end.insideEffect' : 'members.end.effect') }}</p>
   </ActButton>

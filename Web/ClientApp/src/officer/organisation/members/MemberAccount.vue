@@ -5,6 +5,7 @@ import { post } from '@/shared/api/http'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useGet } from '@/shared/reading/useGet'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 import { nameOf } from '@/shared/pages/people'
@@ -75,10 +76,7 @@ async function save() {
     :run="save"
     @close="typed = undefined"
   >
-    <label class="field">
-      <span>{{ $t('members.staff.title') }}</span>
-      <input v-model="typed" class="input" maxlength="32" autocomplete="off" data-testid="staff-input" />
-    </label>
+    <Field v-model="typed" :label="$t('members.staff.title')" optional testid="staff-input" />
     <p class="quiet">{{ $t('members.staff.effect') }}</p>
   </FormSheet>
 </template>

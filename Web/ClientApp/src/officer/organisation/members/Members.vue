@@ -92,7 +92,6 @@ async function changed(result: RosterOutcome) {
           v-model="word"
           class="input"
           type="search"
-          maxlength="40"
           autocomplete="off"
           :placeholder="t('members.search')"
           :aria-label="t('members.search')"

@@ -3,8 +3,8 @@ import { computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { MemberLine, RosterOutcome } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import PersonName from '@/shared/pages/PersonName.vue'
 
 /** Merges two records of one person. The one whose account is in use is kept. */
@@ -59,7 +59,7 @@ async function merge() {
         </span>
       </label>
     </fieldset>
-    <TextField v-model="reason" :label="t('roll.reason')" :most="200" testid="merge-reason" />
+    <Field v-model="reason" :label="t('roll.reason')" limit="MergeMember.reason" testid="merge-reason" />
     <p class="small quiet">{{ t('members.merge.effect') }}</p>
     <p v-if="inUse.length === 2" class="small">{{ t('members.merge.both') }}</p>
   </ActButton>

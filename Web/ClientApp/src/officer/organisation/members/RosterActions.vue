@@ -4,9 +4,9 @@ import { useRouter } from 'vue-router'
 import { post } from '@/shared/api/http'
 import type { MemberLine, RosterOutcome } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import { nameOf } from '@/shared/pages/people'
-import TextField from '@/shared/pages/TextField.vue'
 import AssignGroup from './AssignGroup.vue'
 import EndMembership from './EndMembership.vue'
 import MergeMembers from './MergeMembers.vue'
@@ -54,7 +54,7 @@ async function remove() {
     <MergeMembers v-if="people.length === 2" :pair="people" @done="emit('done', $event)" />
     <ActButton :label="t('members.remove.open')" testid="roster-remove" :run="remove" @open="reason = ''">
       <p>{{ names }}</p>
-      <TextField v-model="reason" :label="t('roll.reason')" :most="200" testid="remove-reason" />
+      <Field v-model="reason" :label="t('roll.reason')" limit="RemoveMembers.reason" testid="remove-reason" />
       <p class="small quiet">{{ t('members.remove.effect') }}</p>
     </ActButton>
   </div>

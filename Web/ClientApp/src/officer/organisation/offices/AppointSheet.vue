@@ -5,6 +5,7 @@ import { appoint, type MemberLine, type Offices } from '@/member/organisation/ri
 import OtherCause from '@/officer/supervision/contacts/OtherCause.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { nameOf } from '@/shared/pages/people'
 import PersonPicker from './PersonPicker.vue'
 import TermFields from './TermFields.vue'
@@ -49,12 +50,9 @@ async function submit() {
 <template>
   <FormSheet :title="action" :confirm="action" testid="appoint-confirm" :run="submit" @close="emit('close')">
     <p class="quiet">{{ offices.name }}</p>
-    <div class="field">
-      <label for="appoint-role">{{ t('offices.role') }}</label>
-      <select id="appoint-role" v-model="role" class="input" data-testid="appoint-role">
-        <option v-for="it in offices.may" :key="it" :value="it">{{ term('role', it) }}</option>
-      </select>
-    </div>
+    <Field v-model="role" :label="t('offices.role')" optional testid="appoint-role">
+      <option v-for="it in offices.may" :key="it" :value="it">{{ term('role', it) }}</option>
+    </Field>
     <p v-if="role && EXPLAINED.includes(role)" class="small quiet">{{ t(`offices.about.${role}`) }}</p>
     <p v-if="replaced" role="status" data-testid="appoint-replaces">
       {{ t('offices.replaces', { name: nameOf(replaced) }) }}

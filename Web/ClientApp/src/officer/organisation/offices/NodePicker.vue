@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { DeskNode } from '@/member/organisation/rights/api'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 
 /** Chooses the organisation whose files are open, where there is a choice. */
 defineProps<{ nodes: DeskNode[] }>()
@@ -9,14 +10,11 @@ const { t, term } = useFormat()
 </script>
 
 <template>
-  <div v-if="nodes.length > 1" class="field">
-    <label for="desk-node">{{ t('offices.node') }}</label>
-    <select id="desk-node" v-model="model" class="input" data-testid="desk-node">
-      <option v-for="it in nodes" :key="it.id" :value="it.id">
-        {{ it.name }} · {{ term('kind', it.kind) }}
-      </option>
-    </select>
-  </div>
+  <Field v-if="nodes.length > 1" v-model="model" :label="t('offices.node')" optional testid="desk-node">
+    <option v-for="it in nodes" :key="it.id" :value="it.id">
+      {{ it.name }} · {{ term('kind', it.kind) }}
+    </option>
+  </Field>
 </template>
 
 <style scoped>

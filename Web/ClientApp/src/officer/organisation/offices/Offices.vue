@@ -199,7 +199,7 @@ async function changed() {
       :title="t(ending.member === session.me?.member ? 'offices.resign' : 'offices.dismiss')"
       :text="`${nameOf(ending)} · ${term('role', ending.role)}`"
       :ask="ending.member === session.me?.member ? undefined : t('offices.reason')"
-      :limit="200"
+      limit="EndOffice.reason"
       :confirm="t('offices.confirm')"
       :run="end"
       @close="ending = undefined"

@@ -43,7 +43,6 @@ const search = () => (words.value.trim() ? load() : field.value!.reportValidity(
           v-model="words"
           v-fault="t(words.trim() ? 'offices.pick' : 'offices.typeName')"
           class="input"
-          maxlength="40"
           data-testid="person-words"
           @keydown.enter.prevent="search"
         />

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { toField } from '@/shared/format/time'
+import Field from '@/shared/forms/Field.vue'
 import { serverNow } from '@/shared/live/clock'
 
 /** How long a term is, and when it really began. */
@@ -18,15 +19,12 @@ const today = toField(serverNow()).slice(0, 10)
       <span>{{ $t('offices.years', { n: it }) }}</span>
     </label>
   </div>
-  <label class="field">
-    <span>{{ $t(needsStart ? 'offices.realStart' : 'offices.beganOn') }}</span>
-    <input
-      v-model="beganOn"
-      class="input"
-      type="date"
-      :max="today"
-      :required="needsStart"
-      data-testid="term-began"
-    />
-  </label>
+  <Field
+    v-model="beganOn"
+    :label="$t(needsStart ? 'offices.realStart' : 'offices.beganOn')"
+    type="date"
+    :max="today"
+    :optional="!needsStart"
+    testid="term-began"
+  />
 </template>

@@ -5,7 +5,7 @@ import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
-import TextField from '@/shared/pages/TextField.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 import { nameOf } from '@/shared/pages/people'
 import TermFields from './TermFields.vue'
@@ -49,6 +49,6 @@ async function submit() {
   >
     <p class="quiet">{{ nameOf(line) }} · {{ term('role', line.role) }}</p>
     <TermFields v-model:years="years" v-model:began-on="beganOn" needs-start />
-    <TextField v-model="reason" :label="t('offices.termReason')" :most="200" optional />
+    <Field v-model="reason" :label="t('offices.termReason')" limit="CorrectTerm.reason" optional />
   </FormSheet>
 </template>

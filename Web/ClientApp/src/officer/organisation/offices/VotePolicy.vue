@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { readVotePolicy, setVotePolicy } from '@/member/organisation/rights/api'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { useReader } from '@/shared/reading/useReader'
 
@@ -49,21 +50,21 @@ const {
       {{ policy.reason }} · {{ date(policy.since!) }} – {{ date(policy.until!) }}
     </p>
     <form v-if="policy.maySet" :ref="attach" class="stack" @submit.prevent="set">
-      <div class="field">
-        <label for="policy-reason">{{ t('offices.votePolicy.reason') }}</label>
-        <input
-          id="policy-reason"
-          v-model="reason"
-          class="input"
-          maxlength="200"
-          required
-          data-testid="policy-reason"
-        />
-      </div>
-      <div v-if="!policy.holds" class="field">
-        <label for="policy-days">{{ t('offices.votePolicy.days') }}</label>
-        <input id="policy-days" v-model.number="days" class="input" type="number" min="1" max="365" />
-      </div>
+      <Field
+        v-model="reason"
+        :label="t('offices.votePolicy.reason')"
+        limit="SetVotePolicy.reason"
+        testid="policy-reason"
+      />
+      <Field
+        v-if="!policy.holds"
+        v-model="days"
+        :label="t('offices.votePolicy.days')"
+        optional
+        type="number"
+        min="1"
+        max="365"
+      />
       <RefusalNote :refusal="refusal ?? unread" />
       <button class="button" :aria-busy="busy" data-testid="policy-set">
         {{ t(policy.holds ? 'offices.votePolicy.end' : 'offices.votePolicy.allow') }}

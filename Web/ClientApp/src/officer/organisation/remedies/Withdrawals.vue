@@ -56,6 +56,7 @@ async function withdraw(reason: string) {
     :title="titleOf(asked)"
     :text="t(asked.kind === 'step' ? 'remedies.stepLine' : 'remedies.line')"
     :ask="t('remedies.reason')"
+    limit="WithdrawDecision.reason"
     :confirm="t('remedies.withdraw')"
     :run="withdraw"
     @close="asked = undefined"

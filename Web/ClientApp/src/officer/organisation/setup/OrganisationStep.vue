@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import type { SetupOrganisation } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import type { SetupApi } from './api'
 
@@ -29,19 +30,15 @@ const { busy, refusal, submit, attach } = useForm(async () => {
     <p class="quiet">{{ $t('setup.organisation.line') }}</p>
   </header>
   <form :ref="attach" class="card main stack" @submit.prevent="submit">
-    <label class="field">
-      <span>{{ $t('setup.organisation.name') }}</span>
-      <input
-        v-model="name"
-        class="input"
-        required
-        maxlength="60"
-        autofocus
-        :placeholder="$t('setup.organisation.example')"
-        data-testid="setup-name"
-        @input="follow"
-      />
-    </label>
+    <Field
+      v-model="name"
+      :label="$t('setup.organisation.name')"
+      limit="NameOrganisation.name"
+      autofocus
+      :placeholder="$t('setup.organisation.example')"
+      testid="setup-name"
+      @input="follow"
+    />
     <fieldset>
       <legend class="legend">{{ $t('setup.organisation.kind') }}</legend>
       <div class="choices">

@@ -5,6 +5,7 @@ import { useEntry } from '@/public/organisation/join/useEntry'
 import type { FirstCandidate, SetupOrganisation } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { usePaged } from '@/shared/reading/usePaged'
 import type { SetupApi } from './api'
@@ -49,10 +50,14 @@ const { busy, refusal, submit, attach } = useForm(async () => {
   <Loading v-if="!items && !fault" :rows="5" />
   <form v-else :ref="attach" class="card main stack" @submit.prevent="submit">
     <template v-if="isChoosing">
-      <label class="field">
-        <span>{{ $t('setup.secretary.find') }}</span>
-        <input v-model="word" class="input" type="search" data-testid="setup-find" @keydown.enter.prevent />
-      </label>
+      <Field
+        v-model="word"
+        :label="$t('setup.secretary.find')"
+        optional
+        type="search"
+        testid="setup-find"
+        @keydown.enter.prevent
+      />
       <div class="choices" role="radiogroup" :aria-label="$t('setup.secretary.title')">
         <label v-for="it in shown" :key="it.member" class="choice" data-testid="setup-candidate">
           <input

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { setTarget, type Targets } from './coverage'
 import type { Definition } from './api'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -40,49 +41,26 @@ async function submit() {
     :run="submit"
     @close="emit('close')"
   >
-    <div class="field">
-      <label for="target-measure">{{ t('stats.targets.measure') }}</label>
-      <select id="target-measure" v-model="measure" class="input" data-testid="target-measure">
-        <option v-for="it in targets.measures" :key="it" :value="it">{{ name(it) }}</option>
-      </select>
-    </div>
-    <div class="field">
-      <label for="target-goal">{{ t('stats.targets.percent') }}</label>
-      <input
-        id="target-goal"
-        v-model.number="goal"
-        class="input"
-        type="number"
-        required
-        min="0.1"
-        max="100"
-        step="0.1"
-        inputmode="decimal"
-        data-testid="target-goal"
-      />
-    </div>
-    <div class="field">
-      <label for="target-until">{{ t('stats.targets.until') }}</label>
-      <input
-        id="target-until"
-        v-model="until"
-        class="input"
-        type="date"
-        required
-        data-testid="target-until"
-      />
-    </div>
-    <div class="field">
-      <label for="target-source">{{ t('stats.targets.source') }}</label>
-      <textarea
-        id="target-source"
-        v-model="source"
-        class="input"
-        rows="2"
-        required
-        maxlength="200"
-        data-testid="target-source"
-      />
-    </div>
+    <Field v-model="measure" :label="t('stats.targets.measure')" optional testid="target-measure">
+      <option v-for="it in targets.measures" :key="it" :value="it">{{ name(it) }}</option>
+    </Field>
+    <Field
+      v-model="goal"
+      :label="t('stats.targets.percent')"
+      type="number"
+      min="0.1"
+      max="100"
+      step="0.1"
+      inputmode="decimal"
+      testid="target-goal"
+    />
+    <Field v-model="until" :label="t('stats.targets.until')" type="date" testid="target-until" />
+    <Field
+      v-model="source"
+      :label="t('stats.targets.source')"
+      limit="SetTarget.source"
+      :rows="2"
+      testid="target-source"
+    />
   </FormSheet>
 </template>

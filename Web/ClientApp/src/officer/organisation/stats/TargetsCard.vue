@@ -100,6 +100,7 @@ async function drop(why: string) {
       :title="t('stats.targets.drop')"
       :text="name(dropping.measure)"
       :ask="t('stats.targets.dropAsk')"
+      limit="DropTarget.why"
       :confirm="t('stats.targets.drop')"
       :run="drop"
       @close="dropping = undefined"

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { awardUnit, reviewUnit, type Demonstrations } from './coverage'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -43,29 +44,28 @@ async function submit() {
     @close="emit('close')"
   >
     <p class="small quiet">{{ t('stats.units.needs') }}</p>
-    <div v-if="!review" class="field">
-      <label for="unit-title">{{ t('stats.units.name') }}</label>
-      <input id="unit-title" v-model="title" class="input" maxlength="60" required data-testid="unit-title" />
-    </div>
-    <div class="field">
-      <label for="unit-text">{{ t(review ? 'stats.units.finding' : 'stats.units.reason') }}</label>
-      <textarea
-        id="unit-text"
-        v-model="text"
-        class="input"
-        rows="2"
-        required
-        maxlength="200"
-        data-testid="unit-text"
-      />
-    </div>
-    <label v-if="!review" class="field">
-      <span>{{ t('stats.units.programme') }}</span>
-      <input v-model="programme" class="input" maxlength="60" data-testid="unit-programme" />
-    </label>
-    <div class="field">
-      <label for="unit-until">{{ t('stats.units.until') }}</label>
-      <input id="unit-until" v-model="until" class="input" type="date" required data-testid="unit-until" />
-    </div>
+    <Field
+      v-if="!review"
+      v-model="title"
+      :label="t('stats.units.name')"
+      limit="AwardUnit.title"
+      testid="unit-title"
+    />
+    <Field
+      v-model="text"
+      :label="t(review ? 'stats.units.finding' : 'stats.units.reason')"
+      limit="AwardUnit.reason"
+      :rows="2"
+      testid="unit-text"
+    />
+    <Field
+      v-if="!review"
+      v-model="programme"
+      :label="t('stats.units.programme')"
+      limit="AwardUnit.programme"
+      optional
+      testid="unit-programme"
+    />
+    <Field v-model="until" :label="t('stats.units.until')" type="date" testid="unit-until" />
   </FormSheet>
 </template>

@@ -62,6 +62,7 @@ async function revoke(why: string) {
       :title="t('stats.units.revoke')"
       :text="name"
       :ask="t('stats.units.revokeAsk')"
+      limit="RevokeUnit.why"
       :confirm="t('stats.units.revoke')"
       :run="revoke"
       @close="open = undefined"

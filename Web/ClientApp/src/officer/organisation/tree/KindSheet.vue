@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 import type { NodeKind } from './api'
 
@@ -30,12 +31,9 @@ async function save() {
     :run="save"
     @close="emit('close')"
   >
-    <label class="field">
-      <span>{{ t('tree.form.kind') }}</span>
-      <select v-model="kind" class="input">
-        <option v-for="it in kinds" :key="it" :value="it">{{ term('kind', it) }}</option>
-      </select>
-    </label>
+    <Field v-model="kind" :label="t('tree.form.kind')" optional>
+      <option v-for="it in kinds" :key="it" :value="it">{{ term('kind', it) }}</option>
+    </Field>
     <p class="small quiet">{{ t('tree.kindLine') }}</p>
   </FormSheet>
 </template>

@@ -38,7 +38,6 @@ const hits = computed(() => data.value?.filter(fits).slice(0, 20) ?? [])
       v-fault="required && !chosen && t('fault.choose')"
       class="input"
       type="search"
-      maxlength="60"
       :aria-label="t('tree.form.pick')"
       :placeholder="t('tree.form.pick')"
       data-testid="pick-search"

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import { useReader } from '@/shared/reading/useReader'
 import {
   changeNode,
@@ -17,14 +18,12 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import NodePicker from './NodePicker.vue'
 import PaperFields from './PaperFields.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 import { refusalOf } from '@/shared/api/refusal'
 
 /** The form of one change, with what it carries along told before it is done. */
 const props = defineProps<{ verb: NodeVerb | 'found'; place: TreePlace }>()
 const emit = defineEmits<{ close: []; done: [id?: string] }>()
-const NAME_MOST = 60
 const { t, term, count } = useFormat()
 const node = computed(() => props.place.node)
 const kinds = kindsBelow(props.place.node.kind)
@@ -137,15 +136,21 @@ const cap = (word: string) => word.charAt(0).toUpperCase() + word.slice(1)
         </label>
       </div>
     </fieldset>
-    <label v-if="verb === 'found' || verb === 'rename'" class="field">
-      <span>{{ t('tree.form.name') }}</span>
-      <input v-model="name" class="input" :maxlength="NAME_MOST * 2" required data-testid="form-name" />
-      <TooLong :text="name" :most="NAME_MOST" />
-    </label>
-    <label v-if="verb === 'found'" class="field">
-      <span>{{ t('tree.region') }}</span>
-      <input v-model="region" class="input" maxlength="30" :placeholder="t('tree.form.regionHint')" />
-    </label>
+    <Field
+      v-if="verb === 'found' || verb === 'rename'"
+      v-model="name"
+      :label="t('tree.form.name')"
+      limit="FoundNode.name"
+      testid="form-name"
+    />
+    <Field
+      v-if="verb === 'found'"
+      v-model="region"
+      :label="t('tree.region')"
+      limit="FoundNode.region"
+      optional
+      :placeholder="t('tree.form.regionHint')"
+    />
     <label v-if="verb === 'sector' && node.sectorParent" class="row">
       <input v-model="clear" type="checkbox" data-testid="form-clear" />{{ t('tree.form.sectorClear') }}
     </label>

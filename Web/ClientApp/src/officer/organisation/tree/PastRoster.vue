@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { inRosterOrder } from '@/officer/organisation/members/order'
+import Field from '@/shared/forms/Field.vue'
 import { usePaged } from '@/shared/reading/usePaged'
 import { readPast } from './api'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -35,10 +36,7 @@ const {
     <h2>{{ t('tree.past.title') }}</h2>
     <p class="small quiet">{{ t('tree.past.lead') }}</p>
     <form class="row" @submit.prevent="load()">
-      <label class="field">
-        <span>{{ t('tree.past.day') }}</span>
-        <input v-model="day" class="input" type="date" :max="last" required data-testid="past-day" />
-      </label>
+      <Field v-model="day" :label="t('tree.past.day')" type="date" :max="last" testid="past-day" />
       <button class="button ask" :disabled="busy" data-testid="past-show">{{ t('tree.past.show') }}</button>
     </form>
     <RefusalNote :refusal="refusal" />

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive, ref, shallowRef, watch } from 'vue'
 import { useRouter } from 'vue-router'
+import Field from '@/shared/forms/Field.vue'
 import { useReader } from '@/shared/reading/useReader'
 import { readTree, type Line, type TreeNode } from './api'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -62,17 +63,14 @@ async function changed(id?: string) {
             <span>{{ t(`tree.lines.${it}`) }}</span>
           </label>
         </div>
-        <label class="field">
-          <span>{{ t('tree.search') }}</span>
-          <input
-            v-model="typed"
-            class="input"
-            type="search"
-            maxlength="60"
-            :placeholder="t('tree.searchHint')"
-            data-testid="tree-search"
-          />
-        </label>
+        <Field
+          v-model="typed"
+          :label="t('tree.search')"
+          optional
+          type="search"
+          :placeholder="t('tree.searchHint')"
+          testid="tree-search"
+        />
         <template v-if="found || failure">
           <h2>{{ t('tree.found') }}</h2>
           <StateBlock v-if="failure" :refusal="failure" retry @retry="search" />

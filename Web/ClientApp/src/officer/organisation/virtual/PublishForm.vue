@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { publishText, type SignedText } from '@/member/organisation/virtual/api'
-import { vFault } from '@/shared/components/faults'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { fromField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import DraftNote from '@/shared/forms/DraftNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 
 /** A new version, begun with the words of the last one; shown as it will stand, with whom it concerns, before it is published. */
@@ -55,35 +55,45 @@ async function publish(): Promise<void> {
 <template>
   <form :ref="attach" class="stack" data-testid="publish-form" @submit.prevent="review = true">
     <DraftNote :draft="draft" />
-    <label class="field">
-      <span>{{ t('virtual.texts.titleZh') }}</span>
-      <input v-model="titleZh" class="input" lang="zh-CN" required data-testid="publish-title-zh" />
-    </label>
-    <label class="field">
-      <span>{{ t('virtual.texts.textZh') }}</span>
-      <textarea
-        v-model="textZh"
-        v-fault="same && t('virtual.texts.same')"
-        class="input"
-        rows="8"
-        lang="zh-CN"
-        required
-        data-testid="publish-text-zh"
-      />
-    </label>
-    <label class="field">
-      <span>{{ t('virtual.texts.titleEn') }}</span>
-      <input v-model="titleEn" class="input" lang="en" required data-testid="publish-title-en" />
-    </label>
-    <label class="field">
-      <span>{{ t('virtual.texts.textEn') }}</span>
-      <textarea v-model="textEn" class="input" rows="8" lang="en" required data-testid="publish-text-en" />
-    </label>
-    <label class="field">
-      <span>{{ t('virtual.texts.from') }}</span>
-      <input v-model="from" class="input" type="datetime-local" data-testid="publish-from" />
-      <small class="quiet">{{ t('virtual.texts.fromHint') }}</small>
-    </label>
+    <Field
+      v-model="titleZh"
+      :label="t('virtual.texts.titleZh')"
+      limit="PublishText.titleZh"
+      lang="zh-CN"
+      testid="publish-title-zh"
+    />
+    <Field
+      v-model="textZh"
+      :label="t('virtual.texts.textZh')"
+      limit="PublishText.textZh"
+      :fault="same && t('virtual.texts.same')"
+      :rows="8"
+      lang="zh-CN"
+      testid="publish-text-zh"
+    />
+    <Field
+      v-model="titleEn"
+      :label="t('virtual.texts.titleEn')"
+      limit="PublishText.titleEn"
+      lang="en"
+      testid="publish-title-en"
+    />
+    <Field
+      v-model="textEn"
+      :label="t('virtual.texts.textEn')"
+      limit="PublishText.textEn"
+      :rows="8"
+      lang="en"
+      testid="publish-text-en"
+    />
+    <Field
+      v-model="from"
+      :label="t('virtual.texts.from')"
+      optional
+      :hint="t('virtual.texts.fromHint')"
+      type="datetime-local"
+      testid="publish-from"
+    />
     <div class="row">
       <button class="button primary" data-testid="publish-review">
         {{ t('virtual.texts.review') }}

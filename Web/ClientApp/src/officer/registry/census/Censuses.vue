@@ -8,6 +8,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import DraftNote from '@/shared/forms/DraftNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
@@ -73,27 +74,17 @@ const {
       <form :ref="attach" class="card stack" @submit.prevent="open">
         <DraftNote :draft="draft" />
         <h2>{{ t('census.start') }}</h2>
-        <label class="field">
-          <span>{{ t('census.node') }}</span>
-          <select v-model="node" class="input" data-testid="census-node">
-            <option v-for="it in offices" :key="it.node + it.role" :value="it.node">{{ it.nodeName }}</option>
-          </select>
-        </label>
-        <label class="field">
-          <span>{{ t('census.name') }}</span>
-          <input
-            v-model="title"
-            class="input"
-            maxlength="60"
-            required
-            :placeholder="t('census.nameExample')"
-            data-testid="census-title"
-          />
-        </label>
-        <label class="field">
-          <span>{{ t('census.closes') }}</span>
-          <input v-model="closes" type="datetime-local" class="input" />
-        </label>
+        <Field v-model="node" :label="t('census.node')" optional testid="census-node">
+          <option v-for="it in offices" :key="it.node + it.role" :value="it.node">{{ it.nodeName }}</option>
+        </Field>
+        <Field
+          v-model="title"
+          :label="t('census.name')"
+          limit="OpenCensus.title"
+          :placeholder="t('census.nameExample')"
+          testid="census-title"
+        />
+        <Field v-model="closes" :label="t('census.closes')" optional type="datetime-local" name="closes" />
         <RefusalNote v-if="wrong" :refusal="wrong" />
         <button class="button primary" data-testid="census-open" :aria-busy="busy">
           {{ t('census.open') }}

@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { fromField, toField } from '@/shared/format/time'
+import Field from '@/shared/forms/Field.vue'
 
 /** Lets a census that was closed too early take answers again. */
 const props = defineProps<{ id: string; closesAt: number }>()
@@ -31,9 +32,6 @@ async function reopen() {
     @close="asking = false"
   >
     <p class="quiet">{{ $t('census.reopenHint') }}</p>
-    <label class="field">
-      <span>{{ $t('census.closes') }}</span>
-      <input v-model="closes" type="datetime-local" class="input" required />
-    </label>
+    <Field v-model="closes" :label="$t('census.closes')" type="datetime-local" />
   </FormSheet>
 </template>

@@ -8,6 +8,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { fromField } from '@/shared/format/time'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { usePaged } from '@/shared/reading/usePaged'
 import { useSession } from '@/shared/stores/session'
@@ -77,27 +78,15 @@ const session = useSession()
       <Loading v-else-if="!page" :rows="8" />
       <template v-else>
         <div class="filters">
-          <div class="field">
-            <label for="audit-node">{{ t('data.audit.node') }}</label>
-            <select id="audit-node" v-model="node" class="input" data-testid="audit-node">
-              <option v-for="it in page.nodes" :key="it.id" :value="it.id">{{ it.name }}</option>
-            </select>
-          </div>
-          <div class="field">
-            <label for="audit-kind">{{ t('data.audit.kind') }}</label>
-            <select id="audit-kind" v-model="kind" class="input" data-testid="audit-kind">
-              <option value="">{{ t('data.audit.all') }}</option>
-              <option v-for="(name, it) in kinds(session.has)" :key="it" :value="it">{{ name }}</option>
-            </select>
-          </div>
-          <div class="field">
-            <label for="audit-from">{{ t('data.audit.from') }}</label>
-            <input id="audit-from" v-model="from" class="input" type="date" />
-          </div>
-          <div class="field">
-            <label for="audit-to">{{ t('data.audit.to') }}</label>
-            <input id="audit-to" v-model="to" class="input" type="date" />
-          </div>
+          <Field v-model="node" :label="t('data.audit.node')" optional testid="audit-node">
+            <option v-for="it in page.nodes" :key="it.id" :value="it.id">{{ it.name }}</option>
+          </Field>
+          <Field v-model="kind" :label="t('data.audit.kind')" optional testid="audit-kind">
+            <option value="">{{ t('data.audit.all') }}</option>
+            <option v-for="(name, it) in kinds(session.has)" :key="it" :value="it">{{ name }}</option>
+          </Field>
+          <Field v-model="from" :label="t('data.audit.from')" optional type="date" />
+          <Field v-model="to" :label="t('data.audit.to')" optional type="date" />
         </div>
         <RefusalNote :refusal="refusal" />
         <StateBlock v-if="!entries.length" class="card" :text="t('data.audit.empty')" />

@@ -114,7 +114,7 @@ const change = (it: Correction) =>
         :title="t('data.desk.refuse')"
         :ask="t('data.desk.refuseWhy')"
         :confirm="t('data.desk.refuse')"
-        :limit="500"
+        limit="DecideCorrection.answer"
         :run="decide"
         @close="done"
       />

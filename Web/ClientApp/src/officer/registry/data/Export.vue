@@ -4,6 +4,7 @@ import { readRolls } from '@/member/registry/data/api'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
@@ -33,12 +34,9 @@ watch(nodes, (all) => (chosen.value = all?.[0]?.id ?? ''))
     <Loading v-else-if="!nodes" :rows="4" />
     <section v-else class="card stack">
       <p class="quiet">{{ t('data.export.lead') }}</p>
-      <div class="field">
-        <label for="export-node">{{ t('data.export.node') }}</label>
-        <select id="export-node" v-model="chosen" class="input" data-testid="export-node">
-          <option v-for="it in nodes" :key="it.id" :value="it.id">{{ it.name }}</option>
-        </select>
-      </div>
+      <Field v-model="chosen" :label="t('data.export.node')" optional testid="export-node">
+        <option v-for="it in nodes" :key="it.id" :value="it.id">{{ it.name }}</option>
+      </Field>
       <label v-if="node?.numbers" class="check">
         <input v-model="numbers" type="checkbox" data-testid="export-numbers" />
         <span

@@ -4,14 +4,13 @@ import { decideCorrection, readDisputed, type Correction } from '@/member/regist
 import HourEvents from '@/member/study/training/HourEvents.vue'
 import { get } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useReader } from '@/shared/reading/useReader'
 
 /** Decides about a disputed figure, with the line that it stands in. */
 const props = defineProps<{ item: Correction; title: string }>()
 const emit = defineEmits<{ close: []; decided: [] }>()
-const REASON_MOST = 500
 const { t } = useFormat()
 const { data: line, refusal: noLine } = useReader(() => readDisputed(props.item.id), {
   when: () => props.item.field === 'figure',
@@ -43,24 +42,21 @@ async function decide() {
     :run="decide"
     @close="emit('close')"
   >
-    <label class="field">
-      <span>{{ t('data.desk.figure') }}</span>
-      <input
-        v-model.number="figure"
-        class="input"
-        type="number"
-        min="0"
-        max="10000"
-        :step="item.field === 'hours' ? 0.5 : 1"
-        required
-        data-testid="figure"
-      />
-    </label>
-    <label class="field">
-      <span>{{ t('data.desk.figureWhy') }}</span>
-      <textarea v-model="answer" class="input" rows="2" required data-testid="ask-text" />
-      <TooLong :text="answer" :most="REASON_MOST" />
-    </label>
+    <Field
+      v-model="figure"
+      :label="t('data.desk.figure')"
+      type="number"
+      min="0"
+      max="10000"
+      :step="item.field === 'hours' ? 0.5 : 1"
+      testid="figure"
+    />
+    <Field
+      v-model="answer"
+      :label="t('data.desk.figureWhy')"
+      limit="DecideCorrection.answer"
+      testid="ask-text"
+    />
     <HourEvents v-if="hours" :figure="hours" plain />
     <section v-if="others" class="stack">
       <p class="small quiet">{{ t('data.desk.figureLine') }}</p>

@@ -4,6 +4,7 @@ import { acceptDeclaration, find, type DeclarationLine } from '@/member/organisa
 import type { Category, Relation } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useReader } from '@/shared/reading/useReader'
 
 /** Takes a person into a branch, in the standing that the officer has seen proof of. */
@@ -52,7 +53,6 @@ async function submit() {
           id="accept-words"
           v-model="words"
           class="input"
-          maxlength="60"
           data-testid="accept-words"
           @keydown.enter.prevent="search"
         />
@@ -73,19 +73,12 @@ async function submit() {
       </select>
     </div>
     <template v-if="!line.member">
-      <div class="field">
-        <label for="accept-category">{{ t('declare.category') }}</label>
-        <select id="accept-category" v-model="category" class="input">
-          <option v-for="it in CATEGORIES" :key="it" :value="it">{{ term('category', it) }}</option>
-        </select>
-      </div>
-      <div class="field">
-        <label for="accept-relation">{{ t('declare.relation') }}</label>
-        <select id="accept-relation" v-model="relation" class="input">
-          <option v-for="it in RELATIONS" :key="it" :value="it">{{ term('relation', it) }}</option>
-        </select>
-        <p class="small quiet">{{ t('declare.relationLine') }}</p>
-      </div>
+      <Field v-model="category" :label="t('declare.category')" optional>
+        <option v-for="it in CATEGORIES" :key="it" :value="it">{{ term('category', it) }}</option>
+      </Field>
+      <Field v-model="relation" :label="t('declare.relation')" optional :hint="t('declare.relationLine')">
+        <option v-for="it in RELATIONS" :key="it" :value="it">{{ term('relation', it) }}</option>
+      </Field>
     </template>
     <template #also>
       <button type="button" class="button wide" data-testid="declaration-answer" @click="emit('answer')">

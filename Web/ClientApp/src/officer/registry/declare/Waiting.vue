@@ -80,7 +80,7 @@ const about = (it: DeclarationLine) =>
       :title="t('declare.answer')"
       :text="answering.name"
       :ask="t('declare.answerText')"
-      :limit="500"
+      limit="AnswerDeclaration.text"
       :confirm="t('declare.answer')"
       :run="answer"
       @close="answering = undefined"

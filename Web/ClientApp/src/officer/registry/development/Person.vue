@@ -6,6 +6,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import FileSteps from '@/member/registry/development/FileSteps.vue'
 import NumberFields from '@/member/gatherings/votes/NumberFields.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { useReader } from '@/shared/reading/useReader'
 import Review from './Review.vue'
@@ -94,45 +95,39 @@ const { busy, refusal, submit, attach } = useForm(async () => {
         </select>
         <p v-if="forAbove" class="small quiet" data-testid="step-above">{{ t('development.above') }}</p>
       </div>
-      <div class="field">
-        <label for="step-day">{{ t(history ? 'development.branchDay' : 'development.day') }}</label>
-        <input
-          id="step-day"
-          v-model="day"
-          class="input"
-          type="date"
-          :max="today"
-          required
-          data-testid="step-day"
-        />
-      </div>
-      <div class="field">
-        <label for="step-evidence">{{ t('development.evidence') }}</label>
-        <input
-          id="step-evidence"
-          v-model="evidence"
-          class="input"
-          maxlength="200"
-          :placeholder="t('development.evidenceHint')"
-          data-testid="step-evidence"
-        />
-      </div>
-      <div v-if="step === 'extended'" class="field">
-        <label for="step-months">{{ t('development.extension') }}</label>
-        <input
-          id="step-months"
-          v-model.number="months"
-          class="input"
-          type="number"
-          min="6"
-          max="12"
-          data-testid="step-months"
-        />
-      </div>
-      <div v-if="needsReason" class="field">
-        <label for="step-reason">{{ t('development.reason') }}</label>
-        <input id="step-reason" v-model="reason" class="input" maxlength="200" data-testid="step-reason" />
-      </div>
+      <Field
+        v-model="day"
+        :label="t(history ? 'development.branchDay' : 'development.day')"
+        type="date"
+        :max="today"
+        testid="step-day"
+      />
+      <Field
+        v-model="evidence"
+        :label="t('development.evidence')"
+        limit="TakeStep.evidence"
+        optional
+        :placeholder="t('development.evidenceHint')"
+        testid="step-evidence"
+      />
+      <Field
+        v-if="step === 'extended'"
+        v-model="months"
+        :label="t('development.extension')"
+        optional
+        type="number"
+        min="6"
+        max="12"
+        testid="step-months"
+      />
+      <Field
+        v-if="needsReason"
+        v-model="reason"
+        :label="t('development.reason')"
+        limit="TakeStep.reason"
+        optional
+        testid="step-reason"
+      />
       <template v-if="history">
         <NumberFields
           v-model="paper.branch"
@@ -146,18 +141,14 @@ const { busy, refusal, submit, attach } = useForm(async () => {
           :names="COUNTS"
           testid="paper-committee"
         />
-        <label class="field">
-          <span>{{ t('development.approvedOn') }}</span>
-          <input
-            v-model="paper.approvedOn"
-            class="input"
-            type="date"
-            :min="day"
-            :max="today"
-            required
-            data-testid="paper-approved"
-          />
-        </label>
+        <Field
+          v-model="paper.approvedOn"
+          :label="t('development.approvedOn')"
+          type="date"
+          :min="day"
+          :max="today"
+          testid="paper-approved"
+        />
       </template>
       <RefusalNote :refusal="refusal" />
       <button

@@ -5,6 +5,7 @@ import PersonPicker from '@/officer/organisation/offices/PersonPicker.vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { nameOf } from '@/shared/pages/people'
 
 /** What a candidate needs before the branch can vote: two introducers, and the 预审 by the level above. */
@@ -80,19 +81,12 @@ async function record() {
     :run="record"
     @close="recording = undefined"
   >
-    <label class="field">
-      <span>{{ t('development.day') }}</span>
-      <input v-model="recording.day" class="input" type="date" :max="today" required />
-    </label>
-    <label class="field">
-      <span>{{ t('development.evidence') }}</span>
-      <input
-        v-model="recording.evidence"
-        class="input"
-        maxlength="200"
-        required
-        data-testid="review-evidence"
-      />
-    </label>
+    <Field v-model="recording.day" :label="t('development.day')" type="date" :max="today" />
+    <Field
+      v-model="recording.evidence"
+      :label="t('development.evidence')"
+      limit="RecordReview.evidence"
+      testid="review-evidence"
+    />
   </FormSheet>
 </template>

@@ -7,6 +7,7 @@ import { post } from '@/shared/api/http'
 import type { LetterRead } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 
 /** Where the QR code of another installation's letter or receipt leads. Nothing changes before the officer has read it. */
@@ -29,10 +30,7 @@ onMounted(() => text.value && submit())
       {{ t(read ? (read.letter ? 'transfer.signed.out' : 'transfer.signed.in') : 'transfer.signed.read') }}
     </h1>
     <form v-if="!read" :ref="attach" class="card stack" @submit.prevent="submit">
-      <label class="field">
-        <span>{{ t('transfer.signed.paste') }}</span>
-        <textarea v-model="text" class="input" rows="4" required data-testid="letter-text" />
-      </label>
+      <Field v-model="text" :label="t('transfer.signed.paste')" :rows="4" testid="letter-text" />
       <RefusalNote :refusal="refusal" />
       <p>
         <button class="button primary" :aria-busy="busy">{{ t('transfer.signed.check') }}</button>

@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { noteOutreach, WAYS, type Way } from '@/member/registry/transfer/api'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 
 /** Somebody was sought: how, and what came of it. */
 const props = defineProps<{ member: string; name: string }>()
@@ -34,9 +35,13 @@ async function save() {
         </label>
       </div>
     </fieldset>
-    <label class="field">
-      <span>{{ t('transfer.reachNote') }}</span>
-      <textarea v-model="note" class="input" rows="3" maxlength="200" data-testid="seek-note" />
-    </label>
+    <Field
+      v-model="note"
+      :label="t('transfer.reachNote')"
+      limit="ReachOut.note"
+      optional
+      :rows="3"
+      testid="seek-note"
+    />
   </FormSheet>
 </template>

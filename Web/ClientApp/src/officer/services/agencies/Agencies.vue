@@ -4,6 +4,7 @@ import { get, post } from '@/shared/api/http'
 import type { AgencyKind } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { usePaged } from '@/shared/reading/usePaged'
 import AgencyCard from './AgencyCard.vue'
@@ -68,16 +69,10 @@ async function add() {
           </label>
         </div>
         <p class="small quiet">{{ t(`agencies.hints.${form.kind}`) }}</p>
-        <label v-if="directory!.keeps.length > 1" class="field">
-          <span>{{ t('agencies.node') }}</span>
-          <select v-model="form.node" class="input">
-            <option v-for="it in directory!.keeps" :key="it.id" :value="it.id">{{ it.name }}</option>
-          </select>
-        </label>
-        <label class="field">
-          <span>{{ t('agencies.name') }}</span>
-          <input v-model="form.name" class="input" maxlength="40" required data-testid="agency-name" />
-        </label>
+        <Field v-if="directory!.keeps.length > 1" v-model="form.node" :label="t('agencies.node')" optional>
+          <option v-for="it in directory!.keeps" :key="it.id" :value="it.id">{{ it.name }}</option>
+        </Field>
+        <Field v-model="form.name" :label="t('agencies.name')" limit="AddAgency.name" testid="agency-name" />
       </FormSheet>
     </template>
   </ListPage>

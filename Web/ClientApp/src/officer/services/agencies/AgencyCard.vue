@@ -5,6 +5,7 @@ import type { AgencyContact, AgencyView, ChangeAgency, OfferedService } from '@/
 import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 import ContactSheet from './ContactSheet.vue'
@@ -123,10 +124,7 @@ const rename = () =>
       @close="sheet = undefined"
     >
       <p v-if="sheet.is === 'remove'" class="quiet">{{ t('agencies.removeAsk') }}</p>
-      <label v-else class="field">
-        <span>{{ t('agencies.name') }}</span>
-        <input v-model="name" class="input" maxlength="40" required />
-      </label>
+      <Field v-else v-model="name" :label="t('agencies.name')" limit="ChangeAgency.name" />
     </FormSheet>
   </details>
 </template>

@@ -2,6 +2,7 @@
 import { reactive } from 'vue'
 import { post } from '@/shared/api/http'
 import type { AgencyContact } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 import EntrySheet from './EntrySheet.vue'
 
@@ -18,14 +19,13 @@ const save = (asked: { removed: boolean }) =>
 
 <template>
   <EntrySheet :title="contact?.name ?? $t('agencies.do.contact')" :exists="!!contact" :save="save">
-    <label class="field">
-      <span>{{ $t('agencies.person') }}</span>
-      <input v-model="form.name" class="input" maxlength="40" required data-testid="contact-name" />
-    </label>
-    <label class="field">
-      <span>{{ $t('agencies.phone') }}</span>
-      <input v-model="form.phone" type="tel" class="input" maxlength="40" />
-    </label>
+    <Field
+      v-model="form.name"
+      :label="$t('agencies.person')"
+      limit="SetAgencyContact.name"
+      testid="contact-name"
+    />
+    <Field v-model="form.phone" :label="$t('agencies.phone')" optional type="tel" />
     <p class="small quiet">{{ $t('agencies.contactHint') }}</p>
   </EntrySheet>
 </template>

@@ -3,6 +3,7 @@ import { reactive, ref } from 'vue'
 import AgencyChoice from '@/later/services/requests/AgencyChoice.vue'
 import { post } from '@/shared/api/http'
 import type { AgencyView, OfferedService } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 import EntrySheet from './EntrySheet.vue'
 
@@ -28,18 +29,14 @@ const save = (asked: { removed: boolean }) =>
 
 <template>
   <EntrySheet :title="service?.name ?? $t('agencies.do.service')" :exists="!!service" :save="save">
-    <label class="field">
-      <span>{{ $t('agencies.name') }}</span>
-      <input v-model="form.name" class="input" maxlength="40" required data-testid="service-name" />
-    </label>
-    <label class="field">
-      <span>{{ $t('agencies.papers') }}</span>
-      <textarea v-model="papers" class="input" rows="3" />
-    </label>
-    <label class="field">
-      <span>{{ $t('agencies.days') }}</span>
-      <input v-model.number="form.usualDays" type="number" min="1" max="365" class="input" required />
-    </label>
+    <Field
+      v-model="form.name"
+      :label="$t('agencies.name')"
+      limit="SetAgencyService.name"
+      testid="service-name"
+    />
+    <Field v-model="papers" :label="$t('agencies.papers')" optional :rows="3" />
+    <Field v-model="form.usualDays" :label="$t('agencies.days')" type="number" min="1" max="365" />
     <template v-if="agency.kind !== 'unit' && others.length">
       <p class="legend">{{ $t('agencies.partners') }}</p>
       <AgencyChoice v-model="form.partners" :label="$t('agencies.partners')" :agencies="others" />

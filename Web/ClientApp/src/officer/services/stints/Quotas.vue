@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import Picker, { type Choice } from '@/later/services/Picker.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { hoursOf } from '@/later/services/volunteering/hours'
 import { get, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useGet } from '@/shared/reading/useGet'
 
 /** The yearly quotas of the officer's units and how long a stint has to be, with every version. */
@@ -77,21 +77,23 @@ async function save() {
       <template v-if="editing === 'quota'">
         <p class="quiet">{{ t('volunteering.quota.hint') }}</p>
         <Picker v-model="unit" :label="t('volunteering.quota.unit')" :find="find" one />
-        <label class="field"
-          ><span>{{ t('volunteering.quota.stints') }}</span
-          ><input v-model.number="form.stints" class="input" type="number" min="0" max="24" required
-        /></label>
+        <Field v-model="form.stints" :label="t('volunteering.quota.stints')" type="number" min="0" max="24" />
         <select v-model="form.later" class="input" :aria-label="t('volunteering.year')">
           <option v-for="it in [0, 1]" :key="it" :value="it">
             {{ t('volunteering.quota.from', { year: data.year + it }) }}
           </option>
         </select>
       </template>
-      <label v-else class="field"
-        ><span>{{ t('volunteering.quota.hours', { year: data.year + 1 }) }}</span
-        ><input v-model.number="form.hours" class="input" type="number" min="0.5" max="8" step="0.5" required
-      /></label>
-      <TextField v-model="form.source" :label="t('volunteering.quota.source')" :most="60" />
+      <Field
+        v-else
+        v-model="form.hours"
+        :label="t('volunteering.quota.hours', { year: data.year + 1 })"
+        type="number"
+        min="0.5"
+        max="8"
+        step="0.5"
+      />
+      <Field v-model="form.source" :label="t('volunteering.quota.source')" limit="SetQuota.source" />
     </FormSheet>
   </section>
 </template>

@@ -7,6 +7,7 @@ import { del, get, post } from '@/shared/api/http'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useNotice } from '@/shared/live/useNotice'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { useGet } from '@/shared/reading/useGet'
@@ -76,20 +77,22 @@ const cancel = () => del('/api/lesson-calls/{id}', { id: cancelling.value! }).th
         :run="call"
         @close="calling = false"
       >
-        <label v-if="nodes.length > 1" class="field">
-          <span>{{ t('lessons.desk.node') }}</span>
-          <select v-model="form.node" class="input">
-            <option v-for="it in nodes" :key="it.node" :value="it.node">{{ it.nodeName }}</option>
-          </select>
-        </label>
-        <label class="field">
-          <span>{{ t('lessons.desk.topic') }}</span>
-          <input v-model="form.topic" class="input" required data-testid="call-topic" />
-        </label>
-        <label class="field">
-          <span>{{ t('lessons.desk.lastDay') }}</span>
-          <input v-model="form.lastDay" type="date" class="input" required data-testid="call-day" />
-        </label>
+        <Field
+          v-if="nodes.length > 1"
+          v-model="form.node"
+          :label="t('lessons.desk.node')"
+          optional
+          name="node"
+        >
+          <option v-for="it in nodes" :key="it.node" :value="it.node">{{ it.nodeName }}</option>
+        </Field>
+        <Field
+          v-model="form.topic"
+          :label="t('lessons.desk.topic')"
+          limit="CallForLessons.topic"
+          testid="call-topic"
+        />
+        <Field v-model="form.lastDay" :label="t('lessons.desk.lastDay')" type="date" testid="call-day" />
       </FormSheet>
       <ConfirmSheet
         v-if="cancelling"

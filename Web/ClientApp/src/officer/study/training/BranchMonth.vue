@@ -2,6 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import Purpose from '@/member/registry/data/Purpose.vue'
 import { monthsBack } from '@/member/study/month/months'
+import Field from '@/shared/forms/Field.vue'
 import { useCommands } from '@/shared/forms/useCommand'
 import { compareNames } from '@/shared/pages/names'
 import Pending from '@/shared/pages/Pending.vue'
@@ -155,12 +156,9 @@ const session = useSession()
         :run="offer"
         @close="offering = undefined"
       >
-        <label class="field"
-          ><span>{{ t('training.month.class') }}</span
-          ><select v-model="offering" class="input" required>
-            <option v-for="it in data.classes" :key="it.id" :value="it.id">{{ it.title }}</option>
-          </select></label
-        >
+        <Field v-model="offering" :label="t('training.month.class')">
+          <option v-for="it in data.classes" :key="it.id" :value="it.id">{{ it.title }}</option>
+        </Field>
         <p class="small quiet">{{ t('training.month.offerHint') }}</p>
       </FormSheet>
       <FormSheet
@@ -171,12 +169,9 @@ const session = useSession()
         :run="exempt"
         @close="exempting = undefined"
       >
-        <label class="field"
-          ><span>{{ t('training.month.member') }}</span
-          ><select v-model="exempting.member" class="input" required>
-            <option v-for="it in people" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
-          </select></label
-        >
+        <Field v-model="exempting.member" :label="t('training.month.member')">
+          <option v-for="it in people" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
+        </Field>
         <div class="choices">
           <label v-for="it in GROUNDS" :key="it" class="choice"
             ><input v-model="exempting.ground" type="radio" name="ground" :value="it" /><span>{{

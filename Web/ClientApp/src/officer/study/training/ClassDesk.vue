@@ -2,6 +2,7 @@
 import { computed, onUnmounted, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import ClassFacts from '@/member/study/training/ClassFacts.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommands } from '@/shared/forms/useCommand'
 import AmendButton from '@/shared/pages/AmendButton.vue'
 import AmendmentList from '@/shared/pages/AmendmentList.vue'
@@ -136,16 +137,14 @@ async function cancel() {
           :run="resize"
           @close="places = undefined"
         >
-          <label class="field"
-            ><span>{{ t('training.fields.places') }}</span
-            ><input
-              v-model.number="places"
-              class="input"
-              type="number"
-              :min="data.brief.placed || 1"
-              max="2000"
-              required
-          /></label>
+          <Field
+            v-model="places"
+            :label="t('training.fields.places')"
+            type="number"
+            :min="data.brief.placed || 1"
+            max="2000"
+            name="places"
+          />
         </FormSheet>
         <FormSheet
           v-if="reason !== undefined"
@@ -155,9 +154,12 @@ async function cancel() {
           :run="cancel"
           @close="reason = undefined"
         >
-          <label v-if="!isDraft" class="field"
-            ><span>{{ t('training.desk.reason') }}</span><input v-model="reason" class="input" required
-          /></label>
+          <Field
+            v-if="!isDraft"
+            v-model="reason"
+            :label="t('training.desk.reason')"
+            limit="CancelClass.reason"
+          />
         </FormSheet>
       </template>
     </div>

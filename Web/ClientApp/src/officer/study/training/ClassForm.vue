@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import DraftNote from '@/shared/forms/DraftNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useForm } from '@/shared/forms/useForm'
 import Pending from '@/shared/pages/Pending.vue'
@@ -9,7 +10,6 @@ import Questions from '@/officer/study/Questions.vue'
 import { get, post } from '@/shared/api/http'
 import type { ClassPlan, QuizQuestion } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
@@ -144,41 +144,42 @@ const save = useForm(
     <Pending v-if="!data" :refusal="refusal" @retry="load" />
     <form v-else :ref="save.attach" class="stack" @submit.prevent="save.submit">
       <DraftNote :draft="save.draft" />
-      <label class="field"
-        ><span>{{ t('training.fields.title') }}</span
-        ><input v-model="plan.title" class="input" required data-testid="plan-title" /><TooLong
-          :text="plan.title"
-          :most="60"
-      /></label>
+      <Field
+        v-model="plan.title"
+        :label="t('training.fields.title')"
+        limit="ClassPlan.title"
+        testid="plan-title"
+      />
       <template v-if="plan.online">
-        <label class="field"
-          ><span>{{ t('training.fields.material') }}</span
-          ><textarea v-model="plan.curriculum" class="input" rows="10" /><TooLong
-            :text="plan.curriculum"
-            :most="10_000"
-        /></label>
-        <label class="field"
-          ><span>{{ t('training.hours.title') }}</span
-          ><input
-            v-model.number="plan.hours"
-            class="input"
-            type="number"
-            min="0.5"
-            max="32"
-            step="0.5"
-            required
-        /></label>
+        <Field
+          v-model="plan.curriculum"
+          :label="t('training.fields.material')"
+          limit="ClassPlan.curriculum"
+          optional
+          :rows="10"
+        />
+        <Field
+          v-model="plan.hours"
+          :label="t('training.hours.title')"
+          type="number"
+          min="0.5"
+          max="32"
+          step="0.5"
+          name="hours"
+        />
       </template>
       <template v-else>
-        <label v-for="it in FIELDS" :key="it" class="field"
-          ><span>{{ t(`training.fields.${it}`) }}</span
-          ><textarea
-            v-model="plan[it]"
-            class="input"
-            :placeholder="t(`training.hints.${it}`)"
-            :data-testid="`plan-${it}`"
-          />
-        </label>
+        <Field
+          v-for="it in FIELDS"
+          :key="it"
+          v-model="plan[it]"
+          :label="t(`training.fields.${it}`)"
+          :limit="`ClassPlan.${it}`"
+          optional
+          :placeholder="t(`training.hints.${it}`)"
+          :testid="`plan-${it}`"
+          :rows="2"
+        />
         <fieldset class="stack">
           <legend class="legend">{{ t('training.fields.halfDays') }}</legend>
           <div v-for="(it, nth) in schedule" :key="nth" class="row half-day">
@@ -204,17 +205,24 @@ const save = useForm(
             {{ t('training.desk.addHalfDay') }}
           </button>
         </fieldset>
-        <label class="field"
-          ><span>{{ t('training.fields.places') }}</span
-          ><input v-model.number="plan.places" class="input" type="number" min="1" max="2000" required
-        /></label>
-        <label v-if="data.bases.length" class="field"
-          ><span>{{ t('training.fields.base') }}</span>
-          <select v-model="plan.base" class="input">
-            <option :value="undefined">{{ t('training.desk.noBase') }}</option>
-            <option v-for="it in data.bases" :key="it.id" :value="it.id">{{ it.name }}</option>
-          </select>
-        </label>
+        <Field
+          v-model="plan.places"
+          :label="t('training.fields.places')"
+          type="number"
+          min="1"
+          max="2000"
+          name="places"
+        />
+        <Field
+          v-if="data.bases.length"
+          v-model="plan.base"
+          :label="t('training.fields.base')"
+          optional
+          name="base"
+        >
+          <option :value="undefined">{{ t('training.desk.noBase') }}</option>
+          <option v-for="it in data.bases" :key="it.id" :value="it.id">{{ it.name }}</option>
+        </Field>
       </template>
       <label class="row check"
         ><input v-model="plan.openToHeads" type="checkbox" />{{ t('training.fields.openToHeads') }}</label
@@ -238,10 +246,15 @@ const save = useForm(
         :title="t(plan.online ? 'training.exam.quiz' : 'training.exam.title')"
         :most="50"
       />
-      <label v-if="!questions || questions.length" class="field"
-        ><span>{{ t('training.fields.examMinutes') }}</span
-        ><input v-model.number="plan.examMinutes" class="input" type="number" min="1" max="180" required
-      /></label>
+      <Field
+        v-if="!questions || questions.length"
+        v-model="plan.examMinutes"
+        :label="t('training.fields.examMinutes')"
+        type="number"
+        min="1"
+        max="180"
+        name="examMinutes"
+      />
       <p v-else-if="!plan.online" class="small quiet">{{ t('training.certificate.noExam') }}</p>
       <RefusalNote :refusal="save.refusal.value" />
       <button class="button primary" :aria-busy="save.busy.value" data-testid="plan-save">

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import CertificateTag from '@/member/study/training/CertificateTag.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommands } from '@/shared/forms/useCommand'
 import { compareNames } from '@/shared/pages/names'
 import { post } from '@/shared/api/http'
@@ -62,14 +63,16 @@ async function confirm() {
     </div>
     <p v-if="!desk.participants.length" class="quiet">{{ t('training.empty.participants') }}</p>
     <template v-else>
-      <label v-if="started.length" class="field">
-        <span>{{ t('training.hall.count', { n: desk.participants.filter(isPresent).length }) }}</span>
-        <select v-model="halfDay" class="input">
-          <option v-for="(it, nth) in started" :key="nth" :value="nth">
-            {{ dayClock(it.startsAt) }}–{{ clock(it.endsAt) }}
-          </option>
-        </select>
-      </label>
+      <Field
+        v-if="started.length"
+        v-model="halfDay"
+        :label="t('training.hall.count', { n: desk.participants.filter(isPresent).length })"
+        optional
+      >
+        <option v-for="(it, nth) in started" :key="nth" :value="nth">
+          {{ dayClock(it.startsAt) }}–{{ clock(it.endsAt) }}
+        </option>
+      </Field>
       <input
         v-model="search"
         class="input"
@@ -142,9 +145,12 @@ async function confirm() {
       @close="sheet = undefined"
     >
       <p class="quiet">{{ t(`training.desk.${sheet}Hint`) }}</p>
-      <label v-if="sheet === 'revoke'" class="field"
-        ><span>{{ t('training.desk.reason') }}</span><input v-model="reason" class="input" required
-      /></label>
+      <Field
+        v-if="sheet === 'revoke'"
+        v-model="reason"
+        :label="t('training.desk.reason')"
+        limit="RevokeCertificate.reason"
+      />
     </FormSheet>
   </section>
 </template>

@@ -4,6 +4,7 @@ import { get, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { serverNow } from '@/shared/live/clock'
 import { useGet } from '@/shared/reading/useGet'
 import { useEdit } from '@/shared/forms/edits/useEdit'
@@ -49,24 +50,25 @@ async function save() {
       :run="save"
       @close="form = undefined"
     >
-      <label class="field"
-        ><span>{{ t('training.policy.hours') }}</span
-        ><input v-model.number="form.officerHours" class="input" type="number" min="32" max="500" required
-      /></label>
-      <label class="field"
-        ><span>{{ t('training.policy.years') }}</span
-        ><input v-model.number="form.certificateYears" class="input" type="number" min="1" max="10" required
-      /></label>
-      <label class="field"
-        ><span>{{ t('training.desk.reason') }}</span><input v-model="form.reason" class="input" required
-      /></label>
-      <label class="field"
-        ><span>{{ t('training.policy.source') }}</span><input v-model="form.source" class="input" required
-      /></label>
-      <label class="field"
-        ><span>{{ t('training.policy.since') }}</span
-        ><input v-model="form.since" class="input" type="date" :min="today" required
-      /></label>
+      <Field
+        v-model="form.officerHours"
+        :label="t('training.policy.hours')"
+        type="number"
+        min="32"
+        max="500"
+        name="officerHours"
+      />
+      <Field
+        v-model="form.certificateYears"
+        :label="t('training.policy.years')"
+        type="number"
+        min="1"
+        max="10"
+        name="certificateYears"
+      />
+      <Field v-model="form.reason" :label="t('training.desk.reason')" limit="SetTrainingPolicy.reason" />
+      <Field v-model="form.source" :label="t('training.policy.source')" limit="SetTrainingPolicy.source" />
+      <Field v-model="form.since" :label="t('training.policy.since')" type="date" :min="today" name="since" />
     </FormSheet>
   </section>
 </template>

@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { get, post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { usePaged } from '@/shared/reading/usePaged'
 import { nameOf } from '@/shared/pages/people'
 import StepSheet from './StepSheet.vue'
@@ -40,17 +41,18 @@ async function send() {
       :aria-label="$t('assessment.audit.find')"
     />
     <RefusalNote :refusal="refusal" />
-    <label class="field">
-      <span>{{ $t('assessment.audit.auditor') }}</span>
-      <select v-model="auditor" class="input" required data-testid="auditor">
-        <option v-for="it in items" :key="it.member" :value="it.member">
-          {{ nameOf(it) }} · {{ it.nodeName }}
-        </option>
-      </select>
-    </label>
-    <label v-if="!audit" class="field">
-      <span>{{ $t('assessment.audit.day') }}</span>
-      <input v-model="day" class="input" type="date" :min="earliest" required data-testid="audit-day" />
-    </label>
+    <Field v-model="auditor" :label="$t('assessment.audit.auditor')" testid="auditor">
+      <option v-for="it in items" :key="it.member" :value="it.member">
+        {{ nameOf(it) }} · {{ it.nodeName }}
+      </option>
+    </Field>
+    <Field
+      v-if="!audit"
+      v-model="day"
+      :label="$t('assessment.audit.day')"
+      type="date"
+      :min="earliest"
+      testid="audit-day"
+    />
   </StepSheet>
 </template>

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { get, post } from '@/shared/api/http'
 import type { Criterion, SchemesView } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 import StepSheet from './StepSheet.vue'
 
@@ -64,14 +65,8 @@ const save = (source: string) =>
     :run="save"
   >
     <div v-for="(it, place) in criteria" :key="place" class="criterion" data-testid="criterion-form">
-      <label class="field"
-        ><span>{{ t('assessment.criteria.name') }}</span
-        ><input v-model="it.name" class="input" maxlength="20" required
-      /></label>
-      <label class="field"
-        ><span>{{ t('assessment.criteria.weight') }}</span
-        ><input v-model.number="it.weight" class="input" type="number" min="1" max="100" required
-      /></label>
+      <Field v-model="it.name" :label="t('assessment.criteria.name')" limit="Criterion.name" />
+      <Field v-model="it.weight" :label="t('assessment.criteria.weight')" type="number" min="1" max="100" />
       <select
         v-for="(id, nth) in slotsOf(it)"
         :key="nth"
@@ -104,10 +99,15 @@ const save = (source: string) =>
     </p>
     <p role="status">{{ t('assessment.criteria.sum', { n: sum }) }}</p>
     <div v-if="!sector" class="stars">
-      <label v-for="(_, nth) in stars" :key="nth" class="field">
-        <span>{{ t('assessment.criteria.star', { n: nth + 2 }) }}</span>
-        <input v-model.number="stars[nth]" class="input" type="number" min="1" max="100" required />
-      </label>
+      <Field
+        v-for="(_, nth) in stars"
+        :key="nth"
+        v-model="stars[nth]"
+        :label="t('assessment.criteria.star', { n: nth + 2 })"
+        type="number"
+        min="1"
+        max="100"
+      />
     </div>
     <div v-else role="group" :aria-label="t('assessment.sector.named')">
       <h3>{{ t('assessment.sector.named') }}</h3>

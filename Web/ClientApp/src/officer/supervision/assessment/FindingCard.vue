@@ -3,10 +3,10 @@ import { computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { FindingView } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useNow } from '@/shared/live/clock'
 import { today } from './pages'
 import StepSheet from './StepSheet.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import AmendButton from '@/shared/pages/AmendButton.vue'
 
 /** A finding: what it waits for, what has happened, and the steps that are the reader's. */
@@ -97,19 +97,22 @@ const waysBack = computed(() =>
       @changed="emit('changed')"
     >
       <p class="quiet">{{ finding.text }}</p>
-      <TextField
+      <Field
         v-if="chosen.step === 'plan'"
         v-model="cause"
         :label="t('assessment.finding.cause')"
+        limit="StepFinding.cause"
         testid="finding-cause"
-        :rows="3"
-        :most="500"
       />
       <template #after>
-        <label v-if="chosen.step === 'plan'" class="field">
-          <span>{{ t('assessment.finding.day') }}</span>
-          <input v-model="day" class="input" type="date" :min="today()" required data-testid="finding-day" />
-        </label>
+        <Field
+          v-if="chosen.step === 'plan'"
+          v-model="day"
+          :label="t('assessment.finding.day')"
+          type="date"
+          :min="today()"
+          testid="finding-day"
+        />
       </template>
     </StepSheet>
   </section>

@@ -3,6 +3,7 @@ import { ref, shallowRef } from 'vue'
 import { post } from '@/shared/api/http'
 import type { CriterionScore, Score } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import Figure from '@/shared/pages/Figure.vue'
 import { factsOf } from './pages'
 import StepSheet from './StepSheet.vue'
@@ -96,18 +97,14 @@ const judge = (fact: string) =>
       @close="judging = undefined"
       @changed="emit('changed')"
     >
-      <label class="field">
-        <span>{{ t('assessment.score') }}</span>
-        <input
-          v-model.number="given"
-          class="input"
-          type="number"
-          min="0"
-          max="100"
-          required
-          data-testid="judge-score"
-        />
-      </label>
+      <Field
+        v-model="given"
+        :label="t('assessment.score')"
+        type="number"
+        min="0"
+        max="100"
+        testid="judge-score"
+      />
     </StepSheet>
   </div>
 </template>

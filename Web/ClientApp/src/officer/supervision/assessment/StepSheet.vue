@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import TextField from '@/shared/pages/TextField.vue'
+import Field from '@/shared/forms/Field.vue'
 
 /** One step, with the text that it needs. The page is read again after a refusal too, so that it shows who was first. */
 const props = defineProps<{
@@ -33,7 +33,7 @@ async function submit() {
     @close="emit('close')"
   >
     <slot />
-    <TextField v-if="ask" v-model="text" :label="ask" :rows="3" :most="500" testid="step-text" />
+    <Field v-if="ask" v-model="text" :label="ask" limit="StepFinding.text" testid="step-text" />
     <slot name="after" />
   </FormSheet>
 </template>

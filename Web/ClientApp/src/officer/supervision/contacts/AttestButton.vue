@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { reactive, shallowRef } from 'vue'
-import TextField from '@/shared/pages/TextField.vue'
 import NumberField from '@/member/elections/NumberField.vue'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import { post } from '@/shared/api/http'
 import type { AttestedFacts as Facts } from '@/shared/api/schema'
@@ -36,17 +36,17 @@ const ask = () =>
     @open="preview"
     @done="emit('done')"
   >
-    <TextField
+    <Field
       v-model="form.bank"
       :label="$t('contacts.attestations.bank')"
+      limit="AskAttestation.bank"
       data-testid="bank"
-      autocomplete="off"
     />
-    <TextField
+    <Field
       v-model="form.purpose"
       :label="$t('contacts.attestations.purpose')"
+      limit="AskAttestation.purpose"
       data-testid="purpose"
-      autocomplete="off"
     />
     <NumberField v-model="form.days" :label="$t('contacts.attestations.days')" :min="1" :max="90" />
     <p class="small quiet">{{ $t('contacts.attestations.says') }}</p>

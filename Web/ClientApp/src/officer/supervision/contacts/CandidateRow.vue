@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import NumberField from '@/member/elections/NumberField.vue'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import ScoreList from '@/member/supervision/selections/ScoreList.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import type { CandidateLine, ScorePart, SelectionDesk } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
@@ -84,11 +84,10 @@ const correct = (asked: { reason: string }) =>
       >
         <p class="quiet">{{ it.dispute?.text }}</p>
         <NumberField v-model="score" :label="t('contacts.selections.rightScore')" :min="0" :max="100" />
-        <TextField
+        <Field
           v-model="text"
           :label="t('contacts.selections.answer')"
-          :rows="3"
-          :most="500"
+          limit="AnswerScoreDispute.text"
           testid="text"
         />
       </ActButton>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
-import TextField from '@/shared/pages/TextField.vue'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import LinkSheet from '@/member/supervision/selections/LinkSheet.vue'
 import { get, post } from '@/shared/api/http'
@@ -66,11 +66,11 @@ const stateOf = (it: GivenLink) =>
         @open="form.link = randomId()"
         @done="load"
       >
-        <TextField
+        <Field
           v-model="form.name"
           :label="t('selections.name')"
+          limit="GiveContactLink.name"
           data-testid="contact-name"
-          autocomplete="off"
         />
         <DayField v-model="form.lastDay" :label="t('contacts.card.lastDay')" :from="0" :to="364" />
       </ActButton>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { usePages } from '@/member/supervision/selections/usePages'
 import { get, post } from '@/shared/api/http'
 import type { ContractLine } from '@/shared/api/schema'
@@ -74,13 +74,12 @@ const answer = (id: string, objects: boolean) => () =>
               @open="text = ''"
               @done="list.load"
             >
-              <TextField
+              <Field
                 v-model="text"
                 :label="t(`contacts.contracts.${act}Text`)"
-                :optional="act !== 'object'"
-                :rows="3"
-                :most="500"
+                limit="ContractChange.text"
                 testid="text"
+                :optional="act !== 'object'"
               />
               <p v-if="it.contact" class="small quiet">{{ t('contacts.contracts.contactReads') }}</p>
             </ActButton>

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import Field from '@/shared/forms/Field.vue'
 import { inDays } from './days'
 
 /** A day between two others, which are counted from today. */
@@ -7,8 +8,5 @@ const day = defineModel<string>({ required: true })
 </script>
 
 <template>
-  <label class="field">
-    <span>{{ label }}</span>
-    <input v-model="day" class="input" type="date" :min="inDays(from)" :max="inDays(to)" required />
-  </label>
+  <Field v-model="day" :label="label" type="date" :min="inDays(from)" :max="inDays(to)" />
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import TextField from '@/shared/pages/TextField.vue'
 import ChoiceField from '@/member/elections/ChoiceField.vue'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import { post } from '@/shared/api/http'
 import type { ContractKind } from '@/shared/api/schema'
@@ -36,23 +36,22 @@ async function file() {
     :run="file"
     @done="emit('done')"
   >
-    <TextField
+    <Field
       v-if="link"
       v-model="name"
       :label="t('contacts.contracts.whose')"
+      limit="FileContract.name"
       data-testid="whose"
-      autocomplete="off"
     />
     <ChoiceField v-model="change.kind" :label="t('contacts.contracts.kind')" :options="kinds" />
     <DayField v-model="change.effectiveOn" :label="t('contacts.contracts.day')" :from="-365" :to="365" />
     <p v-if="change.effectiveOn && change.effectiveOn <= inDays(0)" class="small" role="status">
       {{ t('contacts.contracts.willBeLate') }}
     </p>
-    <TextField
+    <Field
       v-model="change.text"
       :label="t('contacts.contracts.what')"
-      :rows="3"
-      :most="500"
+      limit="ContractChange.text"
       testid="text"
     />
   </ActButton>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { reactive } from 'vue'
 import { useRouter } from 'vue-router'
-import TextField from '@/shared/pages/TextField.vue'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import Questions from '@/officer/study/Questions.vue'
 import { post } from '@/shared/api/http'
@@ -28,17 +28,16 @@ async function open() {
     :draft="enterprise"
     :run="open"
   >
-    <TextField
+    <Field
       v-model="form.title"
       :label="$t('contacts.selections.post')"
+      limit="OpenSelection.title"
       data-testid="post"
-      autocomplete="off"
     />
-    <TextField
+    <Field
       v-model="form.text"
       :label="$t('contacts.selections.text')"
-      :rows="3"
-      :most="500"
+      limit="OpenSelection.text"
       testid="text"
     />
     <DayField v-model="form.lastDay" :label="$t('contacts.selections.lastDay')" :from="10" :to="180" />

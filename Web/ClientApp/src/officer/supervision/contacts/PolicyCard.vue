@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import TextField from '@/shared/pages/TextField.vue'
 import NumberField from '@/member/elections/NumberField.vue'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import { get, post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
@@ -46,8 +46,8 @@ const save = () => edit.save(form.value!, (values) => post('/api/enterprise-cont
             :min="1"
             :max="60"
           />
-          <TextField v-model="form.reason" :label="t('contacts.policy.reason')" autocomplete="off" />
-          <TextField v-model="form.source" :label="t('contacts.policy.source')" autocomplete="off" />
+          <Field v-model="form.reason" :label="t('contacts.policy.reason')" limit="SetContactPolicy.reason" />
+          <Field v-model="form.source" :label="t('contacts.policy.source')" limit="SetContactPolicy.source" />
           <DayField v-model="form.since" :label="t('contacts.policy.since')" :from="0" :to="365" />
           <p class="small quiet">{{ t('contacts.policy.running') }}</p>
         </template>

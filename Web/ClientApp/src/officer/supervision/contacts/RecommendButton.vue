@@ -2,10 +2,10 @@
 import { computed, reactive, ref } from 'vue'
 import ChoiceField from '@/member/elections/ChoiceField.vue'
 import type { MemberLine } from '@/member/organisation/rights/api'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import LinkSheet from '@/member/supervision/selections/LinkSheet.vue'
 import PersonFields from '@/member/supervision/selections/PersonFields.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import PersonPicker from '@/officer/organisation/offices/PersonPicker.vue'
 import { post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
@@ -52,11 +52,10 @@ async function recommend() {
     <ChoiceField v-model="known" :label="t('contacts.selections.whom')" :options="kinds" />
     <PersonPicker v-if="known" v-model="person" :node="node" />
     <PersonFields v-else v-model:name="form.name" v-model:phone="form.phone" />
-    <TextField
+    <Field
       v-model="form.statement"
       :label="t('contacts.selections.why')"
-      :rows="3"
-      :most="500"
+      limit="EnterSelection.statement"
       testid="text"
     />
   </ActButton>

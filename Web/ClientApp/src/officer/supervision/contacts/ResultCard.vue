@@ -2,10 +2,10 @@
 import { computed, reactive } from 'vue'
 import ChoiceField from '@/member/elections/ChoiceField.vue'
 import NumberField from '@/member/elections/NumberField.vue'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import AmendButton from '@/shared/pages/AmendButton.vue'
 import AmendmentList from '@/shared/pages/AmendmentList.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import type { SelectionDesk, SelectionResult } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
@@ -99,11 +99,10 @@ const install = (member?: string) => post('/api/selections/{id}/install', { memb
             :max="5"
           />
         </template>
-        <TextField
+        <Field
           v-model="form.answer"
           :label="t('contacts.result.answer')"
-          :rows="3"
-          :most="500"
+          limit="EndSelection.answer"
           testid="text"
         />
       </ActButton>

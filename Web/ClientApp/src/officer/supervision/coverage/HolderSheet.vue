@@ -4,6 +4,7 @@ import { get } from '@/shared/api/http'
 import type { TieHolder } from '@/shared/api/schema'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { usePaged } from '@/shared/reading/usePaged'
 import { nameOf } from '@/shared/pages/people'
 import Act from './Act.vue'
@@ -37,10 +38,7 @@ function changed() {
 <template>
   <Sheet :title="nameOf(holder)" @close="emit('close')">
     <div class="stack">
-      <label class="field">
-        <span>{{ t('coverage.addEnterprise') }}</span>
-        <input v-model="word" class="input" type="search" maxlength="60" data-testid="tie-search" />
-      </label>
+      <Field v-model="word" :label="t('coverage.addEnterprise')" optional type="search" testid="tie-search" />
       <Lines v-if="word" :list="found" :empty="t('coverage.noEnterprise')">
         <template #default="{ it }">
           {{ it.name }}

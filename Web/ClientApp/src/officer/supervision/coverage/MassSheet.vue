@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import type { MassKind } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { MASS_KINDS, setMass } from './api'
 import Choices from './Choices.vue'
 
@@ -25,9 +26,6 @@ async function save() {
   <FormSheet :title="name" :confirm="t('act.save')" testid="mass-save" :run="save" @close="emit('close')">
     <p class="quiet">{{ t('coverage.mass.lead') }}</p>
     <Choices v-model="kind" :label="t('coverage.mass.title')" :choices="kinds" />
-    <label class="field">
-      <span>{{ t('coverage.mass.day') }}</span>
-      <input v-model="day" class="input" type="date" required data-testid="mass-day" />
-    </label>
+    <Field v-model="day" :label="t('coverage.mass.day')" type="date" testid="mass-day" />
   </FormSheet>
 </template>

@@ -6,6 +6,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useGet } from '@/shared/reading/useGet'
 import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 import Frame from './Frame.vue'
@@ -81,20 +82,24 @@ async function save() {
       :run="save"
       @close="draft = undefined"
     >
-      <label class="field">
-        <span>{{ t('coverage.policy.visitEvery') }}</span>
-        <select v-model="draft.visitEvery" class="input">
-          <option v-for="it in CYCLES" :key="it" :value="it">{{ t(`coverage.cycle.${it}`) }}</option>
-        </select>
-      </label>
-      <label v-for="{ key, min, max } in NUMBERS" :key="key" class="field">
-        <span>{{ t(`coverage.policy.${key}`) }}</span>
-        <input v-model.number="draft[key]" class="input" type="number" :min="min" :max="max" required />
-      </label>
-      <label class="field">
-        <span>{{ t('coverage.policy.source') }}</span>
-        <input v-model="draft.source" class="input" maxlength="500" required data-testid="policy-source" />
-      </label>
+      <Field v-model="draft.visitEvery" :label="t('coverage.policy.visitEvery')" optional name="visitEvery">
+        <option v-for="it in CYCLES" :key="it" :value="it">{{ t(`coverage.cycle.${it}`) }}</option>
+      </Field>
+      <Field
+        v-for="{ key, min, max } in NUMBERS"
+        :key="key"
+        v-model="draft[key]"
+        :label="t(`coverage.policy.${key}`)"
+        type="number"
+        :min="min"
+        :max="max"
+      />
+      <Field
+        v-model="draft.source"
+        :label="t('coverage.policy.source')"
+        limit="SetCoveragePolicy.source"
+        testid="policy-source"
+      />
     </FormSheet>
   </Frame>
 </template>

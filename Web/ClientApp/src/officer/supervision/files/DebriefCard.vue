@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import StepSheet from '@/officer/supervision/assessment/StepSheet.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { link, post } from '@/shared/api/http'
 import type { DebriefWords, SecretaryFile } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 
 /** The debrief. Its figures are those of the file, so only the words can be changed. */
 const props = defineProps<{ file: SecretaryFile }>()
@@ -59,12 +59,12 @@ const save = () =>
       @close="editing = undefined"
       @changed="emit('changed')"
     >
-      <TextField
+      <Field
         v-model="editing.text"
         :label="$t(`files.debrief.${editing.part}`)"
-        :rows="8"
+        limit="WriteDebrief.text"
         optional
-        :most="8000"
+        :rows="8"
         testid="step-text"
       />
     </StepSheet>

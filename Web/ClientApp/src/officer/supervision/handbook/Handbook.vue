@@ -8,6 +8,7 @@ import { useQuery } from '@/officer/supervision/records/useRecords'
 import { get, link } from '@/shared/api/http'
 import { closingYear } from '@/shared/format/closingYear'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Pending from '@/shared/pages/Pending.vue'
 import { useReader } from '@/shared/reading/useReader'
@@ -48,14 +49,22 @@ const choose = (year: string) =>
       </label>
     </div>
     <div class="days">
-      <label class="field">
-        <span>{{ t('handbook.from') }}</span>
-        <input v-model.lazy="from" class="input" type="date" data-testid="handbook-from" />
-      </label>
-      <label class="field">
-        <span>{{ t('handbook.to') }}</span>
-        <input v-model.lazy="to" class="input" type="date" data-testid="handbook-to" />
-      </label>
+      <Field
+        :model-value="from"
+        :label="t('handbook.from')"
+        optional
+        type="date"
+        testid="handbook-from"
+        @change="from = $event.target.value"
+      />
+      <Field
+        :model-value="to"
+        :label="t('handbook.to')"
+        optional
+        type="date"
+        testid="handbook-to"
+        @change="to = $event.target.value"
+      />
     </div>
     <Pending v-if="!data || refusal" :refusal="refusal ?? desk.refusal.value" @retry="load" />
     <Pack v-else-if="data.branches !== undefined" :key="data.node" :view="data" />

@@ -2,10 +2,9 @@
 import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { YearProposal } from '@/shared/api/schema'
-import { LIMITS } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 
 /** The meetings that are planned for the year, and the way to take the plan back. */
 const props = defineProps<{ node: string; proposal: YearProposal }>()
@@ -32,7 +31,12 @@ const withdraw = () =>
         @done="emit('changed')"
       >
         <p class="quiet">{{ t('planning.withdrawLine') }}</p>
-        <TextField v-model="reason" :label="t('plans.reason')" :most="LIMITS.reason" testid="plan-reason" />
+        <Field
+          v-model="reason"
+          :label="t('plans.reason')"
+          limit="WithdrawYearPlan.reason"
+          testid="plan-reason"
+        />
       </ActButton>
     </div>
     <p class="small quiet">{{ t('planning.change') }}</p>

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { ProposedMeeting } from '@/shared/api/schema'
 import { fromField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 
 export interface Choice {
   taken: boolean
@@ -51,14 +52,13 @@ const fieldOf = (event: Event) => event.target as HTMLInputElement
     <p v-if="meeting.refusal" class="small quiet">{{ say(meeting.refusal) }}</p>
     <div v-else-if="choice.taken" class="fields">
       <div class="field topic">
-        <input
-          class="input"
-          :value="choice.topic"
-          :aria-label="`${about} ${t('plans.move.topic')}`"
-          maxlength="100"
-          required
-          data-testid="plan-topic"
-          @input="emit('edit', { topic: fieldOf($event).value })"
+        <Field
+          :model-value="choice.topic"
+          :label="`${about} ${t('plans.move.topic')}`"
+          hide-label
+          limit="MeetingToPlan.topic"
+          testid="plan-topic"
+          @update:model-value="emit('edit', { topic: $event })"
         />
       </div>
       <div class="field">

@@ -9,6 +9,7 @@ import type { ProposedMeeting, YearProposal } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { serverNow } from '@/shared/live/clock'
 import PageTitle from '@/shared/pages/PageTitle.vue'
@@ -101,14 +102,14 @@ const { busy, refusal, submit, attach } = useForm(async () => {
         <section class="card stack">
           <div class="rule">
             <WeekdayFields v-model:week="rule.week" v-model:weekday="rule.weekday" />
-            <label class="field">
-              <span>{{ t('plans.move.time') }}</span>
-              <input v-model="time" class="input" type="time" required data-testid="plan-time" />
-            </label>
-            <label class="field">
-              <span>{{ t('planning.place') }}</span>
-              <input v-model="place" class="input" maxlength="100" data-testid="plan-place" />
-            </label>
+            <Field v-model="time" :label="t('plans.move.time')" type="time" testid="plan-time" />
+            <Field
+              v-model="place"
+              :label="t('planning.place')"
+              limit="AcceptYearPlan.place"
+              optional
+              testid="plan-place"
+            />
           </div>
           <label class="row tick"
             ><input v-model="rule.combine" type="checkbox" />{{ t('planning.combine') }}</label

@@ -3,8 +3,8 @@ import { nextTick, ref } from 'vue'
 import { get, post } from '@/shared/api/http'
 import type { BulletinView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { same } from '@/shared/forms/edits/values'
 import { useEdit } from '@/shared/forms/edits/useEdit'
@@ -57,19 +57,17 @@ function typed() {
 
 <template>
   <form :ref="attach" class="stack" @submit.prevent="send" @input="typed">
-    <label class="field">
-      <span>{{ t('records.forms.title') }}</span>
-      <input v-model="title" class="input" required />
-      <TooLong :text="title" :most="100" />
-    </label>
-    <label class="field">
-      <span>{{ t('records.bulletins.words') }}</span>
-      <textarea v-model="words" class="input" rows="8" data-testid="bulletin-words" />
-    </label>
+    <Field v-model="title" :label="t('records.forms.title')" limit="WriteBulletin.title" />
+    <Field v-model="words" :label="t('records.bulletins.words')" optional :rows="8" testid="bulletin-words" />
     <p class="small quiet">{{ t('records.bulletins.namesLine') }}</p>
-    <label v-if="bulletin.beforeHub" class="field"
-      ><span>{{ t('records.bulletins.postedOn') }}</span><input v-model="postedOn" class="input" type="date"
-    /></label>
+    <Field
+      v-if="bulletin.beforeHub"
+      v-model="postedOn"
+      :label="t('records.bulletins.postedOn')"
+      optional
+      type="date"
+      name="postedOn"
+    />
     <RefusalNote :refusal="refusal" />
     <div class="row">
       <button class="button" :aria-busy="busy">{{ t('records.bulletins.save') }}</button>

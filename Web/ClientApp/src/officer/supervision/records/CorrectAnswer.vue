@@ -2,8 +2,8 @@
 import { computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { ReportView } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import AmendButton from '@/shared/pages/AmendButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 
@@ -44,6 +44,6 @@ const correct = (asked: { reason: string }) =>
         <span>{{ $t(`records.forms.${word}`) }}</span>
       </label>
     </div>
-    <TextField v-else v-model="answer" :label="$t('records.forms.rightAnswer')" :most="500" />
+    <Field v-else v-model="answer" :label="$t('records.forms.rightAnswer')" limit="CorrectAnswer.answer" />
   </AmendButton>
 </template>

@@ -4,8 +4,8 @@ import { useRouter } from 'vue-router'
 import { post } from '@/shared/api/http'
 import type { QuestionKind } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useDefinitions } from '@/shared/pages/useDefinitions'
 import PeriodField from './PeriodField.vue'
 import { firstDay, periodOf, today } from './periods'
@@ -43,16 +43,22 @@ async function issue() {
     :run="issue"
     @close="emit('close')"
   >
-    <label v-for="it in ['title', 'basis', 'purpose'] as const" :key="it" class="field">
-      <span>{{ t(`records.forms.${it}`) }}</span>
-      <input v-model="form[it]" class="input" required :data-testid="`form-${it}`" />
-      <TooLong :text="form[it]" :most="500" />
-    </label>
+    <Field
+      v-for="it in ['title', 'basis', 'purpose'] as const"
+      :key="it"
+      v-model="form[it]"
+      :label="t(`records.forms.${it}`)"
+      :limit="`IssueForm.${it}`"
+      :testid="`form-${it}`"
+    />
     <PeriodField v-model="form.period" />
-    <label class="field">
-      <span>{{ t('records.forms.deadline') }}</span>
-      <input v-model="form.deadline" type="date" class="input" required :min="today()" />
-    </label>
+    <Field
+      v-model="form.deadline"
+      :label="t('records.forms.deadline')"
+      type="date"
+      :min="today()"
+      name="deadline"
+    />
     <div class="choices">
       <label class="choice"
         ><input v-model="form.repeats" type="checkbox" /><span>{{ t('records.forms.repeats') }}</span></label
@@ -67,11 +73,13 @@ async function issue() {
     <h3>{{ t('records.forms.questions') }}</h3>
     <p class="small quiet">{{ t('records.forms.questionsLine') }}</p>
     <div v-for="(it, at) in form.questions" :key="at" class="field">
-      <input
+      <Field
         v-model="it.text"
-        class="input"
-        :aria-label="t('records.forms.question', { n: at + 1 })"
-        data-testid="form-question"
+        :label="t('records.forms.question', { n: at + 1 })"
+        optional
+        hide-label
+        limit="AskedQuestion.text"
+        testid="form-question"
       />
       <select v-model="it.kind" class="input" :aria-label="t('records.forms.answerKind')">
         <option v-for="kind in ['yesNo', 'number', 'text']" :key="kind" :value="kind">

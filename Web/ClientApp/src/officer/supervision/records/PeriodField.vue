@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { periodOf } from './periods'
 import { usePeriodName } from './usePeriodName'
 
@@ -20,10 +21,7 @@ const periods = OFFERED.flatMap(([cycle, length]) =>
 </script>
 
 <template>
-  <label class="field">
-    <span>{{ t('records.period') }}</span>
-    <select v-model="model" class="input" data-testid="period">
-      <option v-for="it in new Set([...periods, model])" :key="it" :value="it">{{ nameOf(it) }}</option>
-    </select>
-  </label>
+  <Field v-model="model" :label="t('records.period')" optional testid="period">
+    <option v-for="it in new Set([...periods, model])" :key="it" :value="it">{{ nameOf(it) }}</option>
+  </Field>
 </template>

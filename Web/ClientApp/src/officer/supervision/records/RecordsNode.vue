@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { endedName, useEnded } from '@/officer/organisation/tree/useEnded'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useSession } from '@/shared/stores/session'
 import { useNode } from './useRecords'
 
@@ -20,10 +21,7 @@ const posts = computed(
 </script>
 
 <template>
-  <label v-if="posts.size > 1 && posts.has(node)" class="field">
-    <span>{{ t('records.node') }}</span>
-    <select v-model="node" class="input">
-      <option v-for="[id, name] in posts" :key="id" :value="id">{{ name }}</option>
-    </select>
-  </label>
+  <Field v-if="posts.size > 1 && posts.has(node)" v-model="node" :label="t('records.node')" optional>
+    <option v-for="[id, name] in posts" :key="id" :value="id">{{ name }}</option>
+  </Field>
 </template>

@@ -2,8 +2,8 @@
 import { computed, ref } from 'vue'
 import { get, post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Counter from '@/shared/forms/Counter.vue'
 import { useForm } from '@/shared/forms/useForm'
 import Adjustments from './Adjustments.vue'
 import CorrectAnswer from './CorrectAnswer.vue'
@@ -90,7 +90,7 @@ const sending = useForm(() => {
               required
               :aria-labelledby="`question-${at}`"
             />
-            <TooLong :text="typed[at] ?? ''" :most="500" />
+            <Counter :text="typed[at] ?? ''" limit="SendReport.answers" />
           </template>
         </div>
         <RefusalNote :refusal="sending.refusal.value" />

@@ -71,7 +71,7 @@ const { refusal, submit: confirm } = useCommand((id: string) => decide(id, 'conf
         v-if="returning"
         :title="t('records.results.return')"
         :ask="t('records.results.why')"
-        :limit="500"
+        limit="DecideResult.reason"
         :confirm="t('records.results.return')"
         :run="(reason) => decide(returning, 'returned', reason)"
         @close="returning = ''"

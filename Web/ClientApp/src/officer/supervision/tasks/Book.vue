@@ -7,8 +7,8 @@ import type { TaskProgress } from '@/shared/api/schema'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { percent } from '@/shared/format/percent'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { useEdit } from '@/shared/forms/edits/useEdit'
 import ImportSheet from './ImportSheet.vue'
 import MeasureLine from './MeasureLine.vue'
@@ -75,7 +75,7 @@ const isShort = computed(() => !!data.value && data.value.progress.base <= SHORT
             @open="title = edit.begin(data.book).title"
             @done="load"
           >
-            <TextField v-model="title" :label="t('tasks.newTitle')" :most="500" />
+            <Field v-model="title" :label="t('tasks.newTitle')" limit="RenameTaskBook.title" />
           </ActButton>
         </div>
       </section>

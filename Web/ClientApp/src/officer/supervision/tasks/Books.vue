@@ -5,6 +5,7 @@ import { paged, postsOf, useReload } from '@/officer/supervision/assessment/page
 import StepSheet from '@/officer/supervision/assessment/StepSheet.vue'
 import { get, post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { usePaged } from '@/shared/reading/usePaged'
 
@@ -39,16 +40,10 @@ async function open() {
         {{ t('tasks.open') }}
       </button>
       <StepSheet v-if="opening" :title="t('tasks.open')" :run="open" @close="opening = false">
-        <label class="field"
-          ><span>{{ t('tasks.title') }}</span
-          ><input v-model="title" class="input" maxlength="100" required data-testid="book-title"
-        /></label>
-        <label v-if="posts.size > 1" class="field">
-          <span>{{ t('tasks.issuer') }}</span>
-          <select v-model="node" class="input">
-            <option v-for="[id, name] in posts" :key="id" :value="id">{{ name }}</option>
-          </select>
-        </label>
+        <Field v-model="title" :label="t('tasks.title')" limit="OpenTaskBook.title" testid="book-title" />
+        <Field v-if="posts.size > 1" v-model="node" :label="t('tasks.issuer')" optional>
+          <option v-for="[id, name] in posts" :key="id" :value="id">{{ name }}</option>
+        </Field>
       </StepSheet>
     </template>
   </ListPage>

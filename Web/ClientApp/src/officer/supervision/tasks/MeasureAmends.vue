@@ -2,8 +2,8 @@
 import { ref } from 'vue'
 import { get, post } from '@/shared/api/http'
 import type { MeasureView } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import AmendButton from '@/shared/pages/AmendButton.vue'
-import TextField from '@/shared/pages/TextField.vue'
 import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 
 /** What the issuer can put right about a measure. */
@@ -31,12 +31,12 @@ const save = (asked: { reason: string }) =>
     @open="form = edit.begin(seen(measure))"
     @done="emit('done')"
   >
-    <TextField
+    <Field
       v-for="it in FIELDS"
       :key="it"
       v-model="form[it]"
       :label="$t(`tasks.wording.${it}`)"
-      :most="500"
+      :limit="`CorrectMeasure.${it}`"
     />
     <p class="small quiet">{{ $t('tasks.wording.hint') }}</p>
   </AmendButton>

@@ -5,6 +5,7 @@ import StepSheet from '@/officer/supervision/assessment/StepSheet.vue'
 import { post } from '@/shared/api/http'
 import type { MeasurePost, MeasureView } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import AmendmentList from '@/shared/pages/AmendmentList.vue'
 import EvidenceLine from './EvidenceLine.vue'
 import MeasureAmends from './MeasureAmends.vue'
@@ -89,10 +90,14 @@ const send = (text: string) =>
       @changed="emit('changed')"
     >
       <p class="quiet">{{ measure.title }}</p>
-      <label v-if="chosen.step === 'move'" class="field">
-        <span>{{ t('tasks.deadline') }}</span>
-        <input v-model="day" class="input" type="date" :min="today()" required data-testid="measure-day" />
-      </label>
+      <Field
+        v-if="chosen.step === 'move'"
+        v-model="day"
+        :label="t('tasks.deadline')"
+        type="date"
+        :min="today()"
+        testid="measure-day"
+      />
     </StepSheet>
   </li>
 </template>

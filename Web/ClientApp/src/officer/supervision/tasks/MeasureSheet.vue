@@ -4,6 +4,7 @@ import { today } from '@/officer/supervision/assessment/pages'
 import StepSheet from '@/officer/supervision/assessment/StepSheet.vue'
 import { get, post } from '@/shared/api/http'
 import type { ProofPlan, TaskBookView, TaskPost } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import { usePaged } from '@/shared/reading/usePaged'
 import PostFields from './PostFields.vue'
 import ProofFields from './ProofFields.vue'
@@ -43,20 +44,28 @@ const send = () => post('/api/task-books/{id}/measures', { measures: [form.value
 
 <template>
   <StepSheet :title="$t('tasks.add')" :confirm="$t('tasks.issue')" :run="send">
-    <label class="field"
-      ><span>{{ $t('tasks.area') }}</span
-      ><input v-model="form.area" class="input" list="task-areas" required data-testid="measure-area"
-    /></label>
+    <Field
+      v-model="form.area"
+      :label="$t('tasks.area')"
+      limit="MeasurePlan.area"
+      list="task-areas"
+      testid="measure-area"
+    />
     <datalist id="task-areas"><option v-for="it in view.areas" :key="it.title" :value="it.title" /></datalist>
-    <label class="field"
-      ><span>{{ $t('tasks.task') }}</span
-      ><input v-model="form.task" class="input" list="task-tasks" required data-testid="measure-task"
-    /></label>
+    <Field
+      v-model="form.task"
+      :label="$t('tasks.task')"
+      limit="MeasurePlan.task"
+      list="task-tasks"
+      testid="measure-task"
+    />
     <datalist id="task-tasks"><option v-for="it in tasks" :key="it.title" :value="it.title" /></datalist>
-    <label class="field"
-      ><span>{{ $t('tasks.measure') }}</span
-      ><input v-model="form.title" class="input" required data-testid="measure-title"
-    /></label>
+    <Field
+      v-model="form.title"
+      :label="$t('tasks.measure')"
+      limit="MeasurePlan.title"
+      testid="measure-title"
+    />
     <input
       v-model="word"
       class="input"
@@ -80,16 +89,13 @@ const send = () => post('/api/task-books/{id}/measures', { measures: [form.value
         {{ $t('assessment.remove') }}
       </button>
     </p>
-    <label class="field"
-      ><span>{{ $t('tasks.deadline') }}</span
-      ><input
-        v-model="form.deadline"
-        class="input"
-        type="date"
-        :min="today()"
-        required
-        data-testid="measure-day"
-    /></label>
+    <Field
+      v-model="form.deadline"
+      :label="$t('tasks.deadline')"
+      type="date"
+      :min="today()"
+      testid="measure-day"
+    />
     <ProofFields v-model="form.proof" />
   </StepSheet>
 </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { NamedNode, TaskPost } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 
 /** An organisation, and a post in it. */
 defineProps<{ label: string; nodes: NamedNode[] }>()
@@ -21,18 +22,12 @@ const { t, term } = useFormat()
 
 <template>
   <div class="post">
-    <label class="field">
-      <span>{{ label }}</span>
-      <select v-model="post.node" class="input" required data-testid="post-node">
-        <option v-for="it in nodes" :key="it.id" :value="it.id">{{ it.name }}</option>
-      </select>
-    </label>
-    <label class="field">
-      <span>{{ t('tasks.post') }}</span>
-      <select v-model="post.role" class="input">
-        <option v-for="it in ROLES" :key="it" :value="it">{{ term('role', it) }}</option>
-      </select>
-    </label>
+    <Field v-model="post.node" :label="label" testid="post-node">
+      <option v-for="it in nodes" :key="it.id" :value="it.id">{{ it.name }}</option>
+    </Field>
+    <Field v-model="post.role" :label="t('tasks.post')" optional>
+      <option v-for="it in ROLES" :key="it" :value="it">{{ term('role', it) }}</option>
+    </Field>
   </div>
 </template>
 

@@ -2,6 +2,7 @@
 import { ref, watchEffect } from 'vue'
 import type { ProofPlan } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useGet } from '@/shared/reading/useGet'
 
 /** Chooses the fact that will prove something. A written account comes last: it is for what Hub does not hold. */
@@ -26,25 +27,31 @@ watchEffect(() => {
 </script>
 
 <template>
-  <label class="field">
-    <span>{{ t('tasks.proof.title') }}</span>
-    <select v-model="choice" class="input" required data-testid="proof">
-      <optgroup :label="t('tasks.proof.facts')">
-        <option v-for="it in GATHERINGS" :key="it" :value="`gatherings/${it}`">{{ term('type', it) }}</option>
-        <option v-for="it in COUNTS" :key="it" :value="it">{{ t(`tasks.proof.${it}`) }}</option>
-      </optgroup>
-      <optgroup :label="t('tasks.proof.ratio')">
-        <option v-for="it in ratios" :key="it.id" :value="`ratio/${it.id}`">{{ say(it) }}</option>
-      </optgroup>
-      <option value="account">{{ t('tasks.proof.account') }}</option>
-    </select>
-  </label>
-  <label v-if="choice.startsWith('ratio')" class="field">
-    <span>{{ t('tasks.proof.percent') }}</span>
-    <input v-model.number="target" class="input" type="number" min="0.1" max="100" step="0.1" required />
-  </label>
-  <label v-else-if="choice && choice !== 'account'" class="field">
-    <span>{{ t('tasks.proof.times') }}</span>
-    <input v-model.number="target" class="input" type="number" min="1" max="999" required />
-  </label>
+  <Field v-model="choice" :label="t('tasks.proof.title')" testid="proof">
+    <optgroup :label="t('tasks.proof.facts')">
+      <option v-for="it in GATHERINGS" :key="it" :value="`gatherings/${it}`">{{ term('type', it) }}</option>
+      <option v-for="it in COUNTS" :key="it" :value="it">{{ t(`tasks.proof.${it}`) }}</option>
+    </optgroup>
+    <optgroup :label="t('tasks.proof.ratio')">
+      <option v-for="it in ratios" :key="it.id" :value="`ratio/${it.id}`">{{ say(it) }}</option>
+    </optgroup>
+    <option value="account">{{ t('tasks.proof.account') }}</option>
+  </Field>
+  <Field
+    v-if="choice.startsWith('ratio')"
+    v-model="target"
+    :label="t('tasks.proof.percent')"
+    type="number"
+    min="0.1"
+    max="100"
+    step="0.1"
+  />
+  <Field
+    v-else-if="choice && choice !== 'account'"
+    v-model="target"
+    :label="t('tasks.proof.times')"
+    type="number"
+    min="1"
+    max="999"
+  />
 </template>

@@ -4,6 +4,7 @@ import TransferDraft from '@/officer/admin/leavers/TransferDraft.vue'
 import { post } from '@/shared/api/http'
 import type { BeginTransfer, UnseenAnswer } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
 
 /** What became of a member who was not seen. Nothing here changes a standing. */
 const props = defineProps<{ member: string; name: string; onLine: boolean; reload: () => Promise<void> }>()
@@ -42,10 +43,13 @@ const draft = (asked: BeginTransfer) => close(post('/api/unseen/{id}/transfer', 
         <span>{{ $t(`year.unseen.answers.${it}`) }}</span>
       </label>
     </div>
-    <label v-if="answer === 'leave'" class="field">
-      <span>{{ $t('year.unseen.until') }}</span>
-      <input v-model="until" class="input" type="date" required />
-    </label>
+    <Field
+      v-if="answer === 'leave'"
+      v-model="until"
+      :label="$t('year.unseen.until')"
+      type="date"
+      name="until"
+    />
     <p class="small quiet">
       {{ $t(answer === 'leave' ? 'year.unseen.leaveLine' : 'year.unseen.quietLine') }}
     </p>

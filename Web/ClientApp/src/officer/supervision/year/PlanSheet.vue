@@ -4,6 +4,7 @@ import { summon } from '@/shared/api/gatherings'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useGet } from '@/shared/reading/useGet'
 
 /** 按上次安排: the proposed gathering, ready to be summoned with one tap. */
@@ -61,35 +62,21 @@ async function send() {
       <details class="fold" :open="!data.opensAt">
         <summary>{{ t('year.plan.change') }}</summary>
         <div class="stack">
-          <label class="field">
-            <span>{{ t('year.plan.start') }}</span>
-            <input
-              v-model="form.start"
-              class="input"
-              type="datetime-local"
-              :max="`${data.until}T23:59`"
-              required
-            />
-          </label>
-          <label class="field">
-            <span>{{ t('year.plan.minutes') }}</span>
-            <input
-              v-model.number="form.minutes"
-              class="input"
-              type="number"
-              min="5"
-              :max="data.type === 'themeDay' ? 1440 : 240"
-              required
-            />
-          </label>
-          <label class="field">
-            <span>{{ t('year.plan.topic') }}</span>
-            <input v-model="form.topic" class="input" maxlength="100" required />
-          </label>
-          <label class="field">
-            <span>{{ t('year.plan.place') }}</span>
-            <input v-model="form.place" class="input" maxlength="100" />
-          </label>
+          <Field
+            v-model="form.start"
+            :label="t('year.plan.start')"
+            type="datetime-local"
+            :max="`${data.until}T23:59`"
+          />
+          <Field
+            v-model="form.minutes"
+            :label="t('year.plan.minutes')"
+            type="number"
+            min="5"
+            :max="data.type === 'themeDay' ? 1440 : 240"
+          />
+          <Field v-model="form.topic" :label="t('year.plan.topic')" limit="SummonRequest.topic" />
+          <Field v-model="form.place" :label="t('year.plan.place')" limit="SummonRequest.place" optional />
         </div>
       </details>
     </template>

@@ -5,6 +5,7 @@ import type { DutyPolicy } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { serverNow } from '@/shared/live/clock'
 import { fieldsUnder, useEdit } from '@/shared/forms/edits/useEdit'
 import { FIGURES, MONTHS } from './cells'
@@ -57,21 +58,14 @@ async function save() {
       <li v-for="(it, at) in form.duties" :key="it.id || at" class="stack">
         <b v-if="it.id">{{ say(it) }}</b>
         <template v-else>
-          <label class="field">
-            <span>{{ t('year.policy.zh') }}</span>
-            <input
-              v-model="it.zh"
-              class="input"
-              minlength="2"
-              maxlength="40"
-              required
-              data-testid="duty-name"
-            />
-          </label>
-          <label class="field">
-            <span>{{ t('year.policy.en') }}</span>
-            <input v-model="it.en" class="input" maxlength="40" />
-          </label>
+          <Field
+            v-model="it.zh"
+            :label="t('year.policy.zh')"
+            limit="DutyRule.zh"
+            minlength="2"
+            testid="duty-name"
+          />
+          <Field v-model="it.en" :label="t('year.policy.en')" limit="DutyRule.en" optional />
         </template>
         <div class="row">
           <select
@@ -107,20 +101,24 @@ async function save() {
       {{ t('year.policy.add') }}
     </button>
     <p class="small quiet">{{ t('year.policy.added') }}</p>
-    <label v-for="([min, max], figure) in FIGURES" :key="figure" class="field">
-      <span>{{ t(`year.policy.${figure}`) }}</span>
-      <input v-model.number="form[figure]" class="input" type="number" :min="min" :max="max" required />
-    </label>
-    <label class="field">
-      <span>{{ t('year.policy.start') }}</span>
-      <select v-model="form.since" class="input">
-        <option v-for="it in starts" :key="it" :value="it">{{ yearMonth(it.slice(0, 7)) }}</option>
-      </select>
-    </label>
-    <label class="field">
-      <span>{{ t('year.policy.source') }}</span>
-      <input v-model="form.source" class="input" maxlength="500" required data-testid="duty-source" />
-    </label>
+    <Field
+      v-for="([min, max], figure) in FIGURES"
+      :key="figure"
+      v-model="form[figure]"
+      :label="t(`year.policy.${figure}`)"
+      type="number"
+      :min="min"
+      :max="max"
+    />
+    <Field v-model="form.since" :label="t('year.policy.start')" optional>
+      <option v-for="it in starts" :key="it" :value="it">{{ yearMonth(it.slice(0, 7)) }}</option>
+    </Field>
+    <Field
+      v-model="form.source"
+      :label="t('year.policy.source')"
+      limit="SetDutyPolicy.source"
+      testid="duty-source"
+    />
   </FormSheet>
 </template>
 

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
+import Field from '@/shared/forms/Field.vue'
 import Pending from '@/shared/pages/Pending.vue'
 import { post } from '@/shared/api/http'
 import type { DutyPerson } from '@/shared/api/schema'
@@ -98,10 +99,7 @@ useNodeNotices(() => [props.id], ['duties'], load)
       :run="review"
       @close="chosen = undefined"
     >
-      <label class="field">
-        <span>{{ t('year.reviews.text') }}</span>
-        <textarea v-model="text" class="input" rows="4" maxlength="500" required />
-      </label>
+      <Field v-model="text" :label="t('year.reviews.text')" limit="ReviewActivist.text" />
     </FormSheet>
   </div>
 </template>

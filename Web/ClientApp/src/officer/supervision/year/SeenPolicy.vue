@@ -4,6 +4,7 @@ import { post } from '@/shared/api/http'
 import type { UnseenView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 
 /** Whether presence in a virtual branch or club counts as being seen. The branch decides. */
 const props = defineProps<{ node: string; view: UnseenView; reload: () => Promise<void> }>()
@@ -40,10 +41,7 @@ async function save() {
       :run="save"
       @close="source = undefined"
     >
-      <label class="field">
-        <span>{{ t('year.policy.source') }}</span>
-        <input v-model="source" class="input" maxlength="500" required />
-      </label>
+      <Field v-model="source" :label="t('year.policy.source')" limit="SetSeenPolicy.source" />
       <p class="small quiet">{{ t('year.seen.next') }}</p>
     </FormSheet>
   </section>

@@ -5,11 +5,11 @@ import { post } from '@/shared/api/http'
 import type { TalkSheetPerson } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import ActButton from '@/shared/pages/ActButton.vue'
 import AmendButton from '@/shared/pages/AmendButton.vue'
 import { nameOf } from '@/shared/pages/people'
-import TextField from '@/shared/pages/TextField.vue'
 import { useSession } from '@/shared/stores/session'
 
 /** One person with their talks of the year. */
@@ -76,25 +76,20 @@ function openForm() {
           @open="openForm"
           @done="reload"
         >
-          <label class="field">
-            <span>{{ t('year.talks.day', { year }) }}</span>
-            <input
-              v-model="form.day"
-              class="input"
-              type="date"
-              :min="`${year}-01-01`"
-              :max="today"
-              required
-              data-testid="talk-day"
-            />
-          </label>
-          <TextField
+          <Field
+            v-model="form.day"
+            :label="t('year.talks.day', { year })"
+            type="date"
+            :min="`${year}-01-01`"
+            :max="today"
+            testid="talk-day"
+          />
+          <Field
             v-model="form.note"
             :label="t('life.talkNote.label')"
-            :hint="t('life.talkNote.readers', { name: nameOf(person) })"
-            :rows="4"
-            :most="2000"
+            limit="RecordTalk.note"
             optional
+            :hint="t('life.talkNote.readers', { name: nameOf(person) })"
             testid="talk-note-text"
           />
         </ActButton>

@@ -6,6 +6,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { closingYear } from '@/shared/format/closingYear'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { serverNow } from '@/shared/live/clock'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
 import Pending from '@/shared/pages/Pending.vue'
@@ -27,7 +28,7 @@ const { shown, hasMore, more } = usePages(() =>
 )
 const isOpen = computed(() => year.value >= thisYear - 1)
 const day = ref('')
-const dayField = ref<HTMLInputElement>()
+const dayField = ref<{ element: HTMLInputElement }>()
 watch(year, (it) => (day.value = it >= closingYear(today) ? today : ''), { immediate: true })
 useNodeNotices(() => [props.id], ['duties'], load)
 </script>
@@ -52,19 +53,16 @@ useNodeNotices(() => [props.id], ['duties'], load)
     <Pending v-if="!data" :refusal="refusal" @retry="load" />
     <StateBlock v-else-if="!data.people.length && !data.withheld" class="card" :text="t('year.talks.none')" />
     <template v-else>
-      <label v-if="isOpen" class="field">
-        <span>{{ t('year.talks.day', { year }) }}</span>
-        <input
-          ref="dayField"
-          v-model="day"
-          class="input"
-          type="date"
-          :min="`${year}-01-01`"
-          :max="today"
-          required
-          data-testid="talks-day"
-        />
-      </label>
+      <Field
+        v-if="isOpen"
+        ref="dayField"
+        v-model="day"
+        :label="t('year.talks.day', { year })"
+        type="date"
+        :min="`${year}-01-01`"
+        :max="today"
+        testid="talks-day"
+      />
       <p role="status" data-testid="people-count">
         {{ t('year.talks.count', { year, n: data.have, all: data.needs }) }}
         <span v-if="data.withheld" class="small quiet">{{
@@ -87,7 +85,7 @@ useNodeNotices(() => [props.id], ['duties'], load)
           :day="day"
           :today="today"
           :is-open="isOpen"
-          :check-day="() => dayField!.reportValidity()"
+          :check-day="() => dayField!.element.reportValidity()"
           :reload="load"
         />
       </ul>
@@ -101,7 +99,7 @@ useNodeNotices(() => [props.id], ['duties'], load)
 select {
   width: auto;
 }
-input[type='date'] {
+:deep(input[type='date']) {
   max-width: 14rem;
 }
 </style>

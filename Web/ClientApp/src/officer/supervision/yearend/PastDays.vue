@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { today } from '@/officer/organisation/members/today'
+import Field from '@/shared/forms/Field.vue'
 import type { Days } from './past'
 
 /** The days of a stay or a post. Each label is the key of its words; without `next` there is no such day. */
@@ -8,23 +9,28 @@ const days = defineModel<Days>({ required: true })
 </script>
 
 <template>
-  <label class="field">
-    <span>{{ $t(`yearend.people.days.${last}`) }}</span>
-    <input v-model="days.lastDay" class="input" type="date" :max="today()" required data-testid="past-last" />
-  </label>
-  <label v-if="next" class="field">
-    <span>{{ $t(`yearend.people.days.${next}`) }}</span>
-    <input
-      v-model="days.nextDay"
-      class="input"
-      type="date"
-      :max="today()"
-      :required="needsNext"
-      data-testid="past-next"
-    />
-  </label>
-  <label class="field">
-    <span>{{ $t(`yearend.people.days.${first}`) }}</span>
-    <input v-model="days.firstDay" class="input" type="date" :max="today()" data-testid="past-first" />
-  </label>
+  <Field
+    v-model="days.lastDay"
+    :label="$t(`yearend.people.days.${last}`)"
+    type="date"
+    :max="today()"
+    testid="past-last"
+  />
+  <Field
+    v-if="next"
+    v-model="days.nextDay"
+    :label="$t(`yearend.people.days.${next}`)"
+    type="date"
+    :max="today()"
+    :optional="!needsNext"
+    testid="past-next"
+  />
+  <Field
+    v-model="days.firstDay"
+    :label="$t(`yearend.people.days.${first}`)"
+    optional
+    type="date"
+    :max="today()"
+    testid="past-first"
+  />
 </template>

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { Role, YearPeopleView } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import { nameOf } from '@/shared/pages/people'
 import { noDays, sentDays } from './past'
@@ -49,18 +50,12 @@ function save(): Promise<unknown> {
     @done="emit('done')"
   >
     <p class="small quiet">{{ t('yearend.people.postHint') }}</p>
-    <label class="field">
-      <span>{{ t('yearend.people.who') }}</span>
-      <select v-model="member" class="input" required data-testid="past-member">
-        <option v-for="it in view.people" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
-      </select>
-    </label>
-    <label class="field">
-      <span>{{ t('yearend.people.post') }}</span>
-      <select v-model="chosen" class="input" data-testid="past-role">
-        <option v-for="(it, at) in posts" :key="at" :value="at">{{ it.label }}</option>
-      </select>
-    </label>
+    <Field v-model="member" :label="t('yearend.people.who')" testid="past-member">
+      <option v-for="it in view.people" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
+    </Field>
+    <Field v-model="chosen" :label="t('yearend.people.post')" optional testid="past-role">
+      <option v-for="(it, at) in posts" :key="at" :value="at">{{ it.label }}</option>
+    </Field>
     <PastDays v-model="days" first="began" last="ended" />
   </ActButton>
 </template>

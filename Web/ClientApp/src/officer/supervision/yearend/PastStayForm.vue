@@ -3,9 +3,9 @@ import { reactive, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { EndReason, YearPeopleView } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import ActButton from '@/shared/pages/ActButton.vue'
 import { nameOf } from '@/shared/pages/people'
-import TextField from '@/shared/pages/TextField.vue'
 import { noDays, sentDays } from './past'
 import PastDays from './PastDays.vue'
 
@@ -62,12 +62,11 @@ const save = (): Promise<unknown> =>
     @done="emit('done')"
   >
     <template v-if="way === 'left'">
-      <TextField
+      <Field
         v-model="form.name"
         :label="t('yearend.people.name')"
+        limit="EnterPastStay.name"
         :hint="t('yearend.people.nameHint')"
-        :most="50"
-        autocomplete="off"
         testid="past-name"
       />
       <label v-if="form.name" class="row tick">
@@ -76,25 +75,28 @@ const save = (): Promise<unknown> =>
         }}
       </label>
     </template>
-    <label v-else class="field">
-      <span>{{ t('yearend.people.who') }}</span>
-      <select v-model="form.member" class="input" required data-testid="past-member">
-        <option v-for="it in view.people" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
-      </select>
-    </label>
-    <label v-if="way !== 'returned' && view.sisters.length" class="field">
-      <span>{{ t(`yearend.people.${way === 'left' ? 'to' : 'from'}`) }}</span>
-      <select v-model="form.elsewhere" class="input" :required="way === 'came'" data-testid="past-elsewhere">
-        <option v-if="way === 'left'" value="">{{ t('yearend.people.outside') }}</option>
-        <option v-for="it in view.sisters" :key="it.id" :value="it.id">{{ it.name }}</option>
-      </select>
-    </label>
-    <label v-if="way === 'left' && !form.elsewhere" class="field">
-      <span>{{ t('yearend.people.why') }}</span>
-      <select v-model="form.why" class="input" data-testid="past-why">
-        <option v-for="it in REASONS" :key="it" :value="it">{{ t(`roll.why.${it}`) }}</option>
-      </select>
-    </label>
+    <Field v-else v-model="form.member" :label="t('yearend.people.who')" testid="past-member">
+      <option v-for="it in view.people" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
+    </Field>
+    <Field
+      v-if="way !== 'returned' && view.sisters.length"
+      v-model="form.elsewhere"
+      :label="t(`yearend.people.${way === 'left' ? 'to' : 'from'}`)"
+      :optional="way !== 'came'"
+      testid="past-elsewhere"
+    >
+      <option v-if="way === 'left'" value="">{{ t('yearend.people.outside') }}</option>
+      <option v-for="it in view.sisters" :key="it.id" :value="it.id">{{ it.name }}</option>
+    </Field>
+    <Field
+      v-if="way === 'left' && !form.elsewhere"
+      v-model="form.why"
+      :label="t('yearend.people.why')"
+      optional
+      testid="past-why"
+    >
+      <option v-for="it in REASONS" :key="it" :value="it">{{ t(`roll.why.${it}`) }}</option>
+    </Field>
     <PastDays
       v-model="days"
       :first="way === 'came' ? 'cameThere' : 'came'"
@@ -102,13 +104,16 @@ const save = (): Promise<unknown> =>
       :next="way === 'returned' ? 'back' : way === 'came' || form.elsewhere ? 'next' : undefined"
       :needs-next="way === 'returned'"
     />
-    <label v-if="way !== 'came' && view.groups.length" class="field">
-      <span>{{ t('yearend.people.group') }}</span>
-      <select v-model="form.group" class="input" data-testid="past-group">
-        <option value="">{{ t('yearend.people.noGroup') }}</option>
-        <option v-for="it in view.groups" :key="it.id" :value="it.id">{{ it.name }}</option>
-      </select>
-    </label>
+    <Field
+      v-if="way !== 'came' && view.groups.length"
+      v-model="form.group"
+      :label="t('yearend.people.group')"
+      optional
+      testid="past-group"
+    >
+      <option value="">{{ t('yearend.people.noGroup') }}</option>
+      <option v-for="it in view.groups" :key="it.id" :value="it.id">{{ it.name }}</option>
+    </Field>
   </ActButton>
 </template>
 

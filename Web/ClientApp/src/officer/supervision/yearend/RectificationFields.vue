@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { NamedPerson } from '@/shared/api/schema'
+import Field from '@/shared/forms/Field.vue'
 import { nameOf } from '@/shared/pages/people'
-import TextField from '@/shared/pages/TextField.vue'
 
 /** What a line of the 整改清单 says. */
 defineProps<{ people: NamedPerson[] }>()
@@ -9,28 +9,20 @@ const line = defineModel<Record<'problem' | 'measure' | 'member' | 'due', string
 </script>
 
 <template>
-  <TextField
+  <Field
     v-model="line.problem"
     :label="$t('rectify.problem')"
-    :rows="2"
-    :most="500"
+    limit="AddRectification.problem"
     testid="rectify-problem"
   />
-  <TextField
+  <Field
     v-model="line.measure"
     :label="$t('rectify.measure')"
-    :rows="2"
-    :most="500"
+    limit="AddRectification.measure"
     testid="rectify-measure"
   />
-  <label class="field">
-    <span>{{ $t('rectify.member') }}</span>
-    <select v-model="line.member" class="input" required data-testid="rectify-member">
-      <option v-for="it in people" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
-    </select>
-  </label>
-  <label class="field">
-    <span>{{ $t('rectify.due') }}</span>
-    <input v-model="line.due" class="input" type="date" required data-testid="rectify-due" />
-  </label>
+  <Field v-model="line.member" :label="$t('rectify.member')" testid="rectify-member">
+    <option v-for="it in people" :key="it.member" :value="it.member">{{ nameOf(it) }}</option>
+  </Field>
+  <Field v-model="line.due" :label="$t('rectify.due')" type="date" testid="rectify-due" />
 </template>

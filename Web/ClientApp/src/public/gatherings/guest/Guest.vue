@@ -9,6 +9,7 @@ import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import ActButton from '@/shared/pages/ActButton.vue'
 import { deviceStorage } from '@/shared/storage'
@@ -69,14 +70,14 @@ const typesCode = /^\d*$/.test(given)
   <form v-if="phase === 'outside'" class="stack door" @submit.prevent="submit">
     <h1>{{ $t('guest.title') }}</h1>
     <p class="quiet">{{ $t('guest.line') }}</p>
-    <div class="field">
-      <label for="name">{{ $t('guest.name') }}</label>
-      <input id="name" v-model="name" class="input" required autocomplete="name" data-testid="guest-name" />
-    </div>
-    <div v-if="typesCode" class="field">
-      <label for="code">{{ $t('guest.code') }}</label>
-      <input id="code" v-model.trim="code" class="input" required inputmode="numeric" autocomplete="off" />
-    </div>
+    <Field
+      v-model="name"
+      :label="$t('guest.name')"
+      limit="GuestEntry.name"
+      autocomplete="name"
+      testid="guest-name"
+    />
+    <Field v-if="typesCode" v-model.trim="code" :label="$t('guest.code')" inputmode="numeric" />
     <RefusalNote :refusal="refusal" />
     <button class="button primary" :aria-busy="busy" data-testid="guest-enter">
       {{ $t('guest.enter') }}

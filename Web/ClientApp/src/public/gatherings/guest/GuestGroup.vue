@@ -13,6 +13,7 @@ import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { countdown } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import Counter from '@/shared/forms/Counter.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useNow } from '@/shared/live/clock'
 import { groupPlace } from '@/shared/live/ids'
@@ -122,6 +123,7 @@ watch(trouble, (now) => !now && isUnanswered(say.refusal.value) && text.value ==
               {{ t('room.send') }}
             </button>
           </div>
+          <Counter :text="text" limit="GuestGroupWords.text" />
         </form>
       </div>
     </div>

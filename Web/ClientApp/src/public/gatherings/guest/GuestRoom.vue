@@ -6,6 +6,7 @@ import type { GuestRoom } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Counter from '@/shared/forms/Counter.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { withWords } from '@/shared/i18n'
 import { useKeptText } from '@/shared/pages/useKeptText'
@@ -100,6 +101,7 @@ const hand = useCommand(async () => {
           :aria-label="t('room.placeholder')"
           data-testid="guest-text"
         />
+        <Counter :text="text" limit="GuestWords.text" />
         <div class="row">
           <button type="button" class="button soft" @click="hand.submit">
             {{ t(room.handUp ? 'room.floor.lowerHand' : 'room.floor.hand') }}

@@ -5,6 +5,7 @@ import { ownPath } from '@/public/organisation/sign-in/ownPath'
 import { post } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
@@ -51,18 +52,14 @@ const byPasskey = useCommand(async () =>
       </template>
       <p v-if="!ways.hasApp && !ways.passkey">{{ $t('factor.moved') }}</p>
       <form v-if="ways.hasApp || recovery" class="stack" @submit.prevent="byCode.submit">
-        <label class="field">
-          <span>{{ $t(recovery ? 'factor.recovery' : 'factor.code') }}</span>
-          <input
-            v-model="code"
-            class="input"
-            :inputmode="recovery ? 'text' : 'numeric'"
-            autocomplete="one-time-code"
-            autofocus
-            required
-            data-testid="second-code"
-          />
-        </label>
+        <Field
+          v-model="code"
+          :label="$t(recovery ? 'factor.recovery' : 'factor.code')"
+          :inputmode="recovery ? 'text' : 'numeric'"
+          autocomplete="one-time-code"
+          autofocus
+          testid="second-code"
+        />
         <RefusalNote :refusal="byCode.refusal.value" />
         <button
           class="button"

@@ -4,6 +4,7 @@ import { useRoute } from 'vue-router'
 import { post } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useReader } from '@/shared/reading/useReader'
 import FirstPassword from './FirstPassword.vue'
@@ -42,28 +43,20 @@ const { busy, refusal, submit } = useCommand(() =>
     <RefusalNote v-else-if="dead" :refusal="dead" />
     <Loading v-else-if="!inviting" :rows="5" />
     <form v-else class="stack" @submit.prevent="submit">
-      <label class="field">
-        <span>{{ $t('join.name') }}</span>
-        <input
-          v-model="name"
-          class="input"
-          required
-          maxlength="60"
-          autocomplete="name"
-          data-testid="claim-name"
-        />
-      </label>
-      <label class="field">
-        <span>{{ $t('join.phone') }}</span>
-        <input
-          v-model="phone"
-          class="input"
-          required
-          type="tel"
-          autocomplete="username"
-          data-testid="claim-phone"
-        />
-      </label>
+      <Field
+        v-model="name"
+        :label="$t('join.name')"
+        limit="ClaimRequest.name"
+        autocomplete="name"
+        testid="claim-name"
+      />
+      <Field
+        v-model="phone"
+        :label="$t('join.phone')"
+        type="tel"
+        autocomplete="username"
+        testid="claim-phone"
+      />
       <FirstPassword v-model="password" />
       <RefusalNote :refusal="refusal" />
       <button class="button primary wide" :aria-busy="busy" data-testid="claim-submit">

@@ -5,6 +5,7 @@ import { post } from '@/shared/api/http'
 import type { InvitedView } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import FirstPassword from './FirstPassword.vue'
 import OwnNumber from './OwnNumber.vue'
@@ -51,17 +52,7 @@ watch(
     <Loading v-else-if="busy && !invited && route.hash" :rows="3" />
     <form v-else class="stack" @submit.prevent="submit">
       <FirstPassword v-if="invited" v-model="password" />
-      <label v-else class="field">
-        <span>{{ $t('join.code') }}</span>
-        <input
-          v-model="code"
-          class="input"
-          required
-          autocomplete="off"
-          autocapitalize="characters"
-          data-testid="join-code"
-        />
-      </label>
+      <Field v-else v-model="code" :label="$t('join.code')" autocapitalize="characters" testid="join-code" />
       <RefusalNote :refusal="refusal" />
       <button class="button primary wide" :aria-busy="busy" data-testid="join-submit">
         {{ $t(invited ? 'join.submit' : 'join.next') }}

@@ -3,9 +3,9 @@ import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
-import { vFault } from '@/shared/components/faults'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { digitsOf } from '@/shared/format/number'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useGet } from '@/shared/reading/useGet'
 import { useSession } from '@/shared/stores/session'
@@ -61,18 +61,15 @@ function startOver() {
         </p>
       </div>
       <template v-if="sent">
-        <div class="field">
-          <label for="code">{{ $t('password.forgot.code') }}</label>
-          <input
-            id="code"
-            v-model="code"
-            v-fault="digitsOf(code).length !== 6 && $t('password.forgot.six')"
-            class="input"
-            inputmode="numeric"
-            autocomplete="one-time-code"
-            data-testid="forgot-code"
-          />
-        </div>
+        <Field
+          v-model="code"
+          :label="$t('password.forgot.code')"
+          optional
+          :fault="digitsOf(code).length !== 6 && $t('password.forgot.six')"
+          inputmode="numeric"
+          autocomplete="one-time-code"
+          testid="forgot-code"
+        />
         <NewPassword v-model="next" />
       </template>
       <RefusalNote :refusal="refusal" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { vFault } from '@/shared/components/faults'
 import { codePoints } from '@/shared/format/number'
+import Field from '@/shared/forms/Field.vue'
 
 /** A new password, typed twice. */
 const SHORTEST = 10
@@ -10,30 +10,23 @@ const again = ref('')
 </script>
 
 <template>
-  <div class="field">
-    <label for="next">{{ $t('password.next') }}</label>
-    <input
-      id="next"
-      v-model="next"
-      v-fault="codePoints(next) < SHORTEST && $t('password.short')"
-      class="input"
-      type="password"
-      autocomplete="new-password"
-      aria-describedby="hint"
-      data-testid="password-next"
-    />
-    <p id="hint" class="small quiet">{{ $t('password.hint') }}</p>
-  </div>
-  <div class="field">
-    <label for="again">{{ $t('password.again') }}</label>
-    <input
-      id="again"
-      v-model="again"
-      v-fault="next !== again && $t('password.differs')"
-      class="input"
-      type="password"
-      autocomplete="new-password"
-      data-testid="password-again"
-    />
-  </div>
+  <Field
+    v-model="next"
+    :label="$t('password.next')"
+    optional
+    :hint="$t('password.hint')"
+    :fault="codePoints(next) < SHORTEST && $t('password.short')"
+    type="password"
+    autocomplete="new-password"
+    testid="password-next"
+  />
+  <Field
+    v-model="again"
+    :label="$t('password.again')"
+    optional
+    :fault="next !== again && $t('password.differs')"
+    type="password"
+    autocomplete="new-password"
+    testid="password-again"
+  />
 </template>

@@ -4,6 +4,7 @@ import { useRouter } from 'vue-router'
 import { ownPath } from '@/public/organisation/sign-in/ownPath'
 import { get } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useSession } from '@/shared/stores/session'
 import NewPassword from './NewPassword.vue'
@@ -32,18 +33,14 @@ const { busy, refusal, submit } = useCommand(async () => {
     <h1>{{ $t('password.title') }}</h1>
     <p v-if="first" class="quiet">{{ $t('password.first') }}</p>
     <form class="stack" @submit.prevent="submit">
-      <div v-if="!none" class="field">
-        <label for="current">{{ $t(first ? 'password.code' : 'password.current') }}</label>
-        <input
-          id="current"
-          v-model="current"
-          class="input"
-          type="password"
-          autocomplete="current-password"
-          required
-          data-testid="password-current"
-        />
-      </div>
+      <Field
+        v-if="!none"
+        v-model="current"
+        :label="$t(first ? 'password.code' : 'password.current')"
+        type="password"
+        autocomplete="current-password"
+        testid="password-current"
+      />
       <NewPassword v-model="next" />
       <RefusalNote :refusal="refusal" />
       <button class="button primary" :aria-busy="busy" data-testid="password-submit">

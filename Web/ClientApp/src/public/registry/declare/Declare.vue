@@ -5,6 +5,7 @@ import { declare, newReceipt, readCounties, readOwnDeclaration } from '@/member/
 import type { Category } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { useReader } from '@/shared/reading/useReader'
 import { useSession } from '@/shared/stores/session'
@@ -65,76 +66,53 @@ const { busy, refusal, submit, attach } = useForm(async () => {
       <p class="quiet">{{ t('declare.lead') }}</p>
       <form :ref="attach" class="card stack" @submit.prevent="submit">
         <template v-if="!member">
-          <div class="field">
-            <label for="declare-name">{{ t('declare.name') }}</label>
-            <input
-              id="declare-name"
-              v-model="name"
-              class="input"
-              autocomplete="name"
-              maxlength="40"
-              required
-              data-testid="declare-name"
-            />
-          </div>
-          <div class="field">
-            <label for="declare-category">{{ t('declare.category') }}</label>
-            <select id="declare-category" v-model="category" class="input" data-testid="declare-category">
-              <option v-for="it in CATEGORIES" :key="it" :value="it">
-                {{ it === 'guest' ? t('declare.none') : term('category', it) }}
-              </option>
-            </select>
-          </div>
-          <div v-if="joins" class="field">
-            <label for="declare-joined">{{ t('declare.joined') }}</label>
-            <input
-              id="declare-joined"
-              v-model="joined"
-              class="input"
-              type="month"
-              min="1921-07"
-              required
-              data-testid="declare-joined"
-            />
-          </div>
+          <Field
+            v-model="name"
+            :label="t('declare.name')"
+            limit="Declare.name"
+            autocomplete="name"
+            testid="declare-name"
+          />
+          <Field v-model="category" :label="t('declare.category')" optional testid="declare-category">
+            <option v-for="it in CATEGORIES" :key="it" :value="it">
+              {{ it === 'guest' ? t('declare.none') : term('category', it) }}
+            </option>
+          </Field>
+          <Field
+            v-if="joins"
+            v-model="joined"
+            :label="t('declare.joined')"
+            type="month"
+            min="1921-07"
+            testid="declare-joined"
+          />
         </template>
-        <div v-if="counties?.length !== 0" class="field">
-          <label for="declare-region">{{ t('find.region') }}</label>
-          <select id="declare-region" v-model="region" class="input" data-testid="declare-region">
-            <option value="">{{ t('declare.regionUnknown') }}</option>
-            <option v-for="it in counties" :key="it.region" :value="it.region">{{ it.name }}</option>
-          </select>
-        </div>
-        <div class="field">
-          <label for="declare-place">{{ t('declare.place') }}</label>
-          <input
-            id="declare-place"
-            v-model="place"
-            class="input"
-            maxlength="100"
-            required
-            :placeholder="t('declare.placeHint')"
-            data-testid="declare-place"
-          />
-        </div>
-        <div class="field">
-          <label for="declare-employer">{{ t('declare.employer') }}</label>
-          <input
-            id="declare-employer"
-            v-model="employer"
-            class="input"
-            maxlength="200"
-            autocomplete="organization"
-          />
-        </div>
-        <div class="field">
-          <label for="declare-phone">{{ t('declare.phone') }}</label>
-          <input id="declare-phone" v-model="phone" class="input" type="tel" autocomplete="tel" />
-        </div>
-        <div class="field">
-          <label for="declare-note">{{ t('declare.note') }}</label>
-          <textarea id="declare-note" v-model="note" class="input" rows="2" maxlength="200" />
-        </div>
+        <Field
+          v-if="counties?.length !== 0"
+          v-model="region"
+          :label="t('find.region')"
+          optional
+          testid="declare-region"
+        >
+          <option value="">{{ t('declare.regionUnknown') }}</option>
+          <option v-for="it in counties" :key="it.region" :value="it.region">{{ it.name }}</option>
+        </Field>
+        <Field
+          v-model="place"
+          :label="t('declare.place')"
+          limit="Declare.place"
+          :placeholder="t('declare.placeHint')"
+          testid="declare-place"
+        />
+        <Field
+          v-model="employer"
+          :label="t('declare.employer')"
+          limit="Declare.employer"
+          optional
+          autocomplete="organization"
+        />
+        <Field v-model="phone" :label="t('declare.phone')" optional type="tel" autocomplete="tel" />
+        <Field v-model="note" :label="t('declare.note')" limit="Declare.note" optional />
         <p class="small quiet">{{ t('declare.purpose') }}</p>
         <RefusalNote :refusal="refusal" />
         <button class="button primary" :disabled="busy" data-testid="declare-submit">

@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { readStatus } from '@/member/organisation/rights/api'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Field from '@/shared/forms/Field.vue'
 import { useReader } from '@/shared/reading/useReader'
 import Status from './Status.vue'
 
@@ -22,20 +23,13 @@ const {
   <div class="page stack narrow">
     <h1>{{ t('declare.look') }}</h1>
     <form class="card stack" @submit.prevent="look">
-      <div class="field">
-        <label for="receipt">{{ t('declare.receipt') }}</label>
-        <input
-          id="receipt"
-          v-model="receipt"
-          class="input figure"
-          autocomplete="off"
-          autocapitalize="characters"
-          spellcheck="false"
-          maxlength="40"
-          required
-          data-testid="receipt"
-        />
-      </div>
+      <Field
+        v-model="receipt"
+        :label="t('declare.receipt')"
+        autocapitalize="characters"
+        spellcheck="false"
+        testid="receipt"
+      />
       <RefusalNote :refusal="refusal" />
       <button class="button primary" :aria-busy="busy" data-testid="receipt-look">
         {{ t('declare.look') }}

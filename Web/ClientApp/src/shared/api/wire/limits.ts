@@ -2,7 +2,7 @@
 
 export const LIMITS = {
   text: 2000,
-  topic: 100,
+
   decision: 500,
   reason: 200,
   appeal: 500,

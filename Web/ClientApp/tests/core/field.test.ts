@@ -1,0 +1,83 @@
+import { enableAutoUnmount, disableAutoUnmount, flushPromises, mount } from '@vue/test-utils'
+import { createPinia, setActivePinia } from 'pinia'
+import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { h, ref } from 'vue'
+import { sayFaults } from '@/shared/components/faults'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import Field from '@/shared/forms/Field.vue'
+import { i18n, useLocale } from '@/shared/i18n'
+import { useSession } from '@/shared/stores/session'
+
+const DRAFT = 'hub.draft.m-1.form./.save.true'
+
+function studioForm(label = '简介') {
+  const about = ref('')
+  const field = () =>
+    h(Field<string>, {
+      modelValue: about.value,
+      'onUpdate:modelValue': (text) => (about.value = text!),
+      label,
+      limit: 'FoundStudio.about',
+    })
+  const sheet = mount(FormSheet, {
+    props: { title: '工作室', confirm: '保存', testid: 'save', draft: true, run: async () => {} },
+    slots: { default: field },
+    global: { plugins: [i18n] },
+    attachTo: document.body,
+  })
+  return { about, sheet, area: sheet.get('textarea') }
+}
+
+disableAutoUnmount()
+enableAutoUnmount(afterEach)
+beforeAll(async () => {
+  sayFaults()
+  await useLocale('zh')
+})
+beforeEach(() => {
+  localStorage.clear()
+  setActivePinia(createPinia())
+  Object.assign(useSession(), { me: { member: 'm-1' } })
+})
+
+describe('A field with a limit', () => {
+  it('keeps what is pasted, says once how much is too much, and holds the form back', async () => {
+    const { about, sheet, area } = studioForm()
+    await area.setValue('长'.repeat(312))
+
+    expect(about.value).toHaveLength(312)
+    expect(sheet.get('form').element.reportValidity()).toBe(false)
+    expect(sheet.findAll('[role=alert]').map((it) => it.text())).toEqual(['超出 12 字 · 312 / 300'])
+  })
+
+  it('counts as the hub does, and only near the limit', async () => {
+    const { sheet, area } = studioForm()
+    await area.setValue('短')
+    expect(sheet.find('[data-testid=text-count]').exists()).toBe(false)
+
+    await area.setValue(` ${'𠮷'.repeat(300)}\n`)
+    expect(sheet.get('[data-testid=text-count]').text()).toBe('300 / 300')
+    expect(sheet.get('form').element.checkValidity()).toBe(true)
+  })
+})
+
+describe('The draft of a field', () => {
+  it('is found in another language, also where it is too long', async () => {
+    const first = studioForm()
+    await first.area.setValue('长'.repeat(400))
+    first.sheet.unmount()
+
+    const { about } = studioForm('About')
+    await flushPromises()
+    expect(about.value).toBe('长'.repeat(400))
+  })
+
+  it('is found where release 0.4.0 kept it, under its label', async () => {
+    localStorage.setItem(DRAFT, '[["简介","去年写了一半"]]')
+    const { about } = studioForm()
+    await flushPromises()
+
+    expect(about.value).toBe('去年写了一半')
+    expect(localStorage.getItem(DRAFT)).toBe('[["FoundStudio.about","去年写了一半"]]')
+  })
+})
