@@ -85,7 +85,10 @@ public sealed class SuggestionService(
             : later.AskHandle() is { } refusal ? refusal
             : await database.First<string>($"select merged_into from case_suggestion where file = {id}") is not { } into
                 ? AmendmentRefusals.Nothing
-            : Texts.Required(() => asked.Reason) is not { } reason ? CaseRefusals.Text
+            // As released: a case's text, which may be longer than other reasons for taking a step back.
+            : PlainText.Clean(asked.Reason, lines: true) is var reason
+            && PlainText.CodePoints(reason) is 0 or > CaseFile.TextMost
+                ? CaseRefusals.Text
             : await cases.Change(CaseCaller.Of(by), into, later.Now, async earlier =>
                 earlier.Row.IsRunning && earlier.Answers.Count == 0
                     ? await Unmerge(later, earlier, reason)

@@ -24,7 +24,7 @@ public sealed class TextLimitTests(ScriptedHubs hubs) : IClassFixture<ScriptedHu
         var limits = new TheoryData<string, string, int>();
         foreach (var (row, field, maxLength) in Strings.Where(static it => it.MaxLength is not null))
         {
-            if (!IsListed("Not read", row, field))
+            if (!IsListed("Not checked", row, field))
             {
                 limits.Add(row, field, maxLength!.Value);
             }
@@ -68,8 +68,6 @@ public sealed class TextLimitTests(ScriptedHubs hubs) : IClassFixture<ScriptedHu
         new Spoil(field.Split('.'), "", IsEdge: false).MarkIn(values, operation.Values, new(on.Now, 1, on.Given));
         var above = await new Sending(on, operation, values, Quoted(maxLength + 1)).SendAsync(caller);
         var atLimit = await new Sending(on, operation, values, Quoted(maxLength)).SendAsync(caller);
-        File.AppendAllText(
-            $"{row} {field} {maxLength} | {above} | {atLimit}\n"
 
         Assert.True(above.Status == 400, $"one above: {above.Status} {above.Text}");
         Assert.True(atLimit.Reach == Reach.Done, $"at the limit: {atLimit.Status} {atLimit.Text}");
