@@ -7,8 +7,7 @@ export default {
     'An officer has seen your sign-in code. This page opens once another finance officer, secretary or deputy confirms on their dues worklist that it’s you.',
   notOpen: 'The committee’s finance officer has not opened the books yet.',
   open: 'Open the books',
-  openLine:
-    'Nobody owes anything for earlier months. Enter the opening balances in yuan; they cannot be changed later.',
+  openLine: 'Nobody owes anything for earlier months. Enter the opening balances in yuan.',
   nothing: 'Nothing to do',
   noFinance: 'A finance officer sets the bases for dues, and there is none here yet.',
   appointFinance: 'Appoint one',
