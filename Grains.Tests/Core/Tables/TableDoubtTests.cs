@@ -52,6 +52,15 @@ public sealed class TableDoubtTests
         Assert.Equal(isHeld ? ["林望舒"] : ["林望舒", "沈砚"], verdict.People());
     }
 
+    [Fact]
+    public void A_void_line_is_held_back_although_its_column_also_says_who_has_left()
+    {
+        var verdict = Check("姓名,状态\n林望舒,正常\n沈砚,作废\n岑溪,已转出");
+
+        Assert.Equal(["林望舒"], verdict.People());
+        Assert.True(verdict.Preview.Doubts is [{ Line: 3, Column: 1 }]);
+    }
+
     [Theory]
     [InlineData("合计,8000,", null)]
     [InlineData("合计,9000,", "total")]

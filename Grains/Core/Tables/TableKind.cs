@@ -63,6 +63,9 @@ public sealed class TableField(string id, string zh, string en, params string[] 
     /// <summary>Any number of columns can be it: the options of a question.</summary>
     public bool Repeats { get; init; }
 
+    /// <summary>Only some words of its column are read, so a state such as 作废 there still makes a line doubtful.</summary>
+    public bool IsPartlyRead { get; init; }
+
     /// <summary>Where a sheet lacks the field, a line is asked about that has such a cell in a column that is not read.</summary>
     public Func<string, bool>? Resembles { get; init; }
 

@@ -23,8 +23,8 @@ internal sealed class UnreadCells
         [
             .. from it in sheet.OtherColumns(Table.ColumnsMost)
             let read = sheet.FieldAt(it.Column)
-            where read?.IsRemark ?? !signs.Harmless.IsMatch(it.Heading)
-            select (it.Column, it.Heading, read is not null || signs.StateHeadings.IsMatch(it.Heading)),
+            where read is null ? !signs.Harmless.IsMatch(it.Heading) : read.IsRemark || read.IsPartlyRead
+            select (it.Column, it.Heading, read is { IsRemark: true } || signs.StateHeadings.IsMatch(it.Heading)),
         ];
         _codes =
         [
@@ -70,7 +70,10 @@ internal sealed class UnreadCells
                     column
                 );
             }
-            else if (Holding(record, column, heading, cell) is var (zh, en))
+            else if (
+                _sheet.FieldAt(column) is not { IsPartlyRead: true }
+                && Holding(record, column, heading, cell) is var (zh, en)
+            )
             {
                 yield return new DoubtCause(
                     "column-unread",

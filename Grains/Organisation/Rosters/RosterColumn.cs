@@ -165,6 +165,7 @@ public static class RosterColumn
     /// <summary>When, why or where to somebody has left.</summary>
     public static readonly TableField Left = new("left", "转出或离开", "has left")
     {
+        IsPartlyRead = true,
         Repeats = true,
         Unless = SomebodyElse,
         Recognises = static (heading, cells) => cells.Any(it => FormerMembers.Says(heading, it)),
