@@ -68,7 +68,7 @@ class TouchedTests(unittest.TestCase):
         self.assertIn("RepeatTests", self.names("Web/Core/Api/Repeats.cs"))
 
     def test_shared_helpers_and_docs_touch_nothing(self):
-        for path in ("Web.Tests/Browser/Visitor.cs", "docs/develop/testing.md"):
+        for path in ("Web.Tests/Browser/Visitor.cs", "docs/api/rooms.md"):
             self.assertEqual(set(), self.names(path))
 
     def test_every_rule_names_tests_that_exist(self):

@@ -1,4 +1,4 @@
-"""Which tests a changed file touches. docs/develop/testing.md states the rules."""
+"""Which tests a changed file touches (docs/develop/testing.md)."""
 
 import re
 from dataclasses import dataclass, field

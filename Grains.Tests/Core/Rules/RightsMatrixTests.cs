@@ -371,6 +371,7 @@ public sealed class RightsMatrixTests
         .. Of("one's own", typeof(FileAppeal)),
         .. Of("the reviewer", typeof(AppealOrder)),
         .. Of("an unlocked 纪检委员 who holds the report's key", typeof(OpenReaderKey), typeof(DeskStep)),
+        .. Of("who has the receipt", typeof(AddToBox)),
         .. Of("the root's secretary", typeof(SetDisclosurePolicy)),
         .. Of("one's own; from a chat, the author of the message", typeof(MakeSuggestion)),
         .. Of("its owner", typeof(MergeSuggestion)),

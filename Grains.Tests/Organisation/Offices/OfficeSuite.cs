@@ -225,7 +225,7 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
             branch.Id,
             new(People.Request(), member.Id, Role.Finance, 3)
         );
-        Assert.Equal("这个职务应由选举产生。直接任命须写明理由，最多 200 个字。", refusal?.Zh);
+        Assert.Equal("这个职务应由选举产生。直接任命须写明理由。", refusal?.Zh);
     }
 
     [Fact]
