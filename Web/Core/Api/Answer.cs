@@ -103,17 +103,19 @@ public sealed class Refused(Refusal refusal, TimeSpan? retryAfter, IReadOnlyDict
 
     Refused? IAnswer.Refused => this;
 
-    /// <summary>Under the same rule, with these faults in its sentences and its fields.</summary>
-    internal Refused Naming(IEnumerable<(string Field, Refusal Fault)> faults)
+    /// <summary>Under the same rule, with these faults in its fields and at the start of its sentences.</summary>
+    internal Refused Naming((string Field, Refusal Fault)[] faults)
     {
-        var (whole, named) = (refusal, fields?.ToDictionary() ?? []);
-        foreach (var (field, fault) in faults)
-        {
-            whole = whole.And(fault.Zh, fault.En);
-            named.TryAdd(field, fault);
-        }
-
-        return new(whole, retryAfter, named);
+        var named = fields?.ToDictionary() ?? [];
+        Array.ForEach(faults, it => named.TryAdd(it.Field, it.Fault));
+        // "Malformed" would only mislead, where another rule's sentence may name a second fault.
+        var said = faults
+            .Select(static it => it.Fault)
+            .Append(refusal)
+            .Where(static it => it != Rulebook.Invalid)
+            .ToArray();
+        var (zh, en) = (said.Select(static it => it.Zh), said.Select(static it => it.En));
+        return new(refusal with { Zh = string.Concat(zh), En = string.Join(' ', en) }, retryAfter, named);
     }
 
     public Task ExecuteAsync(HttpContext httpContext) =>
