@@ -10,9 +10,9 @@ const changed = (file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 
 const limitsOf = (document) =>
     Object.entries(document.components.schemas).flatMap(([record, { properties = {} }]) =>
         Object.entries(properties)
-            .map(([field, it]) => [`${record}.${field}`, it.items ?? it])
+            .map(([field, it]) => [`${record}.${field}`, it.items ?? it, it.items && true])
             .filter(([, it]) => it.maxLength)
-            .map(([name, it]) => [name, { max: it.maxLength, lines: it['x-lines'] }]),
+            .map(([name, it, list]) => [name, { max: it.maxLength, lines: it['x-lines'], list }]),
     )
 
 if (SOURCES.some((it) => Math.min(changed(types), changed(limits)) < changed(it))) {

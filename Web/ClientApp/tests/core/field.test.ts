@@ -4,7 +4,9 @@ import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { h, ref } from 'vue'
 import { sayFaults } from '@/shared/components/faults'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Field from '@/shared/forms/Field.vue'
+import { excess } from '@/shared/forms/limits'
 import { i18n, useLocale } from '@/shared/i18n'
 import { useSession } from '@/shared/stores/session'
 
@@ -21,7 +23,12 @@ function studioForm(label = '简介') {
     })
   const sheet = mount(FormSheet, {
     props: { title: '工作室', confirm: '保存', testid: 'save', draft: true, run: async () => {} },
-    slots: { default: field },
+    slots: {
+      default: () => [
+        field(),
+        h('label', [label, h('input', { type: 'radio', name: 'when', value: 'later' })]),
+      ],
+    },
     global: { plugins: [i18n] },
     attachTo: document.body,
   })
@@ -61,23 +68,40 @@ describe('A field with a limit', () => {
   })
 })
 
+it('names a text that the hub found too long once, by its label', async () => {
+  await studioForm().area.setValue('长'.repeat(301))
+  const fault = { rule: 'text.too-long', zh: '“about”最多 300 个字。', en: '' }
+  const refusal = { ...fault, rule: 'request.invalid', fields: { about: fault } }
+
+  expect(mount(RefusalNote, { props: { refusal }, global: { plugins: [i18n] } }).text()).toBe(
+    '“简介”最多 300 个字。',
+  )
+})
+
+it('holds each line of a list against the limit', () => {
+  expect(excess(`${'长'.repeat(30)}\n${'长'.repeat(32)}`, 'PeerCard.offers')).toBe(2)
+})
+
 describe('The draft of a field', () => {
   it('is found in another language, also where it is too long', async () => {
     const first = studioForm()
     await first.area.setValue('长'.repeat(400))
+    await first.sheet.get('[type=radio]').setValue(true)
+    await first.sheet.get('[type=radio]').trigger('input')
     first.sheet.unmount()
 
-    const { about } = studioForm('About')
+    const { about, sheet } = studioForm('About')
     await flushPromises()
     expect(about.value).toBe('长'.repeat(400))
+    expect(sheet.get<HTMLInputElement>('[type=radio]').element.checked).toBe(true)
   })
 
   it('is found where release 0.4.0 kept it, under its label', async () => {
-    localStorage.setItem(DRAFT, '[["简介","去年写了一半"]]')
+    localStorage.setItem(DRAFT, '[["简介","去年写了一半"],["简介 later",true]]')
     const { about } = studioForm()
     await flushPromises()
 
     expect(about.value).toBe('去年写了一半')
-    expect(localStorage.getItem(DRAFT)).toBe('[["FoundStudio.about","去年写了一半"]]')
+    expect(localStorage.getItem(DRAFT)).toBe('[["FoundStudio.about","去年写了一半"],["when later",true]]')
   })
 })

@@ -4,11 +4,21 @@ import { UNREACHABLE } from '@/shared/api/refusal'
 import { unreachable } from '@/shared/api/unreachable'
 import type { Refusal } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
+import { labelled } from '@/shared/forms/fields'
 import { useSaid } from '@/shared/reading/readings'
 
 /** Why something was refused, in the language in use; each wrong field on a line of its own. */
 const props = defineProps<{ refusal?: Refusal }>()
 const { say } = useFormat()
+const lines = computed(() => {
+  const fields = Object.entries(props.refusal?.fields ?? {})
+  // The refusal's own sentences only repeat these.
+  const isAboutLength = fields.some(([, it]) => it.rule === 'text.too-long')
+  return [
+    ...(isAboutLength ? [] : [say(props.refusal!)]),
+    ...fields.map(([name, it]) => labelled(say(it), name)),
+  ]
+})
 const lost = computed(() => props.refusal?.rule === UNREACHABLE.rule)
 const passed = computed(() => lost.value && toRaw(props.refusal) !== unreachable.value)
 useSaid(() => (passed.value && !unreachable.value ? undefined : props.refusal))
@@ -21,8 +31,7 @@ watch(
 
 <template>
   <div v-if="refusal && !passed" class="note" role="alert" data-testid="refusal" :data-rule="refusal.rule">
-    <p>{{ say(refusal) }}</p>
-    <p v-for="(field, name) in refusal.fields" :key="name">{{ say(field) }}</p>
+    <p v-for="line in lines" :key="line">{{ line }}</p>
   </div>
 </template>
 

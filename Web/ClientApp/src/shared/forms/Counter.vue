@@ -12,7 +12,7 @@ const over = computed(() => excess(props.text, props.limit))
 
 <template>
   <small v-if="over > 0" class="fault small" role="alert" data-testid="too-long">
-    {{ i18n.global.t('common.tooLong', { n: over }) }} · {{ most + over }} / {{ most }}
+    {{ i18n.global.t('fault.tooLong', { n: over }) }} · {{ most + over }} / {{ most }}
   </small>
   <small v-else-if="-over <= most * NEAR" class="small quiet" data-testid="text-count">
     {{ most + over }} / {{ most }}

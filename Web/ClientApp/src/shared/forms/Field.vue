@@ -31,6 +31,7 @@ const wrong = computed(() => (props.limit && excess(text.value, props.limit) > 0
 const control = () => ({
   autocomplete: 'off',
   required: !props.optional,
+  'data-testid': props.testid,
   ...attrs,
   ref: 'element',
   class: 'input',
@@ -39,7 +40,6 @@ const control = () => ({
   'aria-describedby': props.hint ? `${id}-hint` : undefined,
   // Not `name`, under which browsers remember what was typed.
   'data-name': props.name ?? (typeof props.limit === 'string' ? props.limit : undefined),
-  'data-testid': props.testid,
 })
 defineExpose({ element: useTemplateRef<HTMLInputElement & HTMLTextAreaElement>('element') })
 </script>

@@ -22,15 +22,20 @@ function labelOf(field: Field): string {
   return field.getAttribute('aria-label') ?? parts.map((it) => it.textContent?.trim()).find(Boolean) ?? ''
 }
 
-/** Drafts of release 0.4.0 know a field without a test id by its label. */
-export const formerName = (field: Field): string => field.dataset.testid ?? labelOf(field)
-const ownName = (field: Field): string => field.dataset.testid ?? field.dataset.name ?? labelOf(field)
+/** Drafts of release 0.4.0 know a tick, and a field without a test id, by its label. */
+export const formerName = (field: Field): string =>
+  isTick(field) ? `${labelOf(field)} ${field.value}` : (field.dataset.testid ?? labelOf(field))
+
+function ownName(field: Field): string {
+  const name = field.dataset.testid ?? field.dataset.name
+  return isTick(field) ? `${name ?? (field.name || labelOf(field))} ${field.value}` : (name ?? labelOf(field))
+}
 
 /** By a name that is the same when the form is opened again. */
 export function fieldsByName(form?: HTMLFormElement, nameOf = ownName): Map<string, Field> {
   const found = new Map<string, Field>()
   for (const field of fieldsOf(form)) {
-    let name = isTick(field) ? `${labelOf(field)} ${field.value}` : nameOf(field)
+    let name = nameOf(field)
     while (found.has(name)) name += '+'
     found.set(name, field)
   }
@@ -54,4 +59,11 @@ export function fill(field: Field, value: Value): boolean {
   Object.assign(field, isTick(field) ? { checked: value } : { value })
   for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }))
   return true
+}
+
+/** Puts the label of the field that is too long in place of its path in the request, such as `agenda[0].title`. */
+export function labelled(sentence: string, path: string): string {
+  const named = document.querySelectorAll<Field>(`[data-name$=".${path.replace(/.*\.|\W.*/g, '')}"]`)
+  const field = [...named].find((it) => it.validity.customError)
+  return field ? sentence.replace(`“${path}”`, () => `“${labelOf(field)}”`) : sentence
 }

@@ -6,8 +6,12 @@ export type Limit = keyof typeof TEXT_LIMITS | number
 
 export const lengthOf = (limit: Limit): number => (typeof limit === 'number' ? limit : TEXT_LIMITS[limit].max)
 
-export const keepsLines = (limit?: Limit): boolean =>
-  typeof limit === 'string' && 'lines' in TEXT_LIMITS[limit]
+const is = (limit: Limit | undefined, mark: 'lines' | 'list') =>
+  typeof limit === 'string' && mark in TEXT_LIMITS[limit]
+export const keepsLines = (limit?: Limit): boolean => is(limit, 'lines')
 
-/** How many characters are too many; zero or less where the text fits. */
-export const excess = (text: string, limit: Limit): number => codePoints(text.trim()) - lengthOf(limit)
+/** How many characters are too many; zero or less where the text fits. A list is typed as lines, each with the limit. */
+export function excess(text: string, limit: Limit): number {
+  const items = is(limit, 'list') && !keepsLines(limit) ? text.split('\n') : [text]
+  return items.reduce((most, it) => Math.max(most, codePoints(it.trim())), 0) - lengthOf(limit)
+}

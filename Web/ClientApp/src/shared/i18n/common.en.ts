@@ -103,6 +103,7 @@ const words: typeof zh = {
   },
   waiting: { since: 'waiting', left: 'left', rest: '{t} left', over: '{t} late', comma: ', ' },
   fault: {
+    tooLong: '1 character too many | {n} characters too many',
     missing: 'Fill this in',
     choose: 'Choose one',
     tick: 'Tick this first',
@@ -111,7 +112,6 @@ const words: typeof zh = {
     wrong: 'This is not right',
   },
   common: {
-    tooLong: '1 character too many | {n} characters too many',
     slow: 'Still loading. Try again',
     loading: 'Loading',
     errorTitle: 'This could not be loaded',

@@ -101,6 +101,7 @@ export default {
   },
   waiting: { since: '等了', left: '还有', rest: '还剩 {t}', over: '已逾期 {t}', comma: '，' },
   fault: {
+    tooLong: '超出 {n} 字',
     missing: '请填写',
     choose: '请选择',
     tick: '请先勾选',
@@ -109,7 +110,6 @@ export default {
     wrong: '这里填得不对',
   },
   common: {
-    tooLong: '超出 {n} 字',
     slow: '还没载入，重试',
     loading: '正在载入',
     errorTitle: '没有载入成功',

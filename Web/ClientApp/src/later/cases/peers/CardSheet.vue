@@ -54,6 +54,7 @@ const leave = useCommand(() => set())
       :key="it"
       v-model="form[it]"
       :label="$t(`peers.fields.${it}`)"
+      :limit="`PeerCard.${it}`"
       optional
       :rows="3"
       :testid="`peer-${it}`"

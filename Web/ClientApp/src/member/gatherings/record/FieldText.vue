@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
+import Counter from '@/shared/forms/Counter.vue'
 import FieldConflict from './FieldConflict.vue'
 import type { Fields } from './fields'
 
@@ -12,6 +13,8 @@ const props = defineProps<{
   lines?: boolean
   testid?: string
 }>()
+/** Of a place, a name or a title, which share `EditRecord.text` with longer texts. */
+const MAX_LINE = 100
 const stored = () => props.fields.textOf(props.name)
 const shown = ref(stored())
 
@@ -43,6 +46,7 @@ function enter(event: KeyboardEvent) {
         @blur="fields.save?.()"
       />
     </div>
+    <Counter :text="shown" :limit="lines ? 'EditRecord.text' : MAX_LINE" />
     <FieldConflict :fields="fields" :name="name" />
   </div>
 </template>

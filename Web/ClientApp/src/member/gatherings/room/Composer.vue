@@ -170,7 +170,7 @@ function chosen(event: Event) {
     </div>
     <p v-if="fault" class="small wrong" role="alert">{{ t(fault) }}</p>
     <RefusalNote :refusal="refusal" />
-    <p v-if="over > 0" class="small wrong" role="alert">{{ t('common.tooLong', { n: over }) }}</p>
+    <p v-if="over > 0" class="small wrong" role="alert">{{ t('fault.tooLong', { n: over }) }}</p>
     <Attachments v-if="attached.length" :gathering="gathering" :files="files" />
     <MentionList
       v-if="room && field && /[@＠]/.test(text)"

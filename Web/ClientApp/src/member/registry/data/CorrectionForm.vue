@@ -47,29 +47,17 @@ async function submit() {
     <Field v-model="field" :label="t('data.mine.field')" optional testid="correction-field">
       <option v-for="it in FIELDS" :key="it" :value="it">{{ t(`data.fields.${it}`) }}</option>
     </Field>
-    <div class="field">
-      <label for="correction-wanted">{{ t('data.mine.wanted') }}</label>
-      <select
-        v-if="choices"
-        id="correction-wanted"
-        v-model="wanted"
-        class="input"
-        required
-        data-testid="correction-wanted"
-      >
-        <option v-for="it in choices" :key="it" :value="it">{{ term(field, it) }}</option>
-      </select>
-      <input
-        v-else
-        id="correction-wanted"
-        v-model="wanted"
-        class="input"
-        :type="field === 'joined' ? 'date' : field === 'phone' ? 'tel' : 'text'"
-        autocomplete="off"
-        required
-        data-testid="correction-wanted"
-      />
-    </div>
+    <Field v-if="choices" v-model="wanted" :label="t('data.mine.wanted')" testid="correction-wanted">
+      <option v-for="it in choices" :key="it" :value="it">{{ term(field, it) }}</option>
+    </Field>
+    <Field
+      v-else
+      v-model="wanted"
+      :label="t('data.mine.wanted')"
+      :limit="field === 'name' ? 'EditMember.name' : undefined"
+      :type="field === 'joined' ? 'date' : field === 'phone' ? 'tel' : 'text'"
+      testid="correction-wanted"
+    />
     <Field
       v-model="reason"
       :label="t('data.mine.reason')"

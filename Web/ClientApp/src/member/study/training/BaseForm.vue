@@ -49,6 +49,12 @@ async function save() {
     <Field v-model="form.name" :label="t('training.fields.title')" limit="SaveBase.name" />
     <Field v-model="form.address" :label="t('training.base.address')" limit="SaveBase.address" />
     <Field v-model="form.about" :label="t('training.base.about')" limit="SaveBase.about" optional />
-    <Field v-model="form.hosts" :label="t('training.base.hostLines')" :rows="2" name="hosts" />
+    <Field
+      v-model="form.hosts"
+      :label="t('training.base.hostLines')"
+      limit="SaveBase.hosts"
+      :rows="2"
+      name="hosts"
+    />
   </FormSheet>
 </template>

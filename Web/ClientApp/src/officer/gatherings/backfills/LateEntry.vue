@@ -189,7 +189,13 @@ const { busy, refusal, submit, attach } = useForm(async () => {
           <template #attendance
             ><RecordAttendance :fields="sheet" :people="[...(preview.data.value ?? [])]"
           /></template>
-          <Field v-model="decisions" :label="t('backfills.one.decisions')" optional :rows="2" />
+          <Field
+            v-model="decisions"
+            :label="t('backfills.one.decisions')"
+            limit="EnterLate.decisions"
+            optional
+            :rows="2"
+          />
         </RecordSheet>
       </article>
       <p class="small quiet">{{ t(isBackfill ? 'backfills.one.old' : 'backfills.one.recent') }}</p>

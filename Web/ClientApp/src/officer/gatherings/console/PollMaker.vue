@@ -3,7 +3,6 @@ import { computed, nextTick, ref } from 'vue'
 import { LIMITS, type Electorate, type PollForm } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import Counter from '@/shared/forms/Counter.vue'
 import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { randomId } from '@/shared/live/ids'
@@ -39,11 +38,11 @@ async function save(open: boolean) {
 }
 
 // Enter goes on to the next option: a poll that has opened cannot be taken back.
-const fields = ref<HTMLInputElement[]>([])
+const fields = ref<{ element: HTMLInputElement }[]>([])
 async function next(index: number) {
   if (index === options.value.length && index < LIMITS.pollOptions) options.value.push('')
   await nextTick()
-  fields.value[index]?.focus()
+  fields.value[index]?.element.focus()
 }
 const kept = useCommand(() => save(false))
 </script>
@@ -68,19 +67,19 @@ const kept = useCommand(() => save(false))
     />
     <div class="field" role="group" :aria-label="t('console.polls.options')">
       <span>{{ t('console.polls.options') }}</span>
-      <input
+      <Field
         v-for="(_, index) in options"
         ref="fields"
         :key="index"
         v-model="options[index]"
-        class="input"
-        :aria-label="t('console.polls.option', { n: index + 1 })"
+        :label="t('console.polls.option', { n: index + 1 })"
+        hide-label
+        :limit="LIMITS.pollOption"
         :placeholder="t('console.polls.option', { n: index + 1 })"
-        :required="index < 2"
-        data-testid="poll-option-text"
+        :optional="index > 1"
+        testid="poll-option-text"
         @keydown.enter.prevent="next(index + 1)"
       />
-      <Counter v-for="(option, index) in options" :key="index" :text="option" :limit="LIMITS.pollOption" />
       <button
         v-if="options.length < LIMITS.pollOptions"
         type="button"

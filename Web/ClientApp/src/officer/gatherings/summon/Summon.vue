@@ -401,7 +401,7 @@ function shown(): Call {
           }}</label
         >
         <label v-if="kind?.takesActivists" class="row check"
-          ><input v-model="activists" type="checkbox" />{{ t('summon.activists') }}</label
+          ><input v-model="activists" type="checkbox" name="activists" />{{ t('summon.activists') }}</label
         >
         <label v-if="canText && !trial" class="row check"
           ><input v-model="sms" type="checkbox" data-testid="summon-sms" />{{ t('summon.sms') }}</label

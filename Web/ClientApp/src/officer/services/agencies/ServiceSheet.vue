@@ -35,7 +35,13 @@ const save = (asked: { removed: boolean }) =>
       limit="SetAgencyService.name"
       testid="service-name"
     />
-    <Field v-model="papers" :label="$t('agencies.papers')" optional :rows="3" />
+    <Field
+      v-model="papers"
+      :label="$t('agencies.papers')"
+      limit="SetAgencyService.papers"
+      optional
+      :rows="3"
+    />
     <Field v-model="form.usualDays" :label="$t('agencies.days')" type="number" min="1" max="365" />
     <template v-if="agency.kind !== 'unit' && others.length">
       <p class="legend">{{ $t('agencies.partners') }}</p>

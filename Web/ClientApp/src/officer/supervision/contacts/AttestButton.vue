@@ -40,13 +40,13 @@ const ask = () =>
       v-model="form.bank"
       :label="$t('contacts.attestations.bank')"
       limit="AskAttestation.bank"
-      data-testid="bank"
+      testid="bank"
     />
     <Field
       v-model="form.purpose"
       :label="$t('contacts.attestations.purpose')"
       limit="AskAttestation.purpose"
-      data-testid="purpose"
+      testid="purpose"
     />
     <NumberField v-model="form.days" :label="$t('contacts.attestations.days')" :min="1" :max="90" />
     <p class="small quiet">{{ $t('contacts.attestations.says') }}</p>

@@ -70,7 +70,7 @@ const stateOf = (it: GivenLink) =>
           v-model="form.name"
           :label="t('selections.name')"
           limit="GiveContactLink.name"
-          data-testid="contact-name"
+          testid="contact-name"
         />
         <DayField v-model="form.lastDay" :label="t('contacts.card.lastDay')" :from="0" :to="364" />
       </ActButton>

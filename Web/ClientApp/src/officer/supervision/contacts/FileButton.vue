@@ -41,7 +41,7 @@ async function file() {
       v-model="name"
       :label="t('contacts.contracts.whose')"
       limit="FileContract.name"
-      data-testid="whose"
+      testid="whose"
     />
     <ChoiceField v-model="change.kind" :label="t('contacts.contracts.kind')" :options="kinds" />
     <DayField v-model="change.effectiveOn" :label="t('contacts.contracts.day')" :from="-365" :to="365" />

@@ -32,7 +32,7 @@ async function open() {
       v-model="form.title"
       :label="$t('contacts.selections.post')"
       limit="OpenSelection.title"
-      data-testid="post"
+      testid="post"
     />
     <Field
       v-model="form.text"

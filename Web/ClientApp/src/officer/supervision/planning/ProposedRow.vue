@@ -51,16 +51,15 @@ const fieldOf = (event: Event) => event.target as HTMLInputElement
     </label>
     <p v-if="meeting.refusal" class="small quiet">{{ say(meeting.refusal) }}</p>
     <div v-else-if="choice.taken" class="fields">
-      <div class="field topic">
-        <Field
-          :model-value="choice.topic"
-          :label="`${about} ${t('plans.move.topic')}`"
-          hide-label
-          limit="MeetingToPlan.topic"
-          testid="plan-topic"
-          @update:model-value="emit('edit', { topic: $event })"
-        />
-      </div>
+      <Field
+        class="topic"
+        :model-value="choice.topic"
+        :label="`${about} ${t('plans.move.topic')}`"
+        hide-label
+        limit="MeetingToPlan.topic"
+        testid="plan-topic"
+        @update:model-value="emit('edit', { topic: $event })"
+      />
       <div class="field">
         <input
           class="input"
@@ -85,13 +84,14 @@ label {
 .fields {
   display: flex;
   flex-wrap: wrap;
+  align-items: start;
   gap: 8px;
 }
-.field {
+.fields > .field {
   flex: 1 1 14rem;
   min-width: 0;
 }
-.topic {
+.fields > .topic {
   flex-grow: 9;
 }
 </style>

@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
 import { isUnanswered } from '@/shared/api/refusal'
 import type { GuestRoom } from '@/shared/api/schema'
-import type { Refusal } from '@/shared/api/wire'
+import { LIMITS, type Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import Counter from '@/shared/forms/Counter.vue'
@@ -101,7 +101,7 @@ const hand = useCommand(async () => {
           :aria-label="t('room.placeholder')"
           data-testid="guest-text"
         />
-        <Counter :text="text" limit="GuestWords.text" />
+        <Counter :text="text" :limit="question ? LIMITS.question : 'GuestWords.text'" />
         <div class="row">
           <button type="button" class="button soft" @click="hand.submit">
             {{ t(room.handUp ? 'room.floor.lowerHand' : 'room.floor.hand') }}
