@@ -9,6 +9,7 @@ import {
   type DeviceKind,
 } from '@/member/gatherings/sound/devices'
 import Sheet from '@/shared/components/Sheet.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useI18n } from '@/shared/i18n'
 import { canChooseLoudspeaker, isLoudspeakerRefused } from './loudspeaker'
 import MicrophoneTest from './MicrophoneTest.vue'
@@ -29,19 +30,18 @@ function systemName(kind: DeviceKind): string {
 
 <template>
   <Sheet :title="t('voice.devices.title')" @close="emit('close')">
-    <div v-for="kind in kinds" :key="kind" class="field">
-      <label :for="kind">{{ t(`voice.devices.${kind}`) }}</label>
-      <select
-        :id="kind"
-        class="input"
-        :value="preferredDevice(kind)?.deviceId ?? ''"
-        :data-testid="`device-${kind}`"
-        @change="chooseDevice(kind, ($event.target as HTMLSelectElement).value)"
-      >
-        <option value="">{{ systemName(kind) }}</option>
-        <option v-for="it in devicesOf(kind)" :key="it.deviceId" :value="it.deviceId">{{ it.label }}</option>
-      </select>
-    </div>
+    <Field
+      v-for="kind in kinds"
+      :key="kind"
+      :model-value="preferredDevice(kind)?.deviceId ?? ''"
+      :label="t(`voice.devices.${kind}`)"
+      optional
+      :testid="`device-${kind}`"
+      @update:model-value="chooseDevice(kind, $event!)"
+    >
+      <option value="">{{ systemName(kind) }}</option>
+      <option v-for="it in devicesOf(kind)" :key="it.deviceId" :value="it.deviceId">{{ it.label }}</option>
+    </Field>
     <p v-if="isLoudspeakerRefused" class="small fault" role="alert">{{ t('voice.hints.loudspeaker') }}</p>
     <p class="small quiet">
       <template v-if="!kinds.length">{{ t('voice.devices.unnamed') }}</template>

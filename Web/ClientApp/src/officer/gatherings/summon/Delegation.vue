@@ -3,6 +3,7 @@ import { post } from '@/shared/api/http'
 import type { GridCentre, StandIn } from '@/shared/api/schema'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Field from '@/shared/forms/Field.vue'
 import { useCommands } from '@/shared/forms/useCommand'
 import { inNameOrder, nameOf } from '@/shared/pages/people'
 
@@ -35,18 +36,16 @@ const nameCentre = (unit: string) =>
     </div>
     <p class="tiny quiet">{{ $t('summon.standInsNote') }}</p>
   </div>
-  <div v-if="centre" class="field">
-    <label for="centre">{{ $t('summon.centre') }}</label>
-    <select
-      id="centre"
-      class="input"
-      :value="centre.unit ?? ''"
-      @change="nameCentre(($event.target as HTMLSelectElement).value)"
-    >
-      <option value="">{{ $t('summon.unnamed') }}</option>
-      <option v-for="it in centre.units" :key="it.id" :value="it.id">{{ it.name }}</option>
-    </select>
-    <p class="tiny quiet">{{ $t('summon.centreNote') }}</p>
-  </div>
+  <Field
+    v-if="centre"
+    :model-value="centre.unit ?? ''"
+    :label="$t('summon.centre')"
+    :hint="$t('summon.centreNote')"
+    optional
+    @update:model-value="nameCentre($event!)"
+  >
+    <option value="">{{ $t('summon.unnamed') }}</option>
+    <option v-for="it in centre.units" :key="it.id" :value="it.id">{{ it.name }}</option>
+  </Field>
   <RefusalNote :refusal="refusal" />
 </template>

@@ -88,13 +88,10 @@ const { busy, refusal, submit, attach } = useForm(async () => {
     </template>
     <RefusalNote :refusal="fault" />
     <form v-if="steps.length" :ref="attach" class="stack" @submit.prevent="submit">
-      <div class="field">
-        <label for="step">{{ t('development.step') }}</label>
-        <select id="step" v-model="step" class="input" data-testid="step">
-          <option v-for="it in steps" :key="it" :value="it">{{ t(`development.steps.${it}`) }}</option>
-        </select>
-        <p v-if="forAbove" class="small quiet" data-testid="step-above">{{ t('development.above') }}</p>
-      </div>
+      <Field v-model="step" :label="t('development.step')" optional testid="step">
+        <option v-for="it in steps" :key="it" :value="it">{{ t(`development.steps.${it}`) }}</option>
+      </Field>
+      <p v-if="forAbove" class="small quiet" data-testid="step-above">{{ t('development.above') }}</p>
       <Field
         v-model="day"
         :label="t(history ? 'development.branchDay' : 'development.day')"
