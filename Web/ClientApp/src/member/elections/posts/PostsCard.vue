@@ -8,11 +8,11 @@ import { post } from '@/shared/api/http'
 import type { PostElectionsView, Role } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { POSTS } from '@/shared/stores/session'
 
 const { view, node } = defineProps<{ view: PostElectionsView; node: string }>()
 const { t } = useFormat()
 const router = useRouter()
+const ELECTED = ['operations', 'finance', 'publicist'] as const
 const form = ref<{ role: Role; nominationDays: number; votingDays: number; years: number }>()
 const rows = computed(() =>
   view.elections.map((it) => ({
@@ -49,7 +49,7 @@ async function call() {
       <ChoiceField
         v-model="form.role"
         :label="t('posts.post')"
-        :options="POSTS.map((it) => [it, t(`posts.role.${it}`)] as const)"
+        :options="ELECTED.map((it) => [it, t(`posts.role.${it}`)] as const)"
       />
       <p class="small quiet">{{ t(`posts.duty.${form.role}`) }}</p>
       <NumberField v-model="form.nominationDays" :label="t('posts.nominationDays')" :min="3" :max="14" />

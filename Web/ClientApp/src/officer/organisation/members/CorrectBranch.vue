@@ -59,7 +59,7 @@ async function correct() {
       />
       <label v-if="isNamesake !== undefined" class="choice">
         <input v-model="isNamesake" type="checkbox" data-testid="branch-namesake" />
-        {{ $t('members.branch.namesake') }}
+        <span>{{ $t('members.branch.namesake') }}</span>
       </label>
     </template>
   </ActButton>

@@ -108,12 +108,14 @@ const send = (text: string) =>
           :aria-label="t('assessment.finding.weight')"
         >
           <label class="choice"
-            ><input v-model="major" type="radio" :value="false" />{{ t('assessment.finding.minor') }}</label
+            ><input v-model="major" type="radio" :value="false" /><span>{{
+              t('assessment.finding.minor')
+            }}</span></label
           >
           <label class="choice"
-            ><input v-model="major" type="radio" :value="true" data-testid="major" />{{
+            ><input v-model="major" type="radio" :value="true" data-testid="major" /><span>{{
               t('assessment.finding.major')
-            }}</label
+            }}</span></label
           >
         </div>
       </StepSheet>

@@ -109,12 +109,14 @@ const save = (source: string) =>
         max="100"
       />
     </div>
-    <div v-else role="group" :aria-label="t('assessment.sector.named')">
-      <h3>{{ t('assessment.sector.named') }}</h3>
-      <label v-for="it in view.attached" :key="it.id" class="choice"
-        ><input v-model="nodes" type="checkbox" :value="it.id" />{{ it.name }}</label
-      >
-    </div>
+    <fieldset v-else>
+      <legend class="legend">{{ t('assessment.sector.named') }}</legend>
+      <div class="choices">
+        <label v-for="it in view.attached" :key="it.id" class="choice"
+          ><input v-model="nodes" type="checkbox" :value="it.id" /><span>{{ it.name }}</span></label
+        >
+      </div>
+    </fieldset>
   </StepSheet>
 </template>
 

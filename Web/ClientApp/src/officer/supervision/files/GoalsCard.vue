@@ -124,9 +124,9 @@ function send(text: string) {
         :aria-label="t('files.goal.step.mark')"
       >
         <label v-for="it in MARKS" :key="it" class="choice"
-          ><input v-model="mark" type="radio" name="mark" :value="it" required />{{
+          ><input v-model="mark" type="radio" name="mark" :value="it" required /><span>{{
             t(`files.goal.${it}`)
-          }}</label
+          }}</span></label
         >
       </div>
     </StepSheet>
