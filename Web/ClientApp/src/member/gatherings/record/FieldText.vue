@@ -1,6 +1,8 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
+import { vFault } from '@/shared/components/faults'
 import Counter from '@/shared/forms/Counter.vue'
+import { excess } from '@/shared/forms/limits'
 import FieldConflict from './FieldConflict.vue'
 import type { Fields } from './fields'
 
@@ -15,6 +17,7 @@ const props = defineProps<{
 }>()
 /** Of a place, a name or a title, which share `EditRecord.text` with longer texts. */
 const MAX_LINE = 100
+const limit = computed(() => (props.lines ? 'EditRecord.text' : MAX_LINE))
 const stored = () => props.fields.textOf(props.name)
 const shown = ref(stored())
 
@@ -32,10 +35,12 @@ function enter(event: KeyboardEvent) {
 </script>
 
 <template>
-  <div class="field-text">
+  <div class="field field-text">
     <div class="grows" :data-text="shown || (hint ?? label)">
       <textarea
+        v-fault="excess(shown, limit) > 0 && 'too long'"
         rows="1"
+        data-name="EditRecord.text"
         :value="shown"
         :aria-label="label"
         :placeholder="hint ?? label"
@@ -46,7 +51,7 @@ function enter(event: KeyboardEvent) {
         @blur="fields.save?.()"
       />
     </div>
-    <Counter :text="shown" :limit="lines ? 'EditRecord.text' : MAX_LINE" />
+    <Counter :text="shown" :limit="limit" />
     <FieldConflict :fields="fields" :name="name" />
   </div>
 </template>
