@@ -74,7 +74,7 @@ public sealed partial class VoiceStoryTests
         await Expect(second.At("late-summary-text")).ToHaveValueAsync(longest);
         await Expect(guest.At("unsent-words")).ToContainTextAsync("还没说完");
         await writer.TapAsync("late-summary-hand-in");
-        await Expect(writer.Page.GetByRole(AriaRole.Dialog)).ToContainTextAsync("不能超过 2,000 个字");
+        await Expect(writer.Page.GetByRole(AriaRole.Dialog)).ToContainTextAsync("超出 1 字 · 2001 / 2000");
         await member.At("late-summary").WaitForAsync();
         await ShootAllAsync("groups-late", writer, guest, member);
         await writer.At("late-summary-text").FillAsync(Summary);
