@@ -1,3 +1,6 @@
+using Grains.Gatherings;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -10,6 +13,8 @@ public sealed class RichMessageTests(DemoHub hub) : IClassFixture<DemoHub>
     [Fact]
     public async Task A_voice_message_a_changed_one_and_a_quote()
     {
+        // A fast machine sends the edit sooner than a person may.
+        hub.Services.GetRequiredService<IOptions<RoomOptions>>().Value.MemberRate = 0;
         await using var secretary = await hub.VisitAsync("rich-desk", phone: false);
         await using var phone = await hub.VisitAsync("rich-phone", phone: true);
         await secretary.ReturnAsync(hub.SignIns[0]);
