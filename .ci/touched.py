@@ -34,7 +34,7 @@ ALSO: dict[str, list[str]] = {
     r"^(Silo|deploy)/": ["Web.Tests/Hosting/"],
     r"^Demo/Seed/": ["Web.Tests/Hosting/Demo", "Web.Tests/Browser/Demo"],
     r"^samples/": ["Web.Tests/Live/SampleTests"],
-    r"^release/recorded/": ["Web.Tests/Releases/"],
+    r"^release/(recorded|last)/": ["Web.Tests/Releases/"],
 }
 
 

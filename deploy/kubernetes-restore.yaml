@@ -20,7 +20,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: restore
-          image: registry.example.cn/hub:0.5.0
+          image: registry.example.cn/hub:0.6.0
           # Or [restore, --from-offsite].
           args: [restore, /backups/hub-2027-01-02-020000.zip]
           env:

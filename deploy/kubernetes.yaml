@@ -44,7 +44,7 @@ spec:
               app: hub
       containers:
         - name: hub
-          image: registry.example.cn/hub:0.5.0
+          image: registry.example.cn/hub:0.6.0
           env:
             - name: HUB__Url
               value: https://hub.example.cn

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Bench.Releases;
 
 /// <summary>A running hub that was made by importing the story's roster, with everybody signed in.</summary>
-internal sealed partial class Cast(RunningHub server) : IAsyncDisposable
+internal sealed partial class Cast(ServerProcess server) : IAsyncDisposable
 {
     /// <summary>In the order of the roster.</summary>
     public List<Player> People { get; } = [];
@@ -40,7 +40,10 @@ internal sealed partial class Cast(RunningHub server) : IAsyncDisposable
         }
         finally
         {
-            await server.StopAsync();
+            await using (server)
+            {
+                await server.StopAsync();
+            }
         }
     }
 

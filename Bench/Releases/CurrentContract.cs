@@ -3,6 +3,7 @@ using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Schema;
+using System.Text.RegularExpressions;
 using Grains.Core;
 using Silo.Commands;
 using Silo.Settings;
@@ -12,7 +13,7 @@ using Web.Live;
 namespace Bench.Releases;
 
 /// <summary>The contract of this build. Tests hold the API's document and the golden messages to the code.</summary>
-internal static class CurrentContract
+internal static partial class CurrentContract
 {
     private static readonly JsonSerializerOptions Json = new(JsonSerializerOptions.Default)
     {
@@ -20,10 +21,31 @@ internal static class CurrentContract
     };
 
     /// <param name="checkout">The folder that this build was made from.</param>
-    public static Contract Read(string checkout) =>
+    public static Contract Read(string checkout) => Read(checkout, static (_, _) => true);
+
+    /// <summary>Of the routes, only those that a token opens or that the manual or a sample names.</summary>
+    public static Contract ReadDocumented(string checkout)
+    {
+        var named = Directory
+            .GetFiles(Path.Combine(checkout, "docs", "api"), "*.md")
+            .Concat(Directory.GetFiles(Path.Combine(checkout, "docs", "operate"), "*.md", SearchOption.AllDirectories))
+            .Concat(Directory.GetFiles(Path.Combine(checkout, "samples"), "*.cs", SearchOption.AllDirectories))
+            .SelectMany(static file => RouteInText().Matches(JsonTerms.WithoutNames(File.ReadAllText(file))))
+            .Select(static match => match.Value.TrimStart('…'))
+            .ToHashSet();
+        return Read(
+            checkout,
+            (path, operation) =>
+                operation["security"]?.AsArray().Any(static it => it!["token"] is not null) == true
+                || named.Any(it => path.EndsWith(it, StringComparison.Ordinal))
+        );
+    }
+
+    private static Contract Read(string checkout, Func<string, JsonNode, bool> includesRoute) =>
         new([
             .. JsonTerms.OfApi(
-                JsonNode.Parse(File.ReadAllText(Path.Combine(checkout, "Web", "ClientApp", "openapi.json")))!
+                JsonNode.Parse(File.ReadAllText(Path.Combine(checkout, "Web", "ClientApp", "openapi.json")))!,
+                includesRoute
             ),
             .. OfType(new Term("GET /health/ready", Term.Gives), typeof(ReadyView)),
             .. OfType(new Term("refusal", Term.Gives), typeof(RefusalView)),
@@ -105,4 +127,7 @@ internal static class CurrentContract
         ];
 
     private static string NameOf(Type type) => (Nullable.GetUnderlyingType(type) ?? type).Name;
+
+    [GeneratedRegex("(/api|…)(/[a-z{}-]+)+")]
+    private static partial Regex RouteInText();
 }

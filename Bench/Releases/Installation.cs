@@ -2,11 +2,8 @@ using System.Diagnostics;
 
 namespace Bench.Releases;
 
-/// <summary>Some release's program on a temporary data folder, used through its command line.</summary>
-/// <param name="hub">Its Silo.dll.</param>
-/// <param name="serve">Serves the data folder in place of <c>hub run</c>.</param>
-internal sealed class Installation(string hub, string? postgres, Func<string, Task<RunningHub>>? serve = null)
-    : IDisposable
+/// <summary>The built program on a temporary data folder, used through its command line.</summary>
+internal sealed class Installation(string? postgres) : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("hub-release-").FullName;
 
@@ -27,7 +24,7 @@ internal sealed class Installation(string hub, string? postgres, Func<string, Ta
     /// <summary>Answers the exit code.</summary>
     public async Task<int> RunAsync(params string[] command)
     {
-        var start = new ProcessStartInfo("dotnet", [hub, .. command, .. Place]) { RedirectStandardOutput = true };
+        var start = new ProcessStartInfo("dotnet", [Repository.Hub, .. command, .. Place]) { RedirectStandardOutput = true };
         TestDate.PassOn(start);
         using var process = Process.Start(start)!;
         await process.StandardOutput.ReadToEndAsync();
@@ -35,19 +32,8 @@ internal sealed class Installation(string hub, string? postgres, Func<string, Ta
         return process.ExitCode;
     }
 
-    public Task<RunningHub> StartAsync() => serve?.Invoke(Data) ?? StartProcessAsync();
+    public Task<ServerProcess> StartAsync() =>
+        ServerProcess.StartAsync(Repository.Hub, ["run", "--port", "0", .. Place], anywhere: true);
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
-
-    private async Task<RunningHub> StartProcessAsync()
-    {
-        var server = await ServerProcess.StartAsync(hub, ["run", "--port", "0", .. Place], anywhere: true);
-        return new RunningHub(server.Url, async () =>
-        {
-            await using (server)
-            {
-                await server.StopAsync();
-            }
-        });
-    }
 }

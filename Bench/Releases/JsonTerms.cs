@@ -7,15 +7,16 @@ namespace Bench.Releases;
 /// <summary>The terms of a contract in an OpenAPI document, a JSON schema, or a sample of a message.</summary>
 internal static partial class JsonTerms
 {
-    public static IEnumerable<Term> OfApi(JsonNode document) =>
+    public static IEnumerable<Term> OfApi(JsonNode document, Func<string, JsonNode, bool> includesRoute) =>
         from path in document["paths"]!.AsObject()
+        let route = WithoutNames(path.Key)
         from operation in path.Value!.AsObject()
-        from term in OfOperation(
-            $"{operation.Key.ToUpperInvariant()} {Hole().Replace(path.Key, "{}")}",
-            operation.Value!,
-            document
-        )
+        where includesRoute(route, operation.Value!)
+        from term in OfOperation($"{operation.Key.ToUpperInvariant()} {route}", operation.Value!, document)
         select term;
+
+    /// <summary>Writes each parameter of a route as <c>{}</c>.</summary>
+    public static string WithoutNames(string route) => Hole().Replace(route, "{}");
 
     /// <param name="document">In which references are looked up.</param>
     /// <param name="within">The schemas that it is a part of: one that holds itself is followed once.</param>
@@ -145,6 +146,6 @@ internal static partial class JsonTerms
             _ => [$"{node}"],
         };
 
-    [GeneratedRegex("{[^}]*}")]
+    [GeneratedRegex(@"{[^}\s]*}")]
     private static partial Regex Hole();
 }

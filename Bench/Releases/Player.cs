@@ -58,13 +58,6 @@ internal sealed class Player : IAsyncDisposable
     public async Task<JsonNode> PostAsync(string path, object body) =>
         await ReadAsync(await _http.PostAsync(path, body as HttpContent ?? JsonContent.Create(body)));
 
-    /// <summary>A GET, or with a body a POST, that may be refused.</summary>
-    public async Task<(int Status, string Text)> TryAsync(string path, HttpContent? body = null)
-    {
-        using var response = await (body is null ? _http.GetAsync(path) : _http.PostAsync(path, body));
-        return ((int)response.StatusCode, await response.Content.ReadAsStringAsync());
-    }
-
     public Task<JsonNode> UploadAsync(string gathering, string kind, byte[] bytes) =>
         PostAsync(
             $"/api/media?gathering={gathering}",

@@ -7,7 +7,7 @@ using Storage.Migrations;
 namespace Bench.Releases;
 
 /// <summary>
-/// <c>./hub release record</c>: keeps this commit's contract and data, to which the tests hold every later one.
+/// <c>./hub release record</c>: keeps this commit's data, which every later one has to open, and its documented API and exports.
 /// </summary>
 internal static class RecordCommand
 {
@@ -21,21 +21,12 @@ internal static class RecordCommand
             Description = "default: the schema and the commit",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var hub = new Option<string>("--hub")
-        {
-            Description = "Silo.dll of a release whose contract is recorded and whose data or outcomes are not",
-            DefaultValueFactory = static _ => Repository.Hub,
-        };
-        var command = new Command("record", "keep this commit's contract and a data set in release/recorded")
-        {
-            name,
-            hub,
-        };
-        command.SetAction((parsed, _) => RecordAsync(parsed.GetValue(name), parsed.GetRequiredValue(hub)));
+        var command = new Command("record", "keep this commit's data, documented API and exports in release/") { name };
+        command.SetAction((parsed, _) => RecordAsync(parsed.GetValue(name)));
         return command;
     }
 
-    private static async Task<int> RecordAsync(string? name, string hub)
+    private static async Task<int> RecordAsync(string? name)
     {
         if (name is null && await RunAsync("git", "status", "--porcelain", "--untracked-files=no") != "")
         {
@@ -46,54 +37,41 @@ internal static class RecordCommand
         var release = new Release(
             name ?? $"{Migration.All[^1].Version:0000}-{await RunAsync("git", "rev-parse", "--short", "HEAD")}"
         );
-        if (File.Exists(release.OutcomesFile))
+        if (File.Exists(release.DataFile(postgres: true)))
         {
             await Console.Error.WriteLineAsync($"hub: {release.Name} is recorded already, and a record never changes");
             return 2;
         }
 
-        if (hub == Repository.Hub && !File.Exists(release.ContractFile))
-        {
-            Directory.CreateDirectory(release.Folder);
-            await File.WriteAllLinesAsync(release.ContractFile, CurrentContract.Read(Repository.Root()).Lines());
-        }
+        Directory.CreateDirectory(release.Folder);
+        await File.WriteAllLinesAsync(Release.ApiFile, CurrentContract.ReadDocumented(Repository.Root()).Lines());
+        await File.WriteAllTextAsync(Release.BreaksFile, "");
+        // The tests have a sample request for every route, and a clock that can be set.
+        await RunAsync(
+            "dotnet",
+            "test",
+            "Web.Tests",
+            "--configuration=Release",
+            "--filter=ExportContractTests.Every_export_is_read",
+            $"--environment={ExportsVariable}={Release.ExportsFile}"
+        );
 
-        if (hub == Repository.Hub && !File.Exists(release.HeadingsFile))
-        {
-            // The tests have a sample request for every route, and a clock that can be set.
-            await RunAsync(
-                "dotnet",
-                "test",
-                "Web.Tests",
-                "--configuration=Release",
-                "--filter=ExportContractTests.Every_export_is_read",
-                $"--environment={ExportsVariable}={release.HeadingsFile}"
-            );
-        }
-
-        if (!File.Exists(release.DataFile(postgres: true)))
-        {
-            await using var server = await PostgresServer.StartAsync();
-            await WriteDataAsync(release, hub, postgres: null);
-            await WriteDataAsync(release, hub, await server.CreateDatabaseAsync());
-        }
-
-        using var installation = new Installation(hub, postgres: null);
-        var outcomes = await Replay.RunAsync(release, installation, records: true);
-        await File.WriteAllLinesAsync(release.OutcomesFile, outcomes.Lines());
+        await using var server = await PostgresServer.StartAsync();
+        await WriteDataAsync(release, postgres: null);
+        await WriteDataAsync(release, await server.CreateDatabaseAsync());
         await Console.Error.WriteLineAsync(
             $"hub: recorded {release.Folder}; give it its section in CHANGELOG.md and commit both"
         );
         return 0;
     }
 
-    private static async Task WriteDataAsync(Release release, string program, string? postgres)
+    private static async Task WriteDataAsync(Release release, string? postgres)
     {
-        using var hub = new Installation(program, postgres);
+        using var hub = new Installation(postgres);
         Reading[] readings;
         await using (var cast = await Cast.StartAsync(hub))
         {
-            readings = await new Story(cast.People, release.ReadContract(), new Outcomes()).PlayAsync();
+            readings = await new Story(cast.People).PlayAsync();
         }
 
         await File.WriteAllTextAsync(

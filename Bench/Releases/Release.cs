@@ -14,7 +14,7 @@ internal sealed record Reading(string Reader, string Path, JsonNode Answer);
 /// <param name="At">When the data set was finished.</param>
 internal sealed record Readings(DateTimeOffset At, Reading[] All);
 
-/// <summary>A recorded release: its contract, and for each database a data set that its own program wrote.</summary>
+/// <summary>A recorded release: for each database a data set that its own program wrote.</summary>
 /// <param name="Name">Its schema and its commit, such as <c>0021-d581292</c>.</param>
 internal sealed record Release(string Name)
 {
@@ -22,6 +22,15 @@ internal sealed record Release(string Name)
         ReadingsFile = "readings.json";
 
     public static string Shelf => Path.Combine(Repository.Root(), "release", "recorded");
+
+    /// <summary>The documented API of the last release.</summary>
+    public static string ApiFile => OfLast("api.txt");
+
+    /// <summary>The headings and words of the last release's exports.</summary>
+    public static string ExportsFile => OfLast("exports.txt");
+
+    /// <summary>What has been changed on purpose since the last release.</summary>
+    public static string BreaksFile => OfLast("breaks.txt");
 
     /// <summary>The oldest first.</summary>
     public static Release[] All =>
@@ -33,18 +42,6 @@ internal sealed record Release(string Name)
         ];
 
     public string Folder => Path.Combine(Shelf, Name);
-
-    public string ContractFile => Path.Combine(Folder, "contract.txt");
-
-    public string OutcomesFile => Path.Combine(Folder, "outcomes.txt");
-
-    public string ExportFile => Path.Combine(Folder, "export.csv");
-
-    public string HeadingsFile => Path.Combine(Folder, "exports.txt");
-
-    public Outcomes ReadOutcomes() => Outcomes.Parse(File.ReadLines(OutcomesFile));
-
-    public Contract ReadContract() => Contract.Parse(File.ReadLines(ContractFile));
 
     public string DataFile(bool postgres) => Path.Combine(Folder, postgres ? "postgres.tar.gz" : "sqlite.tar.gz");
 
@@ -81,4 +78,6 @@ internal sealed record Release(string Name)
 
         return JsonSerializer.Deserialize<Readings>(await File.ReadAllTextAsync(Path.Combine(folder, ReadingsFile)))!;
     }
+
+    private static string OfLast(string file) => Path.Combine(Repository.Root(), "release", "last", file);
 }

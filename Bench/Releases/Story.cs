@@ -1,13 +1,14 @@
+using System.Text.Json;
 using Grains.Core;
 using SkiaSharp;
 
 namespace Bench.Releases;
 
 /// <summary>
-/// What a small committee does with a release to write its data set: a meeting of each kind, with talk, media, polls, votes and signed
-/// minutes, and some business beside them. The release's contract says what it can be asked for.
+/// What a small committee does with a release to write its data set: a meeting of each kind, with talk, media, polls, votes, a round
+/// of opinions and signed minutes, and some business beside them.
 /// </summary>
-internal sealed class Story(List<Player> people, Contract contract, Outcomes outcomes)
+internal sealed class Story(List<Player> people)
 {
     /// <summary>Places on the roster. The absentee comes to nothing.</summary>
     public const int Head = 0,
@@ -17,9 +18,6 @@ internal sealed class Story(List<Player> people, Contract contract, Outcomes out
         Finance = 7,
         Member = 8,
         Absentee = 9;
-
-    /// <summary>Words of a post, an excuse, a decision and a consultation, by which to tell who can read each.</summary>
-    public static readonly string[] Said = ["堆了货", "出差", "消防通道", "长假"];
 
     private static readonly string[] Posts =
     [
@@ -67,29 +65,24 @@ internal sealed class Story(List<Player> people, Contract contract, Outcomes out
 
     public async Task<Reading[]> PlayAsync()
     {
-        var kinds = contract["POST /api/gatherings takes json.type"]!.Values.Split('|');
-        foreach (var kind in kinds)
+        foreach (var type in Enum.GetValues<GatheringType>())
         {
-            var (chair, depth) = kind switch
+            var (chair, depth) = type switch
             {
-                "partyCommittee" or "secretaries" or "jointActivity" => (Head, 0),
-                "democraticLife" when kinds.Contains("organisationalLife") => (Head, 0),
-                "groupMeeting" => (GroupLeader, 2),
+                GatheringType.PartyCommittee
+                or GatheringType.Secretaries
+                or GatheringType.JointActivity
+                or GatheringType.DemocraticLife => (Head, 0),
+                GatheringType.GroupMeeting => (GroupLeader, 2),
                 _ => (Secretary, 1),
             };
+            var kind = JsonNamingPolicy.CamelCase.ConvertName($"{type}");
             await MeetAsync(MeetingOf(kind), kind, people[chair], depth);
         }
 
-        if (kinds.Contains("organisationalLife"))
-        {
-            await MeetAsync(MeetingOf("branchLife"), "democraticLife", people[Secretary], 1);
-        }
-
+        await MeetAsync(MeetingOf("branchLife"), "democraticLife", people[Secretary], 1);
         await AskAndMoveAsync(people[Member]);
-        if (contract["POST /api/books/{}"] is not null)
-        {
-            await PayAsync(people[Member], people[Finance]);
-        }
+        await PayAsync(people[Member], people[Finance]);
 
         var readings = new List<Reading>();
         foreach (var (reader, path) in _toRead)
@@ -102,10 +95,9 @@ internal sealed class Story(List<Player> people, Contract contract, Outcomes out
 
     private async Task MeetAsync(string id, string kind, Player chair, int depth)
     {
-        var (node, inside, label) = (Node(depth), new List<Player>(), $"{kind} at depth {depth}");
-        outcomes.Label(id, label);
+        var (node, inside) = (Node(depth), new List<Player>());
         var route = $"/api/gatherings/{id}";
-        var summoned = await chair.PostAsync(
+        await chair.PostAsync(
             "/api/gatherings",
             new
             {
@@ -116,24 +108,23 @@ internal sealed class Story(List<Player> people, Contract contract, Outcomes out
                 topic = $"冬季安全 {kind}",
             }
         );
-        outcomes.Note($"summon {id}", $"{summoned["type"]}");
         if (kind == "lesson")
         {
             await people[Absentee].PostAsync($"{route}/excuse", new { reason = "出差" });
         }
 
-        await outcomes.NoteEachAsync($"Join {id}", people[..Absentee], async person =>
+        foreach (var person in people[..Absentee])
         {
-            var joined = await person.JoinAsync(id);
-            inside.AddRange(joined ? [person] : []);
-            return joined ? "ok" : "refused";
-        });
+            inside.AddRange(await person.JoinAsync(id) ? [person] : []);
+        }
+
         var speaker = inside.Last(it => it != chair);
-        await TalkAsync(id, label, chair, speaker);
+        await TalkAsync(id, chair, speaker);
         await PollAsync(id, chair, speaker);
-        if (kind == "branchMeeting" && contract["POST /api/gatherings/{}/votes"] is not null)
+        if (kind == "branchMeeting")
         {
             await VoteAsync(id, chair, inside);
+            await DiscussAsync(id, chair, inside);
         }
 
         await chair.CallAsync("Decide", id, "decision", "每周检查一次消防通道。");
@@ -165,14 +156,11 @@ internal sealed class Story(List<Player> people, Contract contract, Outcomes out
         ReadLater(speaker, $"{route}/minutes");
     }
 
-    private async Task TalkAsync(string id, string label, Player chair, Player speaker)
+    private async Task TalkAsync(string id, Player chair, Player speaker)
     {
         var picture = await speaker.UploadAsync(id, "picture", Picture());
         var voice = await speaker.UploadAsync(id, "voice", SampleRecordings.Read("aac.m4a"));
         var video = await chair.UploadAsync(id, "video", SampleRecordings.Read("h264.mp4"));
-        outcomes.Label($"{picture["media"]}", $"picture of {label}");
-        outcomes.Label($"{voice["media"]}", $"voice of {label}");
-        outcomes.Label($"{video["media"]}", $"video of {label}");
         var seq = (
             await speaker.CallAsync(
                 "Post",
@@ -261,6 +249,31 @@ internal sealed class Story(List<Player> people, Contract contract, Outcomes out
         ReadLater(chair, route);
     }
 
+    /// <summary>Everybody gives an opinion, the first by name, and judges the others.</summary>
+    private async Task DiscussAsync(string id, Player chair, List<Player> inside)
+    {
+        await chair.CallAsync("OpenRound", id, "round", "先改进什么？", null);
+        foreach (var (nth, person) in inside.Index())
+        {
+            await person.CallAsync("GiveOpinion", id, 1, Id("key", $"{nth}k"), $"先检查{nth + 1}号仓库。", nth == 0);
+        }
+
+        await chair.CallAsync("EndWriting", id, 1);
+        foreach (var person in inside)
+        {
+            var answer = await person.CallAsync("DealOpinion", id, 1, false);
+            while (answer.GetProperty("hand").TryGetProperty("next", out var next))
+            {
+                var stance = $"{next.GetProperty("text")}".AsSpan().ContainsAny("123") ? "agree" : "disagree";
+                answer = await person.CallAsync("JudgeOpinion", id, 1, $"{next.GetProperty("id")}", stance, false);
+            }
+        }
+
+        await chair.CallAsync("CloseRound", id, 1);
+        await chair.CallAsync("PublishRound", id, 1);
+        ReadLater(chair, $"/api/gatherings/{id}/rounds/1");
+    }
+
     private async Task AskAndMoveAsync(Player member)
     {
         var (thread, transfer, club) = (Id("q", "question"), Id("t", "transfer"), Id("l", "club"));
@@ -336,7 +349,6 @@ internal sealed class Story(List<Player> people, Contract contract, Outcomes out
             }
         );
         var receipt = $"{(await member.GetAsync("/api/me/dues"))["receipts"]![0]!["id"]}";
-        outcomes.Label(receipt, "receipt");
         ReadLater(member, $"/api/me/dues/receipts/{receipt}");
     }
 }

@@ -2,12 +2,11 @@ using Bench.Releases;
 
 namespace Web.Tests.Releases;
 
-/// <summary>
-/// A program written against a release keeps working. Nothing here has a golden file that could be written again.
-/// </summary>
+/// <summary>A program that follows the manual of the last release keeps working.</summary>
 public sealed class ContractTests
 {
     private static readonly Contract Today = CurrentContract.Read(Repository.Root());
+    private static readonly Contract Released = Contract.Parse(File.ReadLines(Release.ApiFile));
 
     public static TheoryData<string> Releases() => new(Release.All.Select(static it => it.Name));
 
@@ -19,8 +18,8 @@ public sealed class ContractTests
             .ToList();
 
         Assert.Equal(
-            ["0021-d581292", "0096-86d5f595", "0112-24865ef7", "0139-562aa106"],
-            Release.All.Take(4).Select(static it => it.Name)
+            ["0021-d581292", "0096-86d5f595", "0112-24865ef7", "0139-562aa106", "0160-d0d9c0f28", "0171-69b5f2b42"],
+            Release.All.Take(6).Select(static it => it.Name)
         );
         var versions = headings.ConvertAll(static it => Version.Parse(it.Split(' ')[1]));
         Assert.Equal(versions.Distinct().OrderDescending(), versions);
@@ -30,27 +29,14 @@ public sealed class ContractTests
         );
     }
 
-    [Theory]
-    [MemberData(nameof(Releases))]
-    public void Nothing_of_a_release_is_removed_retyped_or_newly_required(string name)
-    {
-        var broken = new Release(name)
-            .ReadContract()
-            .BrokenBy(Today)
-            .Except(name == Release.All[0].Name ? Superseded() : [])
-            .ToList();
-
-        Assert.True(broken.Count == 0, string.Join('\n', broken));
-    }
-
     [Fact]
-    public void Only_what_the_second_release_changed_of_the_first_can_be_listed_as_superseded()
+    public void Nothing_documented_is_removed_retyped_or_newly_required_without_an_upgrade_step()
     {
-        var first = Release.All[0].ReadContract();
+        var intended = File.ReadLines(Release.BreaksFile).Select(static line => line.Split('\t')).ToList();
+        var changelog = File.ReadAllText(Path.Combine(Repository.Root(), "CHANGELOG.md"));
 
-        Assert.Empty(
-            Superseded().Except(first.BrokenBy(Release.All[1].ReadContract()).Intersect(first.BrokenBy(Today)))
-        );
+        Assert.Equal(intended.Select(static it => it[0]).Order(StringComparer.Ordinal), Released.BrokenBy(Today));
+        Assert.All(intended, it => Assert.Contains(it[1], changelog.Split("\n## ")[1], StringComparison.Ordinal));
     }
 
     [Theory]
@@ -74,7 +60,7 @@ public sealed class ContractTests
     [InlineData("GET /api/me", "gives json.name", "object", true, "", "was string and is object")]
     [InlineData("GET /api/me", "gives json.name", "string", false, "", "may be absent")]
     [InlineData("POST /api/sign-in", "takes json.device", "string", true, "", "has become required")]
-    [InlineData("POST /api/gatherings/{}/opinions", "takes json.choice", "string", true, "aye|no", "has lost abstain")]
+    [InlineData("GET /api/gatherings/{}/rounds/{}", "gives json.stage", "string", true, "writing|judging|closed|published", "has lost empty")]
     [InlineData("POST /api/sign-in", "takes json.more", "string", false, "", null)]
     [InlineData("method Extend", "takes 2", "number|string", true, "", null)]
     public void A_change_is_noticed_and_an_addition_is_allowed(
@@ -95,8 +81,5 @@ public sealed class ContractTests
     }
 
     private static string[] BrokenBy(IEnumerable<Term> terms) =>
-        Release.All[^1].ReadContract().BrokenBy(new Contract(terms));
-
-    private static IEnumerable<string> Superseded() =>
-        File.ReadLines(Path.Combine(Release.All[0].Folder, "superseded.txt")).Where(static it => it is [not '#', ..]);
+        [.. Released.BrokenBy(new Contract(terms)).Except(Released.BrokenBy(Today))];
 }

@@ -67,6 +67,18 @@ public sealed partial class StoredDataTests
     }
 
     [Fact]
+    public async Task The_story_that_records_the_next_release_can_be_played()
+    {
+        await using var empty = await ReleasedData.EmptyAsync();
+        using var hub = new Installation(empty.Storage.Postgres);
+        await using var cast = await Cast.StartAsync(hub);
+
+        var readings = await new Story(cast.People).PlayAsync();
+
+        Assert.Contains(readings, static it => it.Path.EndsWith("/rounds/1", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Signed_minutes_get_no_mark_for_somebody_who_has_never_signed_in()
     {
         await using var data = await ReleasedData.OfAsync(ReleasedData.First);

@@ -2,12 +2,9 @@ using Bench.Releases;
 
 namespace Web.Tests.Releases;
 
-/// <summary>A spreadsheet or a program that reads a release's exports keeps working.</summary>
+/// <summary>A spreadsheet or a program that reads the last release's exports keeps working.</summary>
 public sealed class ExportContractTests(CurrentExports today) : IClassFixture<CurrentExports>
 {
-    /// <summary>The first three were recorded without their exports.</summary>
-    public static TheoryData<string> Releases() => new(Release.All.Skip(3).Select(static it => it.Name));
-
     [Fact]
     public async Task Every_export_is_read()
     {
@@ -16,24 +13,16 @@ public sealed class ExportContractTests(CurrentExports today) : IClassFixture<Cu
             $"Give these a sample with headings, in Rehearsals or CurrentExports:\n{string.Join('\n', today.Unread)}"
         );
 
-        if (Environment.GetEnvironmentVariable(RecordCommand.ExportsVariable) is { } file && !File.Exists(file))
+        if (Environment.GetEnvironmentVariable(RecordCommand.ExportsVariable) is { } file)
         {
             await File.WriteAllLinesAsync(file, today.Rows.Select(static it => it.Line()));
         }
     }
 
-    [Theory]
-    [MemberData(nameof(Releases))]
-    public void No_heading_or_word_of_a_release_is_removed_renamed_or_moved(string name)
+    [Fact]
+    public void No_heading_or_word_of_the_last_release_is_removed_renamed_or_moved()
     {
-        var broken = ExportRow
-            .Broken(
-                File.ReadLines(new Release(name).HeadingsFile)
-                    .Select(ExportRow.Parse)
-                    .Where(static it => !WasUntrue(it)),
-                today.Rows
-            )
-            .ToList();
+        var broken = ExportRow.Broken(File.ReadLines(Release.ExportsFile).Select(ExportRow.Parse), today.Rows).ToList();
 
         Assert.True(broken.Count == 0, string.Join('\n', broken));
     }
@@ -63,8 +52,4 @@ public sealed class ExportContractTests(CurrentExports today) : IClassFixture<Cu
 
         Assert.Single(ExportRow.Broken(rows, [rows[1], rows[0]]));
     }
-
-    /// <summary>The sample's year began before its branch was entered. Both sentences stay for a time whose people Hub knows.</summary>
-    private static bool WasUntrue(ExportRow row) =>
-        row is { Part: "text", Cells: ["这段时间没有变动。" or "截至#年#月#日#:#，由系统据实生成"] };
 }
