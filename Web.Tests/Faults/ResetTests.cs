@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Net.WebSockets;
 using System.Text;
+using System.Threading.Channels;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -133,11 +134,16 @@ public sealed class ResetTests : IAsyncLifetime
                 connections.Sweep();
             }
         });
+        // The bystander speaks all along, but never so much that the hub would close the connection as a flood.
+        var (turns, resetsPerTurn) = (Channel.CreateUnbounded<int>(), 1 + (2 * resets / ErrorBudget.MessagesMost));
         var talking = Task.Run(async () =>
         {
-            for (var i = 0; !Volatile.Read(ref over); i++)
+            await foreach (var turn in turns.Reader.ReadAllAsync())
             {
-                await bystander.Hub.Ask("Decide", gathering, $"d-{i}", "大家继续说");
+                Assert.Equal(
+                    "ok",
+                    HubSocket.OutcomeOf(await bystander.Hub.Ask("Decide", gathering, $"d-{turn}", "大家继续说"))
+                );
             }
         });
         await Task.WhenAll(
@@ -147,8 +153,13 @@ public sealed class ResetTests : IAsyncLifetime
                     Task.Run(async () =>
                     {
                         var random = new Random(worker);
-                        while (Interlocked.Decrement(ref left) >= 0)
+                        while (Interlocked.Decrement(ref left) is >= 0 and var nth)
                         {
+                            if (nth % resetsPerTurn == 0)
+                            {
+                                turns.Writer.TryWrite(nth);
+                            }
+
                             using var client = new SilentClient();
                             using var moment = new CancellationTokenSource(
                                 TimeSpan.FromMicroseconds(random.Next(15_000))
@@ -177,6 +188,7 @@ public sealed class ResetTests : IAsyncLifetime
                 )
         );
         Volatile.Write(ref over, true);
+        turns.Writer.Complete();
         await beating;
         await talking;
 

@@ -72,7 +72,8 @@ public sealed class DistrictKeeper(
             async row =>
             {
                 var (path, alone) = row;
-                var (at, changes) = (clock.Now(), new Changes());
+                // A count is good if it is later than its district's mark, which may have been made in this millisecond.
+                var (at, changes) = (clock.Now().AddMilliseconds(1), new Changes());
                 foreach (var tally in tallies.Where(it => !good.Contains((path, it.Name))))
                 {
                     changes.Then(

@@ -130,16 +130,22 @@ public sealed class OwnGatherings(GatheringDoor gatherings, GatheringQueries que
             }
 
             var scopes = await near;
-            var node = place is null ? Task.FromResult(NodeView.NoBranch) : nodes.Read(place, scopes, cancellation);
-            var (live, planned, recent) = (
-                Of(GatheringScope.Live, null),
-                Of(GatheringScope.Planned, null),
-                Of(GatheringScope.Recent, Recent)
-            );
-            return new NowView(await live, await planned, await recent, await node);
+            var (live, planned) = (Of(GatheringScope.Live), Of(GatheringScope.Planned));
+            var node = place is null
+                ? Task.FromResult(NodeView.NoBranch)
+                : nodes.Read(place, OfNode(live), OfNode(planned), cancellation);
+            var recent = scopes.Contains(GatheringScope.Recent)
+                ? await gatherings.OfActor(actor, GatheringScope.Recent, Recent, cancellation)
+                : [];
+            return new NowView((await live).Own, (await planned).Own, recent, await node);
 
-            async Task<BriefView[]> Of(GatheringScope scope, int? count) =>
-                scopes.Contains(scope) ? await gatherings.OfActor(actor, scope, count, cancellation) : [];
+            async Task<(BriefView[] Own, BriefView[] OfNode)> Of(GatheringScope scope) =>
+                scopes.Contains(scope)
+                    ? await gatherings.OfActorAndNode(actor, actor.Branch.Path, scope, cancellation)
+                    : ([], []);
+
+            static async Task<BriefView[]> OfNode(Task<(BriefView[] Own, BriefView[] OfNode)> both) =>
+                (await both).OfNode;
         });
 }
 
@@ -155,19 +161,25 @@ public sealed class NodeReader(
 ) : IFeature
 {
     public Task<NodeView> Read(NodePlace place, CancellationToken cancellation) =>
-        Reads.Together(() => Read(place, [GatheringScope.Live, GatheringScope.Planned], cancellation));
+        Reads.Together(() =>
+            Read(
+                place,
+                gatherings.OfNode(place.Actor, place.Node.Path, GatheringScope.Live, cancellation),
+                gatherings.OfNode(place.Actor, place.Node.Path, GatheringScope.Planned, cancellation),
+                cancellation
+            )
+        );
 
-    /// <param name="scopes">Those in which the node may have gatherings.</param>
     internal async Task<NodeView> Read(
         NodePlace place,
-        IReadOnlyList<GatheringScope> scopes,
+        Task<BriefView[]> live,
+        Task<BriefView[]> planned,
         CancellationToken cancellation
     )
     {
         var node = place.Node;
         var parent = node.Parent is null ? null : nodes.Name(node.Parent, cancellation);
         var online = grains.Known<IBranchGrain>(node.Id).Count();
-        var (live, planned) = (Of(GatheringScope.Live), Of(GatheringScope.Planned));
         var officers = nodes.Officers(node.Id, clock.Now(), cancellation);
         var (heads, below) = await counts.OfAsync(node);
         var party = heads.Where(static h => Rights.IsPartyMember(h.Category)).ToList();
@@ -192,9 +204,6 @@ public sealed class NodeReader(
             place.Officer,
             Rights.AskSummon(place.Actor, node.Path) is null
         );
-
-        async Task<BriefView[]> Of(GatheringScope scope) =>
-            scopes.Contains(scope) ? await gatherings.OfNode(place.Actor, node.Path, scope, cancellation) : [];
     }
 }
 

@@ -155,6 +155,24 @@ public sealed class GatheringDoor(
             cancellation
         );
 
+    /// <summary><see cref="OfActor"/> and <see cref="OfNode"/> at once. A gathering that is in both is read once.</summary>
+    public async Task<(BriefView[] Own, BriefView[] OfNode)> OfActorAndNode(
+        Actor actor,
+        string path,
+        GatheringScope scope,
+        CancellationToken cancellation
+    )
+    {
+        var reading = gatherings.OfSubtree(path, scope, cancellation: cancellation);
+        var (own, ofNode) = (await Find(actor, scope, null, null, cancellation), await reading);
+        var entrances = await Open(actor, [.. own.UnionBy(ofNode, static it => it.Charter.Id)], cancellation);
+        var briefs = (await Briefs(entrances, cancellation)).ToDictionary(static it => it.Id);
+        return (Visible(own), Visible(ofNode));
+
+        BriefView[] Visible(IEnumerable<GatheringSummary> found) =>
+            [.. found.Select(it => briefs.GetValueOrDefault(it.Charter.Id)).OfType<BriefView>()];
+    }
+
     /// <summary>
     /// With the figures of those that are open from the gathering itself, of all others from the database.
     /// </summary>
