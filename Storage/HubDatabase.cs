@@ -26,11 +26,10 @@ public abstract partial class HubDatabase : IAsyncDisposable
     /// <summary>The data folder: of SQLite and its pictures, or only of what is spooled.</summary>
     public string Folder { get; private set; } = "";
 
-    /// <summary>By which Orleans opens connections of its own, for its membership and small states of grains.</summary>
     public abstract string ConnectionString { get; }
 
-    /// <summary>Takes the place of <see cref="ConnectionString"/> where each connection has to be prepared.</summary>
-    public virtual DbDataSource? GrainSource => null;
+    /// <summary>Orleans opens connections of its own here, for its membership and small states of grains.</summary>
+    public abstract DbDataSource GrainSource { get; }
 
     /// <summary>As far as <see cref="WatchAsync"/> has found.</summary>
     public virtual Reach Reach => Reach.Steady;
@@ -45,12 +44,14 @@ public abstract partial class HubDatabase : IAsyncDisposable
     public static Task<HubDatabase> OpenAsync(StorageOptions options, CancellationToken cancellation = default) =>
         OpenAsync(options, async database =>
         {
-            if (!await database.HasTableAsync("schema_version", cancellation))
+            var isNew = !await database.HasTableAsync("schema_version", cancellation);
+            if (isNew)
             {
                 FolderMark.RefuseNewDatabase(options);
             }
 
             await Migrator.RunAsync(database, Migration.All, cancellation);
+            await database.EraseFreePagesAsync(isNew, cancellation);
         });
 
     /// <summary>Opens the database with whatever schema it has, or none.</summary>
@@ -192,7 +193,17 @@ public abstract partial class HubDatabase : IAsyncDisposable
     /// </summary>
     public virtual Task QueueWriteAsync(Func<Task> write) => write();
 
+    /// <summary>
+    /// Empties SQLite's write-ahead log, which holds earlier versions of pages in the order of their commits. While a long read is
+    /// in the way, it stays.
+    /// </summary>
+    public virtual Task EmptyLogAsync(CancellationToken cancellation) => Task.CompletedTask;
+
     public abstract ValueTask DisposeAsync();
+
+    /// <summary>Rewrites, once, a file in which an earlier release may have left what it deleted.</summary>
+    private protected virtual Task EraseFreePagesAsync(bool isNew, CancellationToken cancellation) =>
+        Task.CompletedTask;
 
     /// <summary>One plain line for the operator.</summary>
     internal abstract string AwayMessage { get; }

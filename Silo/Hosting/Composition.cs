@@ -61,6 +61,10 @@ internal static class Composition
             NodeJob.Add(builder.Services, NodeJobs.Search, static (services, stopping) =>
                 services.GetRequiredService<SearchIndex>().Follow(stopping)
             );
+            NodeJob.Add(builder.Services, NodeJobs.Purge, static (services, stopping) =>
+                services.GetRequiredService<ErasedData>().Purge(stopping)
+            );
+            builder.Services.AddHostedService<PurgeAtStop>();
         }
 
         NodeJob.Add(builder.Services, NodeJobs.Metrics, static (services, stopping) =>

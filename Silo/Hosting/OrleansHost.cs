@@ -127,7 +127,6 @@ internal static class OrleansHost
             {
                 options.Invariant = database.Product == "sqlite" ? Sqlite : Postgres;
                 options.DataSource = database.GrainSource;
-                options.ConnectionString = database.GrainSource is null ? database.ConnectionString : null;
                 options.GrainStorageSerializer = new StateSerializer();
             });
             if (members is not null)

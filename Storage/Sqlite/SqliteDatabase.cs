@@ -22,6 +22,12 @@ internal sealed class SqliteDatabase : HubDatabase
     private const int BusyMs = 5_000;
     private const int StepsBetweenGlances = 1_000;
 
+    /// <summary>How long commits may wait while readers keep the log from being emptied.</summary>
+    private const int EmptyLogWaitMs = 20;
+
+    /// <summary>"Hub1" in ASCII, in the header of a file whose free pages hold nothing that was deleted.</summary>
+    private const int CleanFileId = 0x48756231;
+
     private readonly string _folder;
     private readonly SqliteConnection _writer;
     private readonly SemaphoreSlim _writing = new(1, 1);
@@ -47,6 +53,7 @@ internal sealed class SqliteDatabase : HubDatabase
         _folder = folder;
         _writer = writer;
         Bulk = new SqliteBulkWriter();
+        GrainSource = new ErasingSource(ConnectionString);
     }
 
     public override string Product => "sqlite";
@@ -58,6 +65,8 @@ internal sealed class SqliteDatabase : HubDatabase
             Mode = SqliteOpenMode.ReadWrite,
             DefaultTimeout = BusyMs / 1000,
         }.ToString();
+
+    public override DbDataSource GrainSource { get; }
 
     internal override string AwayMessage => $"The database file {Path.Combine(_folder, FileName)} cannot be opened.";
 
@@ -116,6 +125,43 @@ internal sealed class SqliteDatabase : HubDatabase
         await _writer.DisposeAsync();
         _writing.Dispose();
         _reading.Dispose();
+    }
+
+    public override async Task EmptyLogAsync(CancellationToken cancellation)
+    {
+        if (new FileInfo(Path.Combine(_folder, FileName + "-wal")) is not { Exists: true, Length: > 0 })
+        {
+            return;
+        }
+
+        using var lease = await WriteAsync(cancellation);
+        try
+        {
+            await _writer.ExecuteAsync($"pragma busy_timeout = {EmptyLogWaitMs}; pragma wal_checkpoint(truncate)");
+        }
+        finally
+        {
+            await _writer.ExecuteAsync($"pragma busy_timeout = {BusyMs}");
+        }
+    }
+
+    private protected override async Task EraseFreePagesAsync(bool isNew, CancellationToken cancellation)
+    {
+        using var lease = await WriteAsync(cancellation);
+        if (await _writer.ExecuteScalarAsync<int>("pragma application_id") == CleanFileId)
+        {
+            return;
+        }
+
+        try
+        {
+            await _writer.ExecuteAsync(isNew ? "select 1" : "vacuum");
+            await _writer.ExecuteAsync($"pragma application_id = {CleanFileId}");
+        }
+        catch (SqliteException fault) when (fault.SqliteErrorCode == SQLitePCL.raw.SQLITE_FULL)
+        {
+            // A hub whose disk has no room for the copy still serves, and the next start tries again.
+        }
     }
 
     public override async Task QueueWriteAsync(Func<Task> write)
@@ -298,13 +344,36 @@ internal sealed class SqliteDatabase : HubDatabase
         pragma cache_size = -16384;
         """;
 
+    /// <summary>SQLite then overwrites what it deletes. It holds for one connection, so each one that writes needs it.</summary>
+    private const string EraseDeleted = "pragma secure_delete = on";
+
     private const string WriterCache = "pragma cache_size = -32768";
 
     private const string WriterSettings = $"""
         pragma journal_mode = wal;
         pragma synchronous = full;
+        {EraseDeleted};
         pragma busy_timeout = 5000;
         {WriterCache};
         pragma wal_autocheckpoint = 4000;
         """;
+
+    /// <summary>Orleans stores members' drafts through connections of its own.</summary>
+    private sealed class ErasingSource(string connectionString) : DbDataSource
+    {
+        public override string ConnectionString => connectionString;
+
+        protected override DbConnection CreateDbConnection()
+        {
+            var connection = new SqliteConnection(connectionString);
+            connection.StateChange += (_, change) =>
+            {
+                if (change.CurrentState == System.Data.ConnectionState.Open)
+                {
+                    connection.Execute(EraseDeleted);
+                }
+            };
+            return connection;
+        }
+    }
 }

@@ -39,20 +39,11 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
             return await database.WriteAsync(
                 async (_, transaction) =>
                 {
-                    // SQLite would leave a deleted key in its free pages. The number is "box" in ASCII.
+                    // SQLite has one writer anyway. The number is "box" in ASCII.
                     await (
-                        IsSqlite
-                            ? transaction.Execute($"pragma secure_delete = on")
-                            : transaction.Execute($"select pg_advisory_xact_lock(6451064)")
+                        IsSqlite ? Task.CompletedTask : transaction.Execute($"select pg_advisory_xact_lock(6451064)")
                     );
-                    try
-                    {
-                        return await work(transaction);
-                    }
-                    finally
-                    {
-                        await (IsSqlite ? transaction.Execute($"pragma secure_delete = off") : Task.CompletedTask);
-                    }
+                    return await work(transaction);
                 },
                 CancellationToken.None
             );
@@ -171,22 +162,7 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
     /// SQLite's log holds commits in their order, and deleted keys. Where a long reading is in the way, the next turn
     /// empties it.
     /// </summary>
-    internal async Task EmptyLog()
-    {
-        if (IsSqlite)
-        {
-            using var lease = await database.WriteAsync(CancellationToken.None);
-            var patience = await lease.Connection.ExecuteScalarAsync<long>("pragma busy_timeout");
-            try
-            {
-                await lease.Connection.ExecuteAsync("pragma busy_timeout = 200; pragma wal_checkpoint(truncate)");
-            }
-            finally
-            {
-                await lease.Connection.ExecuteAsync($"pragma busy_timeout = {patience}");
-            }
-        }
-    }
+    internal Task EmptyLog() => database.EmptyLogAsync(CancellationToken.None);
 
     private async Task<Disclosure?> Load(string id, Func<Row, byte[]?> keyOf)
     {

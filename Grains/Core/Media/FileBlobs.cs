@@ -106,6 +106,36 @@ internal sealed class FileBlobs(HubDatabase database) : IMediaBlobs
         return gone;
     }
 
+    /// <summary>Deletes the files whose last upload has been deleted. They stay while a backup runs.</summary>
+    public async Task RemoveDeletedAsync(CancellationToken cancellation)
+    {
+        Sql some = $"select sha256 from deleted_media limit {Asked}";
+        while (await database.First<string>(some, cancellation) is not null)
+        {
+            await using var alone = Lock(database.Folder, FileShare.None);
+            if (alone is null)
+            {
+                return;
+            }
+
+            // In a transaction, so that no upload of the same bytes gets its row in between.
+            await database.WriteAsync(
+                async (_, transaction) =>
+                {
+                    string[] deleted = [.. await transaction.Query<string>(some)];
+                    var named = await transaction.Query<string>($"select sha256 from media where sha256 in {deleted}");
+                    foreach (var file in deleted.Except(named).Select(Place).Where(File.Exists))
+                    {
+                        File.Delete(file);
+                    }
+
+                    return await transaction.Execute($"delete from deleted_media where sha256 in {deleted}");
+                },
+                cancellation
+            );
+        }
+    }
+
     public ValueTask<int> CountStraysAsync(DateTimeOffset before, CancellationToken cancellation) =>
         UnnamedAsync(before, cancellation).CountAsync(static it => it.IsStray, cancellation);
 

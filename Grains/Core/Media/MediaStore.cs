@@ -218,6 +218,13 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time, BucketBl
             },
             cancellation
         );
+        // The same bytes may have belonged to an upload that was erased a moment ago.
+        if (saved && _blobs is FileBlobs && !await IsStoredAsync(row, cancellation))
+        {
+            content.Position = 0;
+            await SaveBytesAsync(row, content, cancellation);
+        }
+
         return saved ? row : throw new MediaTooLargeException();
     }
 
@@ -273,7 +280,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time, BucketBl
     public async Task<int> CountStraysAsync(DateTimeOffset before, CancellationToken cancellation = default) =>
         _blobs is FileBlobs files ? await files.CountStraysAsync(before, cancellation) : 0;
 
-    /// <summary>The files go with the next clean-up.</summary>
+    /// <summary>On SQLite the files go within seconds (<see cref="ErasedData"/>), elsewhere with the next clean-up.</summary>
     public static Sql Remove(Sql which) => $"delete from media where {which}";
 
     /// <summary>The uploads stay, but are no longer their owner's to see or to export.</summary>
@@ -288,6 +295,9 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time, BucketBl
     /// <summary>Makes such an input a page of what is printed for an original. The database removes it with that.</summary>
     public static Sql AssignPrint(string id, string original, int page) =>
         $"update media set purpose = {MediaPurpose.Thumb}, print_of = {original}, name = cast({page} as text) where id = {id}";
+
+    private async Task<bool> IsStoredAsync(MediaRow row, CancellationToken cancellation) =>
+        await _blobs.HasAsync(row.Sha256, cancellation) || (bucket is not null && await bucket.TakesUploads());
 
     private async Task SaveBytesAsync(MediaRow row, Stream content, CancellationToken cancellation)
     {

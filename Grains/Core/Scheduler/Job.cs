@@ -68,5 +68,10 @@ public static class NodeJobs
         Every = TimeSpan.FromSeconds(10),
     };
 
-    public static IEnumerable<Job> All => [Search, Settings, Certificate, Clock, Metrics];
+    public static readonly Job Purge = new("purge", "从文件中清除已删除的内容", "Remove erased data from the files")
+    {
+        Every = TimeSpan.FromSeconds(10),
+    };
+
+    public static IEnumerable<Job> All => [Search, Purge, Settings, Certificate, Clock, Metrics];
 }

@@ -54,13 +54,20 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
     {
         for (var i = 0; i < entries.Count; i++)
         {
-            if (IsSaid(entries[i].Kind) || entries[i].Kind == EntryKind.Edited)
+            if (IsSaid(entries[i].Kind) || entries[i].Kind == EntryKind.Edited || entries[i].TakenBack is not null)
             {
                 Committed.GetOrCreateValue(database)[room] = true;
                 return;
             }
         }
     }
+
+    /// <summary>Erases the keys of a message, from which its text could be pieced together.</summary>
+    internal static Sql Erase(string room, long seq, DateTimeOffset at) =>
+        $"""
+            delete from search_text where place = {room} and seq = {seq}
+                and id >= {at.Ms() << PlaceBits} and id < {(at.Ms() + 2) << PlaceBits}
+            """;
 
     /// <summary>Takes in what is new, and then what is left from before. True: there is more.</summary>
     public async Task<bool> Follow(CancellationToken cancellation = default)
@@ -240,6 +247,16 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
                 : [room];
             foreach (var entry in entries)
             {
+                // The message may have been taken back between the reading of its text and the writing of its keys.
+                if (
+                    entry is { Kind: EntryKind.Hidden, TakenBack: not null, Target: { } target }
+                    && await log.One(room, target, cancellation) is { } erased
+                )
+                {
+                    texts.Remove((room, target));
+                    await database.Execute(Erase(room, target, erased.At), cancellation);
+                }
+
                 // A changed message takes the place that it has.
                 var said =
                     entry.Kind == EntryKind.Edited
