@@ -44,13 +44,20 @@ public sealed class DisclosureStoryTests(DemoHub hub) : IClassFixture<DemoHub>
             .SetInputFilesAsync(Path.Combine(Repository.Root(), "Demo", "Seed", "Study", "probation.jpg"));
         await Look.LookAsync(visitor, "box", Labels);
         Assert.Empty(await Look.EverywhereAsync(visitor, "box", again: true));
+        var fold = visitor.Page.Locator("details[data-optional] > summary");
+        await fold.ClickAsync();
+        await visitor.At("box-reporter").FillAsync("Wang Fang");
+        await visitor.At("box-contact").FillAsync("13700000021");
+        await fold.ClickAsync();
         await visitor.At("box-next").ClickAsync();
+        await Expect(visitor.At("box-sender")).ToContainTextAsync(visitor.Says("匿名", "anonymous"));
         await visitor.At("box-send").ClickAsync();
         await Expect(visitor.Page.Locator(".fault")).ToBeVisibleAsync();
         await visitor.ShootAsync("box-code");
         Assert.DoesNotContain(asked, static it => it.EndsWith("/send", StringComparison.Ordinal));
         await visitor.At("box-last-four").FillAsync((await visitor.At("box-receipt").InnerTextAsync())[^4..]);
-        await visitor.At("box-send").ClickAsync();
+        var sent = await visitor.Page.RunAndWaitForRequestAsync(() => visitor.At("box-send").ClickAsync(), "**/send");
+        Assert.DoesNotMatch("Wang Fang|13700000021", sent.PostData!);
         await Expect(visitor.At("box-facts")).ToContainTextAsync(visitor.Says("1 张图片", "1 picture"));
         await visitor.At("box-leave").ClickAsync();
 

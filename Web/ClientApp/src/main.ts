@@ -3,6 +3,7 @@ import { createPinia } from 'pinia'
 import { createApp } from 'vue'
 import App from '@/shared/shell/App.vue'
 import { showFault } from '@/shared/shell/pageFault'
+import { guardFolds } from '@/shared/forms/folds'
 import { guardLeaving } from '@/shared/forms/guardLeaving'
 import { i18n } from '@/shared/i18n'
 import { usePrefs } from '@/shared/stores/prefs'
@@ -23,6 +24,7 @@ const prefs = usePrefs()
 void prefs.start().then(() => {
   app.use(i18n).use(router)
   sayFaults()
+  guardFolds()
   guardComposition()
   guardPresses()
   guardLeaving(router)

@@ -2,6 +2,7 @@
 import { createApp } from 'vue'
 import { sayFaults } from '@/shared/components/faults'
 import { guardComposition } from '@/shared/components/ime'
+import { guardFolds } from '@/shared/forms/folds'
 import { guardUnloading, startAnew } from '@/shared/forms/unsent'
 import '@/shared/styles/tokens.css'
 import '@/shared/styles/base.css'
@@ -10,6 +11,7 @@ import Box from './cases/Box.vue'
 // Going back must not bring up what the last person had open.
 addEventListener('pageshow', (event) => event.persisted && startAnew())
 sayFaults()
+guardFolds()
 guardComposition()
 guardUnloading()
 createApp(Box).mount('#app')

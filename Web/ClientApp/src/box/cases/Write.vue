@@ -24,6 +24,7 @@ const written = ref(false)
 const heading = ref<HTMLElement>()
 const lastFour = ref('')
 const differs = computed(() => lastFour.value.normalize('NFKC').trim().toUpperCase() !== receipt.slice(-4))
+const sender = computed(() => `${said.reporter} ${said.contact}`.trim())
 
 async function showCode() {
   written.value = true
@@ -73,7 +74,12 @@ useOpenForm({ hasText, wouldLoseText: hasText })
       testid="box-text"
     />
     <Pictures v-model="files" :stored="0" />
-    <details class="fold" :open="isNamed" @toggle="isNamed = ($event.target as HTMLDetailsElement).open">
+    <details
+      class="fold"
+      data-optional
+      :open="isNamed"
+      @toggle="isNamed = ($event.target as HTMLDetailsElement).open"
+    >
       <summary>{{ words.real }}</summary>
       <div class="stack">
         <p class="small quiet">{{ words.realHint }}</p>
@@ -103,6 +109,7 @@ useOpenForm({ hasText, wouldLoseText: hasText })
       testid="box-last-four"
     />
     <p v-if="!unit" class="small quiet">{{ words.unitUnknown }}</p>
+    <p data-testid="box-sender">{{ sender ? words.sentAs(sender) : words.sentUnnamed }}</p>
     <Note :refusal="refusal" />
     <button
       v-if="refusal?.rule === SAVED_OTHERWISE.rule"

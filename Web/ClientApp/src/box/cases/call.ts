@@ -14,7 +14,6 @@ export async function call<T = undefined>(
     method: 'POST',
     headers: {
       'X-Hub-Client': '1',
-      'X-Hub-Strict': '1',
       ...(isFile ? {} : { 'Content-Type': 'application/json' }),
       ...headers,
     },

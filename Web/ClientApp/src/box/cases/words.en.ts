@@ -31,6 +31,8 @@ const words: typeof zh = {
   real: 'I want to give my name',
   reporter: 'Your name',
   contact: 'How to reach you',
+  sentAs: (sender: string) => `This report is signed. It goes out with: ${sender}`,
+  sentUnnamed: 'This report is anonymous. It goes out without a name or contact.',
   realHint: 'Your name is encrypted with the report and is never linked to an account.',
   next: 'Next',
   back: 'Go back',

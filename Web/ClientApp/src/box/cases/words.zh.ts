@@ -26,6 +26,8 @@ export default {
   reporter: '你的姓名',
   contact: '联系方式',
   realHint: '姓名和举报内容一起加密，不会和任何账号关联。',
+  sentAs: (sender: string) => `这是实名举报，会附上：${sender}`,
+  sentUnnamed: '这是匿名举报，不附姓名和联系方式。',
   next: '下一步',
   back: '返回修改',
   keep: '先抄下查询码',

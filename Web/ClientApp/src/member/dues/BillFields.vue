@@ -14,7 +14,7 @@ const CENTRE_FEN = 100_000
 </script>
 
 <template>
-  <details class="fold">
+  <details class="fold" data-optional>
     <summary>{{ t('dues.change') }}</summary>
     <div class="stack">
       <SelectField

@@ -1,4 +1,5 @@
 import { nextTick, type DirectiveBinding } from 'vue'
+import { unfold } from '@/shared/forms/folds'
 import { i18n } from '@/shared/i18n/translate'
 
 /**
@@ -32,6 +33,7 @@ function wordsOf(field: Field): string {
 
 export function say(field: Field, words = wordsOf(field)) {
   const beside = field.closest('.field > *') ?? field.closest('.choices, label') ?? field
+  unfold(field)
   if (lines.has(beside) || isCounted(field)) return
   const line = document.createElement('p')
   line.className = 'fault small'

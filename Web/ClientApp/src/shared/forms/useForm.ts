@@ -2,6 +2,7 @@ import { onScopeDispose, shallowRef, watch } from 'vue'
 import type { Press, SentIds } from '@/shared/api/commands/press'
 import { UNCONFIRMED } from '@/shared/api/refusal'
 import { describe, fieldsOf, isText, type Field } from './fields'
+import { settleFolds } from './folds'
 import { isHeld, keptTexts, useOpenForm, type OpenForm } from './unsent'
 import { useCommand } from './useCommand'
 import { useFormDraft } from './useFormDraft'
@@ -60,6 +61,7 @@ export function useForm(run: () => Promise<unknown>, options: FormOptions = {}) 
     }
     done = press.sent
     touched.clear()
+    settleFolds(element.value)
     draft?.forget()
   }
 

@@ -107,6 +107,7 @@ const words: typeof zh = {
     missing: 'Fill this in',
     choose: 'Choose one',
     tick: 'Tick this first',
+    staysOpen: 'Your changes here will be sent too, so this stays open.',
     from: 'Not below {n}',
     upTo: 'Not above {n}',
     wrong: 'This is not right',

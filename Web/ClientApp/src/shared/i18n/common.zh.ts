@@ -105,6 +105,7 @@ export default {
     missing: '请填写',
     choose: '请选择',
     tick: '请先勾选',
+    staysOpen: '这里的改动会一起提交，所以保持展开。',
     from: '只能从 {n} 填起',
     upTo: '只能填到 {n}',
     wrong: '这里填得不对',

@@ -32,7 +32,7 @@ if (!props.item.case && !props.item.readership) void preview()
     <DecisionText :decision="decision" :body-name="item.bodyName" />
     <RouterLink v-if="item.case" class="link" :to="casePath(item.case)">{{ $t('appeals.filed') }}</RouterLink>
     <template v-else>
-      <details v-if="item.readership" class="fold">
+      <details v-if="item.readership" class="fold" data-optional>
         <summary>{{ $t('appeals.addGrounds') }}</summary>
         <Field
           v-model="text"

@@ -30,7 +30,7 @@ function toggle(heading: string) {
 
 <template>
   <details v-if="headings.length" class="fold" data-testid="import-keep">
-    <summary>{{ t('tables.roster.keep') }}</summary>
+    <summary>{{ [t('tables.roster.keep'), ...headings.filter(isKept)].join(' · ') }}</summary>
     <p class="small quiet">{{ t('tables.roster.keepLine') }}</p>
     <div class="choices">
       <label v-for="it in headings" :key="it" class="choice">
