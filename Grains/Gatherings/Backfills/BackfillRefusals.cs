@@ -69,6 +69,13 @@ public static class BackfillRefusals
         400
     );
 
+    public static readonly Refusal LongReason = new(
+        "backfill.long-reason",
+        $"请假原因最多 {Table.CellMost} 个字。",
+        $"A reason for leave has at most {Table.CellMost} characters.",
+        400
+    );
+
     public static readonly Refusal Ledger = new(
         "backfill.ledger",
         "只有补录的会议可以只记人数、不记时间或兼作别的会议。",

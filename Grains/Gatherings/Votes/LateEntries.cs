@@ -106,6 +106,11 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         )
         ?? Check(asked)
         ?? ((asked.Ledger is null && !asked.NoEnd) || isBackfill ? null : BackfillRefusals.Ledger)
+        ?? (
+            asked.Ledger?.Reasons?.Any(static it => it?.Reason?.Length > Table.CellMost) == true
+                ? BackfillRefusals.LongReason
+                : null
+        )
         ?? AskTime(asked, isBackfill, now)
         ?? YearlyMeetings.CheckYear(Charter(by, place, asked), AgendaItem.Checked(asked.Agenda ?? [])!)
         ?? AskFields(asked);
@@ -244,7 +249,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
     private static string ReasonOf(string member, EnterLate asked) =>
         PlainText.Clean(asked.Ledger?.Reasons?.FirstOrDefault(it => it?.Member == member)?.Reason)
             is { Length: > 0 } reason
-            ? TableText.Shorten(reason, RoomLimits.ReasonCodePoints - 1)
+            ? reason
             : Excuse.NoReason;
 
     private GatheringCharter Charter(Actor by, NodeRow place, EnterLate asked) =>

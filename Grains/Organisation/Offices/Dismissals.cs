@@ -64,8 +64,8 @@ public sealed class Dismissals(HubDatabase database, IOrganisationStore organisa
                 .Then(Promotion.Of(member.Member, node.Id, role))
                 .Must(
                     $"""
-                    insert into office (member, node, role, since, until, appointed_by, election, reason, began_on)
-                    select member, node, role, {now}, term_until, appointed_by, election, reason, began_on {dismissed}
+                    insert into office (member, node, role, since, until, appointed_by, election, reason, began_on, is_new_term)
+                    select member, node, role, {now}, term_until, appointed_by, election, reason, began_on, is_new_term {dismissed}
                     """
                 );
     }

@@ -119,9 +119,9 @@ public sealed class OfficeService(
             .May(Expire(node, asked.Role.Value, now))
             .Must(
                 $"""
-                insert into office (member, node, role, since, until, appointed_by, reason, began_on)
+                insert into office (member, node, role, since, until, appointed_by, reason, began_on, is_new_term)
                 values ({holder.Member}, {node}, {asked.Role}, {now}, {until}, {by.Member}, {reason},
-                    {asked.BeganOn})
+                    {asked.BeganOn}, {asked.BeganOn is null})
                 """
             );
     }

@@ -28,8 +28,8 @@ public sealed class ReturningPosts(HubDatabase database) : IFeature
                 .Then(Promotion.Of(member, node, role))
                 .Must(
                     $"""
-                    insert into office (member, node, role, since, until, appointed_by, election, reason, began_on)
-                    select member, node, role, {now}, term_until, appointed_by, election, reason, began_on from office
+                    insert into office (member, node, role, since, until, appointed_by, election, reason, began_on, is_new_term)
+                    select member, node, role, {now}, term_until, appointed_by, election, reason, began_on, is_new_term from office
                     where member = {member} and node = {node} and role = {role} and since = {since}
                     """
                 )

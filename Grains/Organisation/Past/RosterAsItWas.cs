@@ -111,8 +111,8 @@ public static class RosterAsItWas
             """;
 
     /// <summary>
-    /// Whether the row <c>o</c> of <c>office</c> was held. One without a known start that came with a roster, or in its
-    /// organisation's first days, also stands for the time before Hub: from when its holder came and their predecessor went.
+    /// Whether the row <c>o</c> of <c>office</c> was held. One whose start is not known, as when it came with a roster,
+    /// also stands for the time before Hub: from when its holder came and their predecessor went.
     /// </summary>
     public static Sql HeldPost(DateTimeOffset at)
     {
@@ -121,7 +121,7 @@ public static class RosterAsItWas
             (o.until is null or o.until > {at})
             and (o.ended_at is null or (o.ended_at > {at} and coalesce({HandedOverOn}, {DateOnly.MaxValue}) > {day}))
             and (o.since <= {at} or (not {HadEarlierHolder(at, $"")} and (o.began_on <= {day}
-                or (o.began_on is null and o.election is null
+                or (o.began_on is null and o.election is null and o.is_new_term = 0
                     and exists (select 1 from node host where host.id = o.node and host.created_at > {at}
                         and (o.appointed_by is null or o.since < host.created_at + {FirstDaysMs}))
                     and not exists (select 1 from past_stay away where away.member = o.member and away.next_at > {at})

@@ -16,16 +16,17 @@ internal static class EditedValues
         DateOnly today
     )
     {
+        // A field that is not sent stays as it is.
         var stored = asked with
         {
-            Name = entry.Person.Name,
-            Phone = entry.Phone,
-            Joined = entry.Joined?.Text(),
-            Department = entry.Department,
-            Arrived = entry.Arrived?.Text(),
-            Confirmed = entry.Confirmed?.Text(),
-            Category = entry.Person.Category,
-            Relation = entry.Person.Relation,
+            Name = asked.Name is null ? null : entry.Person.Name,
+            Phone = asked.Phone is null ? null : entry.Phone,
+            Joined = asked.Joined is null ? null : entry.Joined?.Text(),
+            Department = asked.Department is null ? null : entry.Department,
+            Arrived = asked.Arrived is null ? null : entry.Arrived?.Text(),
+            Confirmed = asked.Confirmed is null ? null : entry.Confirmed?.Text(),
+            Category = asked.Category is null ? null : entry.Person.Category,
+            Relation = asked.Relation is null ? null : entry.Person.Relation,
         };
         if (Edits.Merge(asked, stored, out var edit) is not null)
         {
@@ -47,7 +48,13 @@ internal static class EditedValues
         var values = new List<(RosterChangeKind, string)>();
         foreach (var (kind, typed, refusal) in fields.Where(static it => it.Typed is not null))
         {
-            var latest = kind == RosterChangeKind.Arrived ? HubCalendar.Usual.DateOf(entry.EnteredAt) : today;
+            var latest = kind switch
+            {
+                RosterChangeKind.Arrived => HubCalendar.Usual.DateOf(entry.EnteredAt),
+                RosterChangeKind.Confirmed when (edit.Category ?? entry.Person.Category) == Category.Probationary =>
+                    today.AddYears(RosterCategories.ProbationYearsMost),
+                _ => today,
+            };
             if (typed!.Length > TypedMost || Stored(kind, PlainText.Clean(typed), latest) is not { } value)
             {
                 return (refusal, []);
@@ -56,7 +63,7 @@ internal static class EditedValues
             values.Add((kind, value));
         }
 
-        var joined = values.Find(static it => it.Item1 == RosterChangeKind.Joined).Item2 ?? stored.Joined;
+        var joined = values.Find(static it => it.Item1 == RosterChangeKind.Joined).Item2 ?? entry.Joined?.Text();
         return values.Exists(it =>
             it is (RosterChangeKind.Confirmed, not "") && string.CompareOrdinal(it.Item2, joined) < 0
         )

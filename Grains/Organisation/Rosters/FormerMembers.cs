@@ -103,7 +103,7 @@ internal static class FormerMembers
         TableDate? latest = null;
         foreach (var cell in cells.Where(static it => it.Length > 0))
         {
-            if (TableDate.Read(cell) is { } date)
+            if (TableDate.Read(cell) is { IsInOneMonth: true } date)
             {
                 latest = latest?.First > date.First ? latest : date;
             }
@@ -111,8 +111,8 @@ internal static class FormerMembers
             {
                 reading.Note(
                     "arrived-unclear",
-                    "{n} 人的转入日期读不出来，不导入这一项",
-                    "People whose day of arrival cannot be read, and is left out: {n}",
+                    "{n} 人的转入日期读不出来或没有月份，不导入这一项",
+                    "People whose day of arrival cannot be read or names no month, and is left out: {n}",
                     TableText.Shorten($"{row.Text(RosterColumn.Name)}：{cell}", CellMost)
                 );
             }

@@ -35,8 +35,11 @@ internal sealed record ListedPerson(
     /// <summary>When they came to the branch.</summary>
     public TableDate? Arrived { get; init; }
 
-    /// <summary>The day of 转正, if it has come.</summary>
+    /// <summary>The day of 转正, or for somebody on probation the day on which that ends.</summary>
     public TableDate? Confirmed { get; init; }
+
+    /// <summary>What has to be asked before the line adds a person.</summary>
+    public DoubtCause? Doubt { get; init; }
 
     /// <summary>Null where the line says nothing more about earlier branches and posts.</summary>
     public ListedPast? Past { get; init; }

@@ -37,6 +37,9 @@ internal sealed class PastCells(SideColumns side, DateOnly today)
     private const string DayPattern = "(19|20)[0-9]{2}[-./年][0-9]{1,2}(?![0-9])([-./月][0-9]{1,2}(?![0-9]))?[月日]?";
 
     private readonly int[] _terms = [.. side.Sheet.ColumnsOf(RosterColumn.Term)];
+    private readonly bool _statesConfirmations =
+        side.Sheet.Has(RosterColumn.Confirmed)
+        && side.Sheet.FirstRows.Any(it => TableText.Tidy(it[side.Sheet.ColumnOf(RosterColumn.Confirmed)]).Length > 0);
     private readonly int[] _formerPosts = [.. side.Sheet.ColumnsOf(RosterColumn.FormerPost)];
     private readonly int[] _origins =
     [
@@ -46,26 +49,45 @@ internal sealed class PastCells(SideColumns side, DateOnly today)
     /// <summary>书记(2023.05-2026.06) without its bracket.</summary>
     public static string WithoutDays(string posts) => posts.Contains('(') ? DaysInBracket.Replace(posts, "") : posts;
 
-    /// <summary>The day of 转正 in its column or in a remark, unless it is still to come.</summary>
+    /// <summary>The day of 转正 in its column or in a remark. It may still be to come.</summary>
     public TableDate? StatedConfirmation(TableRecord row) =>
-        (
-            DayIn(row, row.Sheet.ColumnOf(RosterColumn.Confirmed))
-            ?? Clauses(row)
-                .Select(static it => TableDate.Read(ConfirmedRemark.Match(it).Groups["day"].Value))
-                .FirstOrDefault(static it => it is not null)
-        )
-            is { } day
-        && day.First <= today
-            ? day
-            : null;
+        DayIn(row, row.Sheet.ColumnOf(RosterColumn.Confirmed))
+        ?? Clauses(row)
+            .Select(static it => TableDate.Read(ConfirmedRemark.Match(it).Groups["day"].Value))
+            .FirstOrDefault(static it => it is not null);
 
-    /// <summary>The same, unless it contradicts the line.</summary>
+    /// <summary>The same, unless it contradicts the line. A day to come is the end of somebody's probation.</summary>
     public TableDate? Confirmed(TableRecord row, Category category, TableDate? joined) =>
-        category is Category.Full or Category.Disciplined
-        && StatedConfirmation(row) is { } day
+        StatedConfirmation(row) is { } day
+        && (day.First > today ? category == Category.Probationary : category is Category.Full or Category.Disciplined)
         && day.First >= (joined?.First ?? RosterWords.Earliest)
             ? day
             : null;
+
+    /// <summary>Asks before somebody gets a vote whose probation may not be over.</summary>
+    /// <param name="isStated">The line itself calls them a full member.</param>
+    public DoubtCause? DoubtProbation(TableRecord row, bool isStated, TableDate? joined)
+    {
+        if (StatedConfirmation(row) is { } day)
+        {
+            return day.First > today
+                ? new DoubtCause(
+                    "probation",
+                    "转正日期还没到，却是正式党员。仍在预备期的，请把类别改为预备党员；勾选后按正式党员导入",
+                    "the day of 转正 is still to come, but this is a full member. If they are on probation, correct the category; if ticked, they go in as a full member"
+                )
+                : null;
+        }
+
+        var isRecent = joined?.Last > today.AddYears(isStated ? -1 : -RosterCategories.ProbationYearsMost);
+        return isRecent && _statesConfirmations && row.Plain(RosterColumn.Confirmed).Length == 0
+            ? new DoubtCause(
+                "probation",
+                "入党不久，又没有转正日期。仍在预备期的，请填上预备期满的日期，或把类别改为预备党员；勾选后按正式党员导入",
+                "they joined lately and have no day of 转正. If they are on probation, enter the day on which it ends, or correct the category; if ticked, they go in as a full member"
+            )
+            : null;
+    }
 
     /// <param name="posts">Those that are over are taken out of it.</param>
     public ListedPast? Read(TableRecord row, TableDate? arrived, RosterPosts? posts)

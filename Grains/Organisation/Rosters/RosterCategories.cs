@@ -28,7 +28,7 @@ internal enum CategorySource
 internal sealed class RosterCategories(SideColumns side, DateOnly today, Category? chosen)
 {
     /// <summary>Probation lasts a year and can be extended by one; a roster may lag behind by another.</summary>
-    private const int ProbationYearsMost = 3;
+    internal const int ProbationYearsMost = 3;
     private const int CellMost = 200;
 
     private static readonly Category[] Way =

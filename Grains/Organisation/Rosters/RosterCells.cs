@@ -70,7 +70,7 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
             Arrived = FormerMembers
                 .Arrivals(row, side)
                 .Select(TableDate.Read)
-                .Where(it => it?.First <= left.First)
+                .Where(it => it is { IsInOneMonth: true } && it.Value.First <= left.First)
                 .MaxBy(static it => it!.Value.First),
             Past = past.Read(row, null, posts),
             Posts = posts,
@@ -132,13 +132,28 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
         {
             reading.Note(
                 "confirmed-unfit",
-                "{n} 人的转正日期不导入：它早于入党日期，或者此人在表里不是正式党员",
-                "Days of 转正 that are left out, because they lie before joining or the line is not a full member's: {n}",
+                "{n} 人的转正日期不导入：它早于入党日期，或者与此人的类别不符",
+                "Days of 转正 that are left out, because they lie before joining or do not fit the line's category: {n}",
                 $"{name}：{unfit.First:O}"
             );
         }
 
         var arrived = FormerMembers.Arrival(row, side, reading);
+        var doubt =
+            category == Category.Full ? past.DoubtProbation(row, source < CategorySource.Inferred, joined) : null;
+        // The months of a recent year decide at which meetings somebody was expected.
+        if (
+            arrived is null
+            && FormerMembers.Arrivals(row, side).Any(it => TableDate.Read(it)?.Last.Year >= today.Year - 1)
+        )
+        {
+            doubt ??= new DoubtCause(
+                "arrived",
+                "转入日期没有写明月份，请补上；勾选后不记转入日期",
+                "the day of arrival names no month, so add one; if ticked, no day of arrival is stored"
+            );
+        }
+
         return new ListedPerson(new SheetLine(row.Sheet.Name, row.Line), lineage, name, category, relation.Value)
         {
             IsPlaced = isPlaced,
@@ -148,6 +163,7 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
             Joined = joined,
             Arrived = arrived,
             Confirmed = confirmed,
+            Doubt = doubt,
             Past = past.Read(row, arrived, posts),
             IsJoinedUnknown = isJoinedUnknown,
             Number = row.Plain(RosterColumn.Number),

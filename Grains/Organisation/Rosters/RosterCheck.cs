@@ -22,6 +22,9 @@ public sealed record RosterOptions(int Region, DateOnly Today, Func<string> Mint
     /// </summary>
     public Actor? By { get; init; }
 
+    /// <summary>The members who hide from that officer. A preview gives away nothing that is stored about them.</summary>
+    public HashSet<string> Withheld { get; init; } = [];
+
     public TableChoices Choices { get; init; } = TableChoices.None;
 
     internal bool MayTouch(RosterNode node) => By is null || DataRights.AskRolls(By, node.Path) is null;

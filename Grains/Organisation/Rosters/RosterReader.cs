@@ -120,6 +120,12 @@ internal sealed class RosterReader
             return;
         }
 
+        // Somebody on the roster keeps what is known of them, so only a newcomer's line is asked about.
+        if (line.Doubt is { } doubt && !_matches.Namesakes(line).Any() && _reading.Doubt(row, doubt))
+        {
+            return;
+        }
+
         line = grouped is null ? line : line with { IsGroupApart = true };
         if (_twins is null)
         {
@@ -249,6 +255,7 @@ internal sealed class RosterReader
     private void AskOrAdd(ListedPerson line, List<RosterPerson> namesakes, HashSet<SamePersonChoice> chosen)
     {
         var (sheet, at) = line.At;
+        namesakes.RemoveAll(it => _options.Withheld.Contains(it.Actor.Member));
         if (namesakes.Count > 0)
         {
             var onRoster = namesakes.Select(it => new RosterNamesake(
@@ -395,9 +402,10 @@ internal sealed class RosterReader
         var place =
             line.Node == line.Branch ? line.Node.Name : BranchOfGroup.PlaceName(line.Branch.Name, line.Node.Name);
         var said = $"{added.Name} · {place} · {RosterWords.Of(added.Category)}";
+        var (zh, en) = added.Category == Category.Probationary ? ("预备期满", "probation ends") : ("转正", "confirmed");
         return new LineResult(
-            $"新增 {said}{(added.Joined is { } joined ? $" · {joined:O} 入党" : "")}{(added.Confirmed is { } full ? $" · {full:O} 转正" : "")}{(added.Arrived is { } came ? $" · {came:O} 转入" : "")}",
-            $"Adds {said}{(added.Joined is { } since ? $" · joined {since:O}" : "")}{(added.Confirmed is { } confirmed ? $" · confirmed {confirmed:O}" : "")}{(added.Arrived is { } arrived ? $" · arrived {arrived:O}" : "")}"
+            $"新增 {said}{(added.Joined is { } joined ? $" · {joined:O} 入党" : "")}{(added.Confirmed is { } full ? $" · {full:O} {zh}" : "")}{(added.Arrived is { } came ? $" · {came:O} 转入" : "")}",
+            $"Adds {said}{(added.Joined is { } since ? $" · joined {since:O}" : "")}{(added.Confirmed is { } confirmed ? $" · {en} {confirmed:O}" : "")}{(added.Arrived is { } arrived ? $" · arrived {arrived:O}" : "")}"
         );
     }
 

@@ -20,6 +20,17 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
     /// <summary>Answers the person as they will be.</summary>
     public RosterPerson Take(ListedPerson line, RosterPerson was)
     {
+        // Even whether the line differs from their file would say what it holds.
+        if (options.Withheld.Contains(was.Actor.Member))
+        {
+            reading.Note(
+                "kept-withheld",
+                "{n} 人已在名册上但不向你公开，资料不更改；请由其所在支部修改",
+                "People who are on the roster but hide from you stay as they are, and their own branch can change them: {n}"
+            );
+            return was;
+        }
+
         var now = Grouped(line, Standing(line, Particulars(line, was))) with
         {
             Kept = KeptValue.Merged(was.Kept, line.Kept),

@@ -19,6 +19,15 @@ public sealed class NameRule(HubDatabase database) : IFeature
     public async Task<HashSet<string>> Withheld(ListReader reader, IEnumerable<string> members) =>
         [.. (await Withheld(reader, members.Select(static it => new Listed(it)))).Select(static it => it.Member)];
 
+    /// <summary>Everybody who has chosen to hide, and whom the reader may not see by name.</summary>
+    public async Task<HashSet<string>> WithheldAnywhere(Actor reader) =>
+        await Withheld(
+            new ListReader(reader),
+            await database.Query<string>(
+                $"select member from privacy where audience <> 'Members' union select member from privacy_conflict"
+            )
+        );
+
     public async Task<HashSet<Listed>> Withheld(ListReader reader, IEnumerable<Listed> people)
     {
         Listed[] others = [.. people.Where(it => it.Member != reader.By.Member).Distinct()];

@@ -181,7 +181,9 @@ public sealed class DevelopmentService(
             }
 
             var dates = (
-                await database.First<DatesRow>($"select created_at, joined_on from member where id = {member}")
+                await database.First<DatesRow>(
+                    $"select created_at, joined_on, confirmed_on from member where id = {member}"
+                )
             )!;
             var known = calendar.DateOf(dates.CreatedAt);
             if (DataRights.AskStanding(by, node.Kind, node.Path) is not null)
@@ -295,14 +297,14 @@ public sealed class DevelopmentService(
         return
             file is { Stage: Category.Probationary, Since: null }
             && await database.First<DatesRow>(
-                $"select created_at, joined_on from member where id = {member}",
+                $"select created_at, joined_on, confirmed_on from member where id = {member}",
                 cancellation
             )
-                is { JoinedOn: { } day }
+                is { JoinedOn: { } day } dates
             ? file with
             {
                 Since = day,
-                Due = DevelopmentRules.DueOf(category, day),
+                Due = dates.ConfirmedOn ?? DevelopmentRules.DueOf(category, day),
             }
             : file;
     }
@@ -380,33 +382,51 @@ public sealed class DevelopmentService(
                 .OrderBy(static it => it.Due ?? DateOnly.MaxValue),
         ];
 
-    /// <summary>A probationer who came with a roster has no steps on record, only the day of joining.</summary>
+    /// <summary>A probationer who came with a roster has no steps on record, only the day of joining and perhaps the end of probation.</summary>
     private async Task<IEnumerable<DueRow>> ImportedProbations(
         Actor officer,
         DateTimeOffset now,
         CancellationToken cancellation
     ) =>
         (
-            await database.Query<DueRow>(
+            await database.Query<(
+                string Member,
+                DateOnly Day,
+                string Node,
+                string Name,
+                Category Category,
+                bool IsStated
+            )>(
                 $"""
-                select m.id as member, m.joined_on as due, m.node, m.name, m.category from member m
+                select m.id as member, coalesce(m.confirmed_on, m.joined_on) as due, m.node, m.name, m.category,
+                    case when m.confirmed_on is null then 0 else 1 end as is_stated
+                from member m
                 where m.node in ({DeskScope.Near(DeskScope.NodesOf(officer))}) and m.category = 'Probationary'
-                    and m.joined_on <= {calendar.DateOf(now).AddDays(DaysAhead).AddYears(
+                    and (m.confirmed_on <= {calendar.DateOf(now).AddDays(DaysAhead)}
+                        or (m.confirmed_on is null and m.joined_on <= {calendar.DateOf(now).AddDays(DaysAhead).AddYears(
                     -1
-                )} and m.id <> {officer.Member}
+                )}))
+                    and m.id <> {officer.Member}
                     and not exists (select 1 from development d where d.member = m.id and d.stage = m.category)
                 order by m.joined_on, m.id limit {BoardMost}
                 """,
                 cancellation
             )
-        ).Select(static row => row with { Due = DevelopmentRules.DueOf(row.Category, row.Due)!.Value });
+        ).Select(static row => new DueRow(
+            row.Member,
+            row.IsStated ? row.Day : DevelopmentRules.DueOf(row.Category, row.Day)!.Value,
+            row.Node,
+            row.Name,
+            row.Category
+        ));
 
     private Task<IReadOnlyList<DevelopmentLine>> Lines(string path, CancellationToken cancellation) =>
         database.Query<DevelopmentLine>(
             $"""
             select m.id as member, m.name, m.category as stage, m.node,
                 {BranchOfGroup.PlaceName($"n")} as node_name, n.path,
-                coalesce(d.since, case when m.category = 'Probationary' then m.joined_on end) as since, d.due,
+                coalesce(d.since, case when m.category = 'Probationary' then m.joined_on end) as since,
+                    case when d.member is null and m.category = 'Probationary' then m.confirmed_on else d.due end as due,
                     coalesce(d.extended, 0) as extended
             from member m
             join node n on n.id = m.node
@@ -422,7 +442,7 @@ public sealed class DevelopmentService(
     private sealed record DueRow(string Member, DateOnly Due, string Node, string Name, Category Category);
 
     [method: ExplicitConstructor]
-    private sealed record DatesRow(DateTimeOffset CreatedAt, DateOnly? JoinedOn);
+    private sealed record DatesRow(DateTimeOffset CreatedAt, DateOnly? JoinedOn, DateOnly? ConfirmedOn);
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

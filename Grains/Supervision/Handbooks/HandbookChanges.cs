@@ -81,7 +81,8 @@ public sealed class HandbookChanges(HubDatabase database, HubCalendar calendar) 
         var firstHome = RosterAsItWas.NodeOf($"m", $"m.created_at - 1");
         return database.Query<Person>(
             $"""
-            select m.id, m.name, m.created_at, m.came_later, m.arrived_on, m.joined_on, m.confirmed_on,
+            select m.id, m.name, m.created_at, m.came_later, m.arrived_on, m.joined_on,
+                case when m.category <> 'Probationary' then m.confirmed_on end as confirmed_on,
                 case when {TreeAsItWas.WasPartOf(
                 branch.Id,
                 firstHome,

@@ -68,7 +68,8 @@ public sealed class HandbookPeople(HubDatabase database, HubCalendar calendar, T
     public Task<IReadOnlyList<HandbookPerson>> Roster(NodeRow branch, DateTimeOffset at) =>
         database.Query<HandbookPerson>(
             $"""
-            select p.id as member, p.name, p.category, p.relation, m.joined_on, m.confirmed_on, m.department, p.node,
+            select p.id as member, p.name, p.category, p.relation, m.joined_on,
+                case when m.category <> 'Probationary' then m.confirmed_on end as confirmed_on, m.department, p.node,
                 case when n.kind = 'Group' then n.name else '' end as "group", home.path
             from
                 ({RosterAsItWas.OnRoster(TreeAsItWas.IdsOfPartsAt([branch.Id], at), at)}) p join member m on m.id = p.id

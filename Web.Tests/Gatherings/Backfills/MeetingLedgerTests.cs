@@ -64,6 +64,20 @@ public sealed partial class MeetingLedgerTests(HubServer hub) : IClassFixture<Hu
     public async Task A_ledger_is_stored_as_it_is_written(string source, string stored) =>
         Assert.Equal(stored, await Stored(await Import(source)));
 
+    [Fact]
+    public async Task A_long_reason_for_leave_is_stored_whole()
+    {
+        var reason = "病假" + string.Concat(Enumerable.Repeat("在外地住院治疗", 40));
+
+        await Import($"日期,类型,应到/实到,缺席人员,缺席原因\n2026-03-05,党课,8/7,乔木,{reason}");
+
+        var meeting = Assert.Single(await Meetings()).Charter.Id;
+        Assert.Equal(
+            [reason],
+            await Get<HubDatabase>().Query<string>($"select reason from excuse where gathering = {meeting}")
+        );
+    }
+
     [Theory]
     [InlineData("组织生活会,对照检查,2025年度", 2025, "year-named")]
     [InlineData("组织生活会,2025年度组织生活会,", 2025, "year-proposed")]

@@ -97,7 +97,16 @@ public sealed class PostTests(HubServer hub) : IClassFixture<HubServer>
             new { items = new[] { new { title = "年度计划" }, new { title = "其他" } } },
             "right.officer-only"
         );
-        await hub.DoAsync(clerk, $"{path}/gists", new { item = 1, text = "讨论了计划" });
+        await hub.DoAsync(
+            clerk,
+            $"{path}/record",
+            new
+            {
+                requestId = Moves.Request(),
+                key = "text/1",
+                text = "讨论了计划",
+            }
+        );
         await hub.SubmitAsync(id, new Close(await hub.ActorAsync(secretary)));
 
         var draft = await hub.ReadAsync(clerk, $"{path}/minutes");
@@ -201,6 +210,32 @@ public sealed class PostTests(HubServer hub) : IClassFixture<HubServer>
                 },
                 refused
             );
+    }
+
+    [Fact]
+    public async Task A_post_that_is_given_without_a_start_does_not_count_for_last_year()
+    {
+        var secretary = await hub.AddSecretaryAsync();
+        var deputy = await hub.AddMemberAsync(secretary.Node);
+
+        await hub.DoAsync(
+            Above,
+            $"/api/nodes/{secretary.Node}/offices",
+            new
+            {
+                requestId = Request,
+                member = deputy.Id,
+                role = "deputy",
+                years = 3,
+                reason = "增补",
+            }
+        );
+
+        var lastYear = RosterAsItWas.Posts($"o.node = {secretary.Node}", Now.AddYears(-1));
+        Assert.Equal(
+            [secretary.Id],
+            await hub.Services.GetRequiredService<HubDatabase>().Query<string>($"select member from ({lastYear}) held")
+        );
     }
 
     [Fact]

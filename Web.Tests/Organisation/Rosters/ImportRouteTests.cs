@@ -56,6 +56,43 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
     }
 
     [Fact]
+    public async Task A_preview_gives_away_nothing_that_is_stored_about_somebody_who_hides_from_its_reader()
+    {
+        var hider = await hub.AddMemberAsync(Tenant.Elsewhere);
+        await hub
+            .Services.GetRequiredService<HubDatabase>()
+            .Execute($"update member set department = 'Archive' where id = {hider.Id}");
+        using var officer = await hub.SignInAsync(Tenant.OfficerAbove);
+        string[] files =
+        [
+            $"组织路径,姓名,编号,部门\n集团党委/第二支部,{hider.Name},{hider.Number},一车间\n",
+            $"组织路径,姓名,手机号\n集团党委/第二支部,{hider.Name},13700000077\n",
+        ];
+        Assert.Contains("Archive", await PreviewAsync(files[0]), StringComparison.Ordinal);
+
+        await hub.DoAsync(
+            hider,
+            "/api/me/privacy",
+            new
+            {
+                requestId = Moves.Request(),
+                audience = "nobody",
+                conflicts = Array.Empty<string>(),
+            }
+        );
+
+        foreach (var file in files)
+        {
+            Assert.DoesNotMatch($"Archive|{hider.Id}", await PreviewAsync(file));
+        }
+
+        async Task<string> PreviewAsync(string file) =>
+            (await SendAsync(officer, "/api/imports/check", Encoding.UTF8.GetBytes(file)))[^1]
+                .GetProperty("report")
+                .GetRawText();
+    }
+
+    [Fact]
     public async Task What_was_chosen_in_the_preview_comes_with_the_file_in_a_form()
     {
         using var officer = await hub.SignInAsync(Tenant.OfficerAbove);

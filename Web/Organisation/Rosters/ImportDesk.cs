@@ -11,6 +11,7 @@ namespace Web.Organisation;
 /// </summary>
 public sealed class ImportDesk(
     RosterBookReader books,
+    NameRule names,
     RosterWriter writer,
     PrintedAccounts printed,
     CommandStore commands,
@@ -60,7 +61,7 @@ public sealed class ImportDesk(
     {
         if (await FateAsync(order.Who, requestId) is { } before)
         {
-            await lines.WriteAsync(new ImportLine("done") { Counts = before });
+            await RepeatAsync(before, lines);
             return;
         }
 
@@ -89,6 +90,11 @@ public sealed class ImportDesk(
             cancellation
         );
     }
+
+    private static Task RepeatAsync(ImportCounts stored, ImportLines lines) =>
+        SentContent.IsChangedRepeat
+            ? lines.RefuseAsync(Rulebook.ContentChanged)
+            : lines.WriteAsync(new ImportLine("done") { Counts = stored });
 
     private async Task WriteAsync(
         ImportOrder order,
@@ -127,7 +133,7 @@ public sealed class ImportDesk(
             var done = await FateAsync(order.Who, requestId);
             await (
                 done is not null
-                    ? lines.WriteAsync(new ImportLine("done") { Counts = done })
+                    ? RepeatAsync(done, lines)
                     : lines.RefuseAsync(conflict.IsTree ? ImportRefusals.Tree : ImportRefusals.Collides)
             );
         }
@@ -210,7 +216,12 @@ public sealed class ImportDesk(
         }
 
         var book = await books.ReadAsync(cancellation);
-        var options = RosterOptions.Now(order.Region) with { By = order.Actor, Choices = order.Choices };
+        var options = RosterOptions.Now(order.Region) with
+        {
+            By = order.Actor,
+            Choices = order.Choices,
+            Withheld = order.Actor is { } importer ? await names.WithheldAnywhere(importer) : [],
+        };
         return RosterCheck.Run(file, book, options, share =>
         {
             cancellation.ThrowIfCancellationRequested();

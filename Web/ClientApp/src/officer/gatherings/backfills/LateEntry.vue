@@ -29,7 +29,7 @@ const RECENT_DAYS = 7
 const DAY_MS = 86_400_000
 /** A stored meeting needs a length. Its record says that this one is not known. */
 const STAND_IN_MINUTES = 60
-const { t, term, date, clock } = useFormat()
+const { t, term, date, clock, yearMonth } = useFormat()
 const [{ query }, router, now] = [useRoute(), useRouter(), useNow()]
 const { desk, nodes, node } = useHost()
 const kind = ref<KindOffer>()
@@ -39,7 +39,9 @@ const minutes = computed<number | ''>({
   set: (it) => (length.value = `${it}`),
 })
 const type = ref(String(query.type ?? ''))
-const start = ref(/^\d{4}-\d\d$/.test(String(query.month)) ? `${String(query.month)}-01T09:00` : '')
+const start = ref('')
+/** A link from the year's page knows in which month a meeting is missing, but neither its day nor its time. */
+const month = /^\d{4}-\d\d$/.exec(String(query.month))?.[0]
 /** The agenda that was filled in unasked, which may have been another organisation's. */
 const offered = ref('')
 const forget = keepFields('late-entry', { type, topic, start, length, decisions, written, offered })
@@ -165,6 +167,7 @@ const { busy, refusal, submit, attach } = useForm(async () => {
           v-model="start"
           :label="t('backfills.one.start')"
           type="datetime-local"
+          :hint="month && t('backfills.one.missingFrom', { month: yearMonth(month) })"
           testid="late-start"
           @change="preview.load()"
         />

@@ -8,6 +8,7 @@ const words: typeof zh = {
     kind: 'Kind of meeting',
     topic: 'Topic',
     start: 'Start',
+    missingFrom: 'The meeting is missing for the period from {month}. Enter when it was really held.',
     minutes: 'Length in minutes',
     noLength: 'Leave it empty if it is not known. The record then gives no end, and no study hours.',
     decisions: 'Decisions taken without a vote (one a line)',

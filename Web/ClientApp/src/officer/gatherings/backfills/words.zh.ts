@@ -6,6 +6,7 @@ export default {
     kind: '会议类型',
     topic: '主题',
     start: '开始时间',
+    missingFrom: '缺的是{month}起这一期的会议，请填实际召开的时间。',
     minutes: '时长（分钟）',
     noLength: '不知道的可以不填：记录里不写结束时间，也不计学时。',
     decisions: '议定事项（未经表决，每行一项）',

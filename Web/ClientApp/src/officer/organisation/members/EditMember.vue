@@ -109,10 +109,10 @@ const save = () =>
         <Field
           v-if="stored.category === 'full' || stored.confirmed"
           v-model="typed.confirmed"
-          :label="t('roll.kinds.confirmed')"
+          :label="t(typed.category === 'probationary' ? 'members.probationEnds' : 'roll.kinds.confirmed')"
           optional
           type="date"
-          :max="today()"
+          :max="typed.category === 'probationary' ? undefined : today()"
           testid="edit-confirmed"
         />
         <Field

@@ -89,7 +89,11 @@ async function edited(result?: RosterOutcome) {
           <dd data-testid="file-joined">{{ file.joinedOn ? date(file.joinedOn) : t('members.unknown') }}</dd>
         </div>
         <div v-if="file.confirmedOn">
-          <dt>{{ t('roll.kinds.confirmed') }}</dt>
+          <dt>
+            {{
+              t(file.person.category === 'probationary' ? 'members.probationEnds' : 'roll.kinds.confirmed')
+            }}
+          </dt>
           <dd data-testid="file-confirmed">{{ date(file.confirmedOn) }}</dd>
         </div>
         <div v-if="file.arrivedOn">

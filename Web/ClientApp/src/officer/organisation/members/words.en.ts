@@ -7,6 +7,7 @@ const words: typeof zh = {
   import: 'Import the roster',
   waits: 'Not activated',
   phone: 'Phone',
+  probationEnds: 'Probation ends',
   joined: 'Joined the Party',
   department: 'Department',
   reached: 'Reached by',

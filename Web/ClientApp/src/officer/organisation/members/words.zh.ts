@@ -5,6 +5,7 @@ export default {
   import: '导入名册',
   waits: '未激活',
   phone: '手机号',
+  probationEnds: '预备期满',
   joined: '入党日期',
   department: '部门',
   reached: '通知方式',
