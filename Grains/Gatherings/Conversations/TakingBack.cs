@@ -82,6 +82,7 @@ internal sealed class TakingBack(EntryLog log, IConversationHost host, PostingBo
         }
 
         yield return text;
+        yield return SearchIndex.Erase(log.Id, seq, message.At);
 
         Sql edits = $"""
             update message set body = {EntryBody.Write(blank)}
@@ -101,8 +102,7 @@ internal sealed class TakingBack(EntryLog log, IConversationHost host, PostingBo
         foreach (var upload in message.Uploads)
         {
             Sql files = $"gathering = {log.Id} and (id = {upload} or original = {upload})";
-            // Only the organisation in charge of a chat is shown the upload of what it decides about.
-            yield return isReported && RoomId.IsChat(log.Id) ? MediaStore.Disown(files) : MediaStore.Remove(files);
+            yield return isReported ? MediaStore.Disown(files) : MediaStore.Remove(files);
         }
     }
 }

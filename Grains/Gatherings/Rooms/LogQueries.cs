@@ -18,6 +18,9 @@ public sealed record FlaggedMessage(
 {
     /// <summary>Its author has removed it since. It is shown as it was reported.</summary>
     public bool? IsRemoved { get; init; }
+
+    /// <summary>The id of its picture, recording or file.</summary>
+    public string? Media { get; init; }
 }
 
 /// <summary>An appeal with the message as it stood and why it was hidden.</summary>
@@ -204,6 +207,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
                     )
                     {
                         IsRemoved = rows.Last().IsRemoved ? true : null,
+                        Media = message.Picture?.Media ?? message.Clip?.Media ?? message.File?.Media,
                     };
                 }),
         ];

@@ -39,9 +39,13 @@ public enum Choice
     Abstain,
 }
 
-/// <summary>A person named in a vote: a candidate or a scrutineer.</summary>
+/// <summary>A person who stands in a vote, or can be named in it.</summary>
 [GenerateSerializer, Immutable, Alias("vote-candidate")]
 public sealed record Candidate([property: Id(0)] string Member, [property: Id(1)] string Name);
+
+/// <summary>监票人. Unlike a candidate, they hold no post that would make their name public.</summary>
+[GenerateSerializer, Immutable, Alias("vote-scrutineer")]
+public sealed record Scrutineer([property: Id(0)] string Member, [property: Id(1), NameOf("Member")] string Name);
 
 /// <summary>Everything about a vote that the whole meeting may know. It has no counts until the vote is closed.</summary>
 /// <param name="Id">Chosen by the chair's device, so that a retry opens the vote once.</param>
@@ -81,8 +85,8 @@ public sealed record VoteRecord(
     [Id(14)]
     public int Seats { get; init; }
 
-    [Id(15)]
-    public Candidate[] Scrutineers { get; init; } = [];
+    [Id(15), SaidInRoom]
+    public Scrutineer[] Scrutineers { get; init; } = [];
 
     /// <summary>The scrutineers who have confirmed the paper count; null until a count is entered.</summary>
     [Id(16)]

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Grains.Gatherings;
 
 /// <summary>A meeting's votes as one person sees them.</summary>
@@ -21,7 +23,12 @@ public sealed record MeetingVotes(
     [property: Id(9)] EnteredCount? Entered,
     [property: Id(10)] AnnouncedVote[] Announced,
     [property: Id(11)] string[] Excluding
-);
+)
+{
+    /// <summary>The reader chairs it or is on its roster, and so has seen who counted.</summary>
+    [Id(12), JsonIgnore]
+    public bool TakesPart { get; init; }
+}
 
 /// <summary>The fewest voters who must be present for a kind of vote.</summary>
 [GenerateSerializer, Immutable, Alias("vote-gate")]

@@ -253,7 +253,7 @@ internal sealed class Voting(Room room, Draft draft)
         };
 
     /// <summary>Null if the people named can't do it.</summary>
-    private Candidate[]? Scrutineers(VoteRequest asked, Motion motion)
+    private Scrutineer[]? Scrutineers(VoteRequest asked, Motion motion)
     {
         if (asked.Method != VoteMethod.Paper)
         {
@@ -261,13 +261,14 @@ internal sealed class Voting(Room room, Draft draft)
         }
 
         var named = motion.Scrutineers.Length > 0 ? motion.Scrutineers : asked.Scrutineers ?? [];
-        Candidate[] able =
+        Scrutineer[] able =
         [
             .. MayScrutinise(room)
                 .IntersectBy(named, static who => who.Member)
                 .ExceptBy([asked.Subject, .. motion.Candidates.Select(static one => one.Member)], static who =>
                     who.Member
-                ),
+                )
+                .Select(static who => new Scrutineer(who.Member, who.Name)),
         ];
         return able.Length is >= FewestScrutineers and <= MostScrutineers ? able : null;
     }

@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Web.Core;
 using Web.Tests.Live;
+using Web.Tests.Organisation;
 using Web.Tests.Support;
 using Heard = Bench.Voice.Recording;
 
@@ -52,6 +53,36 @@ public sealed partial class StageTests
 
         await hub.SubmitAsync(id, new GoToItem(chair, 1));
         Assert.True(await ProceedingsOf(id) is { Recording: RecordingState.Off, RecordingPaused: true });
+    }
+
+    [Fact]
+    public async Task A_replay_names_a_speaker_who_hides_to_the_branch_and_not_to_the_level_above()
+    {
+        var (id, speaker) = (await Open("lesson", Member), Member.Name);
+        await Do(Chair, $"{id}/recording", new { on = true });
+        await Speak(id, Member, "group");
+        await hub.SubmitAsync(id, new Close(await hub.ActorAsync(Chair)));
+        await ChooseAsync("nobody");
+
+        var (inBranch, above) = (
+            await Read(Chair, $"{id}/replay", "turns"),
+            await Read(Tenant.OfficerAbove, $"{id}/replay", "turns")
+        );
+
+        await ChooseAsync("members");
+        Assert.Equal((speaker, ""), (inBranch[0].Text("name"), above[0].Text("name")));
+
+        Task ChooseAsync(string audience) =>
+            hub.DoAsync(
+                Member,
+                "/api/me/privacy",
+                new
+                {
+                    requestId = Moves.Request(),
+                    audience,
+                    conflicts = Array.Empty<string>(),
+                }
+            );
     }
 
     [Fact]

@@ -34,9 +34,15 @@ public sealed class ChatMedia(ChatQueries chats, LogQueries log, IOrganisationSt
             return isShown && !await log.IsHidden(chat, row.Owner, row.Id, cancellation);
         }
 
-        // An officer above sees the upload of a message that they have to judge.
-        return await organisation.Actor(member, cancellation) is { Offices.Length: > 0 } actor
-            && (await chats.Above(actor, cancellation: cancellation)).Any(message =>
+        if (await organisation.Actor(member, cancellation) is not { Offices.Length: > 0 } actor)
+        {
+            return false;
+        }
+
+        // The chat's leaders, and an officer above, see the upload of a message that they have to judge.
+        var isLeader = actor.Offices.Any(o => RoomId.OfChat(o.Node) == chat && Rights.ModeratorRoles.Contains(o.Role));
+        return (isLeader && (await chats.Flags(chat, cancellation)).Any(it => it.Media == row.Id))
+            || (await chats.Above(actor, cancellation: cancellation)).Any(message =>
                 message.Chat == chat && (message.Picture?.Media ?? message.Clip?.Media ?? message.File?.Media) == row.Id
             );
     }

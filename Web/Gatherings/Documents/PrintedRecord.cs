@@ -176,7 +176,7 @@ internal sealed class PrintedRecord(GatheringSummary meeting, MinutesListView vi
     {
         string?[] marks =
         [
-            person.PrintedReason,
+            person.KindOfLeave,
             person.Late ? "迟到" : null,
             person.LeftEarly ? "早退" : null,
             person.Disputed == true ? "有异议" : null,

@@ -61,7 +61,7 @@ internal static class VoteText
             result.Hands > 0 ? $"含现场举手{result.Hands}人" : null,
             result.Granted > 0 ? $"含经批准表决的非在册党员{result.Granted}人" : null,
             vote.Scrutineers.Length > 0
-                ? $"监票人{string.Join('、', vote.Scrutineers.Select(static it => it.Name))}"
+                ? $"监票人{string.Join('、', vote.Scrutineers.Select(static it => it.Name is "" ? Privacy.Withheld : it.Name))}"
                 : null,
         ];
         return string.Join('；', parts.OfType<string>()) + "。";

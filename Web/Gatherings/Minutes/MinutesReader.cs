@@ -129,7 +129,7 @@ public sealed record MinutesName(
 
     public NamesakeHint? Namesake { get; init; }
 
-    internal string? PrintedReason { get; init; }
+    internal string? KindOfLeave { get; init; }
 
     [JsonIgnore]
     public string? Member { get; init; }
@@ -152,14 +152,14 @@ public sealed class MinutesReader(
     RecordQueries records,
     RecordPhotos photos,
     PastPeople past,
-    LeaveReasons reasons,
+    LeaveKinds leaveKinds,
     Backfills backfills
 ) : IFeature
 {
     public static bool NamesAbsent(Entrance entrance) =>
         entrance.Collects || RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor) is null;
 
-    /// <summary>For a Word file: as the reader is shown it, with each discussion also in words, the voters and the reasons for 请假.</summary>
+    /// <summary>For a Word file: as the reader is shown it, with each discussion also in words, the voters and the kinds of 请假.</summary>
     public async Task<MinutesListView> Printed(Entrance entrance)
     {
         var read = await Read(entrance);
@@ -169,7 +169,7 @@ public sealed class MinutesReader(
             return view;
         }
 
-        var why = newest.Counts.Excused > 0 ? await reasons.For(entrance.Actor, entrance.Gathering.Charter) : [];
+        var why = newest.Counts.Excused > 0 ? await leaveKinds.For(entrance.Actor, entrance.Gathering.Charter) : [];
         var printed = view.Versions[0] with
         {
             PrintedDiscussion = newest.Discussion is null
@@ -180,7 +180,7 @@ public sealed class MinutesReader(
                 it is { Presence: Presence.Excused, Name.Length: > 0, Member: { } member }
                     ? it with
                     {
-                        PrintedReason = why.GetValueOrDefault(member),
+                        KindOfLeave = why.GetValueOrDefault(member),
                     }
                     : it
             ),

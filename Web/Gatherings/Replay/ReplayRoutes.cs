@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -13,7 +14,7 @@ public sealed record RecordingRequest(bool? On);
 /// <param name="MayCut">The caller may cut or delete it.</param>
 public sealed record ReplayView(
     int Length,
-    ReplayTurn[] Turns,
+    [property: SaidInRoom] ReplayTurn[] Turns,
     bool MayDownload,
     bool MayPublish,
     bool MayCut,
@@ -26,8 +27,11 @@ public sealed record CutRequest(long? From, long? To, bool Exact = false);
 
 /// <summary>What one person said in one go.</summary>
 /// <param name="At">When it began, to keep pages and messages in step.</param>
-public sealed record ReplayTurn(int Position, int Length, long At, string Name, bool Own)
+public sealed record ReplayTurn(int Position, int Length, long At, [property: NameOf("Member")] string Name, bool Own)
 {
+    [JsonIgnore]
+    public string? Member { get; init; }
+
     /// <summary>Present where the person did not speak, but shared a screen or played a film.</summary>
     public TakeSource? Shows { get; init; }
 }
@@ -53,7 +57,7 @@ public sealed class ReplayRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapPost("/gatherings/{id}/recording", Record);
-        api.MapGet("/gatherings/{id}/replay", Read).Shows(Shown.Speech);
+        api.MapGet("/gatherings/{id}/replay", Read).Shows(Shown.Minutes);
         api.MapGet("/gatherings/{id}/replay/sound", Sound);
         api.MapGet("/gatherings/{id}/replay/screen", Screen).Produces<Stream>(contentType: Binary);
         api.MapGet("/gatherings/{id}/replay.opus", Download)
@@ -110,6 +114,7 @@ public sealed class ReplayRoutes : IRoutes
                         turn.Take.Member == me
                     )
                     {
+                        Member = turn.Take.Member,
                         Shows = turn.Take.Source == TakeSource.Voice ? null : turn.Take.Source,
                     }),
             ],

@@ -38,7 +38,18 @@ public sealed class FlagReader(LogQueries log, MeetingLogs logs, Showing showing
             // Neither carries words out of a 生活会. An officer who wasn't inside goes by what the flag or the appeal itself says.
             view = view with
             {
-                Flags = [.. view.Flags.Select(static it => it with { Text = null, Picture = false, Clip = null })],
+                Flags =
+                [
+                    .. view.Flags.Select(static it =>
+                        it with
+                        {
+                            Text = null,
+                            Picture = false,
+                            Clip = null,
+                            Media = null,
+                        }
+                    ),
+                ],
                 Appeals = [.. view.Appeals.Select(static it => it with { Text = "", Clip = null, Why = "" })],
                 Withheld = true,
             };

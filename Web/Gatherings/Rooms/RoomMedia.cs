@@ -20,12 +20,17 @@ public sealed class RoomMedia(GatheringDoor door, LogQueries log, MeetingLogs lo
         : await log.IsMuted(place.Id, member, cancellation) ? PostRefusals.Muted
         : null;
 
-    // What is hidden is shown only to those who may judge it. Slides, films and the recording have routes of their own.
+    // What is hidden is shown only to those who may judge it, and what was recalled only while they have a report to decide.
+    // Slides, films and the recording have routes of their own.
     public async Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation) =>
         row.Purpose is not (MediaPurpose.Slide or MediaPurpose.Film or MediaPurpose.Sound or MediaPurpose.Screen)
         && await door.Open(row.Gathering!, member, cancellation) is { } entrance
         && await logs.Ask(entrance.Id, member) is null
-        && (entrance.Officer || !await log.IsHidden(entrance.Id, row.Owner, row.Id, cancellation));
+        && (
+            row.Owner == MediaStore.NoOwner
+                ? entrance.Officer && (await log.Flags(entrance.Id, member, cancellation)).Any(it => it.Media == row.Id)
+                : entrance.Officer || !await log.IsHidden(entrance.Id, row.Owner, row.Id, cancellation)
+        );
 
     public async Task ServedAsync(MediaRow row, string member)
     {

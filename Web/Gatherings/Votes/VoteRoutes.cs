@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Core;
+using Web.Organisation;
 
 namespace Web.Gatherings;
 
@@ -16,8 +17,7 @@ public sealed class VoteRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/votes", (VotingRoom room, Acting by) => room.Read(grain => grain.Votes(by)))
-            .Shows(Shown.Decision);
+        api.MapGet("/gatherings/{id}/votes", Votes).Shows(Shown.Decision | Shown.Minutes);
         api.MapGet("/gatherings/{id}/vote-desk", (VotingRoom room, Acting by) =>
                 room.Read(grain => grain.ChairDesk(by))
             )
@@ -60,6 +60,14 @@ public sealed class VoteRoutes : IRoutes
             }
         );
     }
+
+    private static Task<Answer<MeetingVotes>> Votes(VotingRoom room, Acting by, Showing showing) =>
+        room.Read(async grain =>
+        {
+            var votes = await grain.Votes(by);
+            showing.ReadAs(new ListReader(by) { WasInRoom = votes is { TakesPart: true } });
+            return votes;
+        });
 
     private static async Task<Answer> Close(string vote, CloseVoteRequest asked, VotingRoom room, Acting by)
     {

@@ -7,6 +7,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useCommand } from '@/shared/forms/useCommand'
 import { useReader } from '@/shared/reading/useReader'
+import FlaggedMedia from '@/member/gatherings/room/FlaggedMedia.vue'
 import { readFlags } from './api'
 
 /** Flagged messages that wait for who leads the chat; of messages by one of them the organisation in charge decides. */
@@ -46,7 +47,10 @@ watch(
   <Sheet v-else-if="open" :title="$t('chat.flags', { n: flags.length })" @close="open = false">
     <RefusalNote :refusal="refusal" />
     <article v-for="it in flags" :key="it.seq" class="stack">
-      <p><b>{{ it.name }}</b> {{ it.text || $t(it.clip ? `room.${it.clip}` : 'room.picture') }}</p>
+      <p>
+        <b>{{ it.name }}</b> {{ it.text || $t(it.clip ? `room.${it.clip}` : 'room.picture') }}
+        <FlaggedMedia :message="it" />
+      </p>
       <p v-if="it.isRemoved" class="small">{{ $t('chat.removed') }}</p>
       <p class="small quiet">{{ $t('chat.why', { why: it.reasons.join('；') }) }}</p>
       <div class="row">

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { readGathering } from '@/shared/api/gatherings'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -13,7 +13,14 @@ const props = defineProps<{ id: string }>()
 const { t, say, dayClock } = useFormat()
 const { data: brief } = useReader(() => readGathering(props.id), { key: () => props.id })
 const { data: mark } = useGet('/api/gatherings/{id}/mark', () => ({ id: props.id }))
-const { data: replay, refusal, load } = useGet('/api/gatherings/{id}/replay', () => ({ id: props.id }))
+const { data, refusal, load } = useGet('/api/gatherings/{id}/replay', () => ({ id: props.id }))
+const replay = computed(
+  () =>
+    data.value && {
+      ...data.value,
+      turns: data.value.turns.map((it) => ({ ...it, name: it.name || t('common.withheld') })),
+    },
+)
 
 const isDeleted = ref(false)
 /** The player starts anew after each, because it holds sound that is gone. */

@@ -41,7 +41,9 @@ const notes = computed(() => {
       .filter((part) => it[part])
       .map((part) => t(`votes.includes.${part}`, { n: it[part] })),
     ...(scrutineers.length
-      ? [`${t('votes.scrutineers')} ${scrutineers.map(nameOf).join(t('votes.comma'))}`]
+      ? [
+          `${t('votes.scrutineers')} ${scrutineers.map((it) => nameOf(it) || t('common.withheld')).join(t('votes.comma'))}`,
+        ]
       : []),
   ]
 })

@@ -5,6 +5,7 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useCommand } from '@/shared/forms/useCommand'
+import FlaggedMedia from '@/member/gatherings/room/FlaggedMedia.vue'
 import { useFlags, type Judged } from './useFlags'
 
 /** What members flagged and what authors appealed against: those that wait first. */
@@ -53,7 +54,7 @@ const { refusal: failed, submit: attempt } = useCommand(desk.run)
         </div>
       </li>
       <li v-for="it in flagged" :key="it.seq" class="stack" data-testid="flag">
-        <p><b>{{ it.name }}</b> {{ textOf(it) }}</p>
+        <p><b>{{ it.name }}</b> {{ textOf(it) }} <FlaggedMedia :message="it" /></p>
         <p class="small quiet">
           {{ t('room.flag.reasons', { n: count(it.reasons.length), text: it.reasons.join('；') }) }}
           {{ it.isRemoved ? t('console.removed') : '' }}
