@@ -11,7 +11,7 @@ public interface ISecretBoxGrain : IGrainWithStringKey
 {
     /// <summary>The first ballot counts. The same request again gets the same answer.</summary>
     [Alias("cast")]
-    Task<Refusal?> Cast(string member, string? request, int[] choices);
+    Task<Refusal?> Cast(Actor voter, string? request, int[] choices);
 
     /// <summary>False for everybody once the box is closed.</summary>
     [Alias("has-voted")]
@@ -41,11 +41,17 @@ internal sealed class SecretBoxGrain(
 
     private string Id => this.GetPrimaryKeyString();
 
-    public async Task<Refusal?> Cast(string member, string? request, int[] choices)
+    public async Task<Refusal?> Cast(Actor voter, string? request, int[] choices)
     {
+        var member = voter.Member;
         if (await boxes.Find(Id) is not { } box || !await boxes.Lists(Id, member))
         {
             return BoxRefusals.NoVote;
+        }
+
+        if (voter.CheckOwner() is { } reset)
+        {
+            return reset;
         }
 
         if (

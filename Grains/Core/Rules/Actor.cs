@@ -32,13 +32,20 @@ public sealed record Actor(
     [Id(9)]
     public bool IsPaused { get; init; }
 
+    /// <summary>An officer has reset the account, and nobody else has confirmed its owner since.</summary>
+    [Id(10)]
+    public bool AwaitsConfirmation { get; init; }
+
     /// <summary>The posts that open private matters. Every right to one is asked of these, not of all the offices.</summary>
     public Office[] TrustedOffices => IsPaused ? [] : Offices;
+
+    /// <summary>Refuses what only the account's owner may do: entering a 生活会, casting a ballot, confirming a count.</summary>
+    public Refusal? CheckOwner() => AwaitsConfirmation ? RightRefusals.ResetAccount : null;
 
     /// <summary>Whether both would be allowed the same.</summary>
     public bool HasRightsOf(Actor other) =>
         (Category, Relation, Path, IsInGroup) == (other.Category, other.Relation, other.Path, other.IsInGroup)
-        && IsPaused == other.IsPaused
+        && (IsPaused, AwaitsConfirmation) == (other.IsPaused, other.AwaitsConfirmation)
         && Offices.SequenceEqual(other.Offices)
         && Memberships.SequenceEqual(other.Memberships);
 }

@@ -79,11 +79,12 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
                 !file.Branch.IsOnCommittee ? ElectionRefusals.Committee
                 : !file.Evaluation.OnPaper ? EvaluationRefusals.NotOnPaper
                 : file.Evaluation.Stage == EvaluationStage.Rating ? ElectionRefusals.Stage
-                : EvaluationRules.AskCount(
-                    new CloseForms(null, asked.Forms, asked.Counts),
-                    box.Voters,
-                    file.Lines.Count
-                );
+                : by.CheckOwner()
+                    ?? EvaluationRules.AskCount(
+                        new CloseForms(null, asked.Forms, asked.Counts),
+                        box.Voters,
+                        file.Lines.Count
+                    );
             if (refusal is not null)
             {
                 return refusal;

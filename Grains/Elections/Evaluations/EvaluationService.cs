@@ -90,7 +90,7 @@ public sealed class EvaluationService(
         [
             .. lines.Select(line => grades.TryGetValue(line.Member, out var grade) ? (int)grade : SecretBox.Skipped),
         ];
-        var refusal = await factory.GetGrain<ISecretBoxGrain>(id).Cast(by.Member, asked.RequestId, choices);
+        var refusal = await factory.GetGrain<ISecretBoxGrain>(id).Cast(by, asked.RequestId, choices);
         if (refusal is null)
         {
             factory.GetGrain<IBranchGrain>(evaluation.Node).Notice(new Notice(ElectionNotices.Changed, id)).Ignore();
@@ -133,7 +133,8 @@ public sealed class EvaluationService(
                 }
 
                 var result = asked.Forms >= EvaluationRules.MinForms ? JsonSerializer.Serialize(asked.Counts) : null;
-                return EvaluationRules.AskCount(asked, (await boxes.Find(id))!.Voters, file.Lines.Count)
+                return by.CheckOwner()
+                    ?? EvaluationRules.AskCount(asked, (await boxes.Find(id))!.Voters, file.Lines.Count)
                     ?? changes.Must(SecretBoxes.CountedOnPaper(id, asked.Forms, result, now));
             }
         );

@@ -129,7 +129,7 @@ public sealed class PostElections(
         var refusal =
             asked.Choice < 0
                 ? Rulebook.Invalid
-                : await grains.GetGrain<ISecretBoxGrain>(election.Box).Cast(by.Member, asked.RequestId, [asked.Choice]);
+                : await grains.GetGrain<ISecretBoxGrain>(election.Box).Cast(by, asked.RequestId, [asked.Choice]);
         if (refusal is null)
         {
             grains.GetGrain<IBranchGrain>(election.Node).Notice(new Notice(ElectionNotices.Changed, id)).Ignore();

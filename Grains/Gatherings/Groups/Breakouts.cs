@@ -88,6 +88,13 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
     public Task<string?> HallIfBack(string id) =>
         database.First<string>($"select gathering from breakout where id = {id} and ended = 1");
 
+    public async Task<bool> IsOfLifeMeeting(string id) =>
+        (
+            await database.First<GatheringType?>(
+                $"select g.type from breakout b join gathering g on g.id = b.gathering where b.id = {id}"
+            )
+        )?.IsLife() == true;
+
     internal Task<BreakoutRow?> Read(string id) =>
         database.First<BreakoutRow>($"select {Columns} from breakout where id = {id}");
 

@@ -113,6 +113,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         {
             _ when !IsOpen => Refuse(command, GroupRefusals.NotOut),
             Exit exit => Release(exit, draft),
+            _ when RosterScope.CheckOwner(_hall, command.By) is { } reset => Refuse(command, reset),
             Enter { Watching: false } enter when MayEnter(enter.By, draft.At) => Admit(enter, draft),
             CallChair { On: false } call when MayVisit(call.By) => SetCall(on: false, draft),
             _ when !Knows(command.By) => Refuse(command, Rulebook.NotFound),

@@ -64,6 +64,11 @@ public sealed class HallScreens(
                 return GatheringRefusals.NotOpen;
             }
 
+            if (RosterScope.CheckOwner(meeting.Charter, by) is { } reset)
+            {
+                return reset;
+            }
+
             // A screen shows pinned messages, so in a 生活会 only its caller or somebody inside may add one.
             if (by.Member != meeting.Charter.Summoner && await logs.Ask(meeting.Charter.Id, by.Member) is { } outside)
             {

@@ -113,6 +113,7 @@ internal sealed class Room : IConversationHost, ISteeredRoom
         var answer =
             (Charter.Trial && IsOver) || !command.During.HasFlag(phase)
                 ? Refuse(Knows(command.By) ? GatheringRefusals.NotOpen : Rulebook.NotFound)
+            : CheckOwner(command) is { } reset ? Refuse(Knows(command.By) ? reset : Rulebook.NotFound)
             : command is IOrder && !IsOfficer(command.By) && !Planning.IsByClerk(command) ? RefuseOrder(command.By)
             : Agenda.WaitsForPeople(command)
                 ? Refuse(Knows(command.By) ? GatheringRefusals.TwoThirds : Rulebook.NotFound)
@@ -206,6 +207,16 @@ internal sealed class Room : IConversationHost, ISteeredRoom
     }
 
     (string Rule, string Source)? IConversationHost.EarnedBy(long seq) => Earnings.EarnedBy(seq);
+
+    // A reset account can still answer the invitation to a 生活会, ask for leave and go.
+    private Refusal? CheckOwner(RoomCommand command) =>
+        command switch
+        {
+            IBallot => command.By.CheckOwner(),
+            Exit or ExcuseMember => null,
+            _ when IsOpen || command is IOrder => RosterScope.CheckOwner(Charter, command.By),
+            _ => null,
+        };
 
     private void FollowLog(Draft draft, Entry entry)
     {

@@ -87,7 +87,9 @@ public sealed class MeetingLogs(
     internal static Sql IsReadableBy(string member) =>
         $"""
             (not {IsLife} or exists (select 1 from attendance_mark a where a.gathering = g.id and a.member = {member}
-                and {IdentityLock.IsInSameHands(member, $"a.at")}))
+                and {IdentityLock.IsInSameHands(member, $"a.at")} and not {IdentityLock.AwaitsConfirmation(
+                $"a.member"
+            )}))
             """;
 
     /// <summary>
@@ -160,11 +162,6 @@ public sealed class MeetingLogs(
                 and id >= (select min(at) from message where gathering = {id}) * {1L << SearchIndex.PlaceBits}
                 and id < (select max(at) + 2 from message where gathering = {id}) * {1L << SearchIndex.PlaceBits}
             """;
-        if (database.Product == "sqlite")
-        {
-            changes.May($"delete from search_keys where rowid in (select id {indexed})");
-        }
-
         return changes.May($"delete {indexed}");
     }
 }

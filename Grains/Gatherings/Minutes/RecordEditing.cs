@@ -28,6 +28,7 @@ public sealed class RecordEditing(
     public static Refusal? Ask(Actor by, GatheringSummary meeting) =>
         meeting.Terms switch
         {
+            _ when RosterScope.CheckOwner(meeting.Charter, by) is { } reset => reset,
             _ when !RosterScope.Records(meeting.Charter, meeting.Terms.Proceedings, by) => AgendaRefusals.RecorderOnly,
             { Voided: true } => VoidRefusals.IsVoid,
             { State: GatheringState.Open or GatheringState.Closed } => null,

@@ -42,7 +42,7 @@ public sealed record Vote(
     [property: Id(0)] string Poll,
     [property: Id(1)] string ClientId,
     [property: Id(2)] int[] Choices
-) : RoomCommand(By)
+) : RoomCommand(By), IBallot
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecideVote(this, draft);
 

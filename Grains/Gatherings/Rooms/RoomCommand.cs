@@ -17,6 +17,9 @@ public abstract record RoomCommand([property: Id(0)] Actor By)
 /// <summary>Marks a command that only officers may give.</summary>
 internal interface IOrder;
 
+/// <summary>Marks a ballot, which no reset account casts.</summary>
+internal interface IBallot;
+
 [Flags]
 internal enum Phase
 {

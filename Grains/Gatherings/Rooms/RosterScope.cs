@@ -74,7 +74,11 @@ public static class RosterScope
     public static bool IsOfficer(GatheringCharter charter, Actor actor) =>
         RoomId.IsChat(charter.Id)
             ? KeepsAttendance(charter, actor)
-            : IsOfficer(charter.Type, charter.NodePath, charter.Summoner, actor);
+            : CheckOwner(charter, actor) is null && IsOfficer(charter.Type, charter.NodePath, charter.Summoner, actor);
+
+    /// <summary>A reset account has no part in a 生活会, whatever its owner's post is.</summary>
+    public static Refusal? CheckOwner(GatheringCharter charter, Actor actor) =>
+        charter.Type.IsLife() ? actor.CheckOwner() : null;
 
     public static bool IsOfficer(GatheringType type, string path, string summoner, Actor actor)
     {
@@ -114,7 +118,7 @@ public static class RosterScope
 
     /// <summary>Whether somebody reads and writes the gists before the minutes are signed.</summary>
     public static bool Records(GatheringCharter charter, Proceedings proceedings, Actor actor) =>
-        actor.Member == proceedings.Recorder?.Member
+        (actor.Member == proceedings.Recorder?.Member && CheckOwner(charter, actor) is null)
         || IsOfficer(charter, actor)
         || (Prepares(charter, actor) && !charter.Type.IsCommittee());
 

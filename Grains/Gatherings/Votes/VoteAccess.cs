@@ -17,13 +17,13 @@ internal sealed class VoteAccess(Room room)
     {
         if (room.Terms.State != GatheringState.Planned)
         {
-            return room.Votes.AskVoter(by.Member);
+            return room.Votes.AskVoter(by.Member) ?? by.CheckOwner();
         }
 
         var belongs =
             RosterScope.Covers(room.Charter, by) is not null
             && (room.Charter.Type.IsCommittee() || by.Path.StartsWith(room.Charter.NodePath, StringComparison.Ordinal));
-        return belongs ? Rights.Ask(by.Category, by.Relation, Right.Vote) : RightRefusals.GuestHere;
+        return belongs ? Rights.Ask(by.Category, by.Relation, Right.Vote) ?? by.CheckOwner() : RightRefusals.GuestHere;
     }
 
     public MeetingVotes VotesFor(Actor by)
@@ -68,7 +68,10 @@ internal sealed class VoteAccess(Room room)
             box is not null && whyNot is null
                 ? [.. box.Rolls.Excludes.Select(member => room.Attendance.Find(member)!.Name)]
                 : []
-        );
+        )
+        {
+            TakesPart = chair || room.Attendance.Find(by.Member)?.Line is not null,
+        };
     }
 
     /// <summary>

@@ -16,6 +16,10 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
         return order switch
         {
             _ when !room.Charter.Type.Votes() => VoteRefusals.Kind,
+            CloseVote
+            or EnterCount
+            or ConfirmCount
+            or SendOpinion when room.Knows(by) && by.CheckOwner() is { } reset => reset,
             OpenVote or CloseVote or VoidVote when room.Chairing.AskChair(by) is not null => AgendaRefusals.ChairOnly,
             OpenVote open => await Open(room, draft, by, open.Asked),
             CloseVote close when room.Votes.Find(close.Vote) is { } box => await Close(

@@ -10,7 +10,7 @@ public sealed record CastBallot(
     [property: Id(1)] string ClientId,
     [property: Id(2)] Choice[] Choices,
     [property: Id(3)] string[] WriteIns
-) : RoomCommand(By)
+) : RoomCommand(By), IBallot
 {
     // A retry gets the same answer after the meeting has ended.
     internal override Phase During => Phase.Open | Phase.Over;

@@ -22,10 +22,18 @@ public static class AccountRefusals
         "An officer issued this account's sign-in code, so it opens nothing private yet. Ask another officer to confirm that it's you: Me › My details › Who sees what about me.",
         403
     );
+
+    public static readonly Refusal OtherWitness = new(
+        "account.other-witness",
+        "你不能确认这个账号：登录码是你发的，或者你自己的账号也还没有确认。请本支部另一位党员或上级干部确认。",
+        "You can't confirm this account: you gave out its code, or your own account is not confirmed either. Ask another member of the branch, or an officer above.",
+        403
+    );
+
     public static readonly Refusal SignInCodeExpired = new(
         "sign-in.code-expired",
-        "登录码已失效：超过了有效期（7 天，导入时发的是 30 天），或你此后担任了新职务。请再要一个。",
-        "This sign-in code has expired: it is more than 7 days old (30 for one from an import), or you have taken a new office since. Ask for a new one.",
+        "登录码已失效：超过了有效期（7 天，导入时发的是 30 天），你此后担任了新职务，或发码的干部已不再任职。请再要一个。",
+        "This sign-in code has expired: it is more than 7 days old (30 for one from an import), you have taken a new office since, or the officer who gave it out has left theirs. Ask for a new one.",
         403
     );
 

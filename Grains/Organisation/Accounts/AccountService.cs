@@ -88,7 +88,7 @@ public sealed class AccountService(HubDatabase database) : IFeature
 
     /// <summary>
     /// Whether the member's sign-in code is past its end, or was issued before they took an office in the tree.
-    /// The officer who issued it might rank below that office.
+    /// The officer who issued it might rank below that office. It also ends once that officer no longer keeps the member's roster.
     /// </summary>
     public async Task<bool> HasExpiredCode(string member, DateTimeOffset now, CancellationToken cancellation) =>
         await database.First<long>(
@@ -97,7 +97,13 @@ public sealed class AccountService(HubDatabase database) : IFeature
                 coalesce(c.code_until, c.first_code_until, {(long)AccountLimits.FirstCodeLife.TotalMilliseconds}
                     + (select m.created_at from member m where m.id = c.member)) <= {now}
                 or exists (select 1 from office o where o.member = c.member and substr(o.node, 1, 2) not in ('v-', 'l-')
-                    and o.since > c.code_until - {(long)AccountLimits.CodeLife.TotalMilliseconds}))
+                    and o.since > c.code_until - {(long)AccountLimits.CodeLife.TotalMilliseconds})
+                or exists (select 1 from dues_request r join member m on m.id = r.member join node n on n.id = m.node
+                    where r.member = c.member and r.kind = 'Identity' and r.state = 'Pending' and not exists (
+                        select 1 from office o join node a on a.id = o.node
+                        where o.member = coalesce(r.issued_by, r.barred) and o.ended_at is null
+                            and (o.until is null or o.until > {now}) and substr(n.path, 1, length(a.path)) = a.path
+                            and o.role in ('Secretary', 'Deputy', 'Organisation', 'Clerk'))))
             """,
             cancellation
         ) > 0;
@@ -244,6 +250,7 @@ public sealed class AccountService(HubDatabase database) : IFeature
         database.WriteAsync(
             async (connection, transaction) =>
             {
+                await IdentityLock.AfterNewCodes(database, transaction, [member], record.Actor, record.At);
                 await transaction.Execute(
                     $"""
                     insert into credential (member, hash, must_change, failures, code_until)
@@ -255,7 +262,6 @@ public sealed class AccountService(HubDatabase database) : IFeature
                 await transaction.Execute($"delete from slip where member = {member}");
                 // The phone may be what was lost or stolen.
                 await transaction.Execute($"delete from contact where member = {member} and channel = {Way.Sms}");
-                await IdentityLock.AfterNewCodes(database, transaction, [member], record.Actor, record.At);
                 return await ShutOut(connection, transaction, member, record, cancellation);
             },
             cancellation
@@ -405,6 +411,8 @@ public static class AccountActions
 {
     public const string Code = "account.code";
     public const string Reset = "account.reset";
+    public const string ConfirmOwner = "account.confirm-owner";
+    public const string UnconfirmOwner = "account.unconfirm-owner";
     public const string Link = "account.link";
     public const string Unlink = "account.unlink";
     public const string StaffNumber = "account.staff-number";

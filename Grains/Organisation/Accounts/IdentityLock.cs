@@ -19,7 +19,17 @@ internal static class IdentityLock
     /// </summary>
     public static Sql IsReset => $"(c.code_until is not null or m.phone_by is not null or m.staff_at > m.created_at)";
 
-    /// <summary>Part of the transaction that stores the codes.</summary>
+    /// <summary>
+    /// Whether the account was in use when an officer reset it, and nobody has confirmed its owner since (<see cref="OwnerChecks"/>),
+    /// or an officer has found it in other hands.
+    /// </summary>
+    public static Sql AwaitsConfirmation(Sql member) =>
+        $"""
+            exists (select 1 from dues_request doubt where doubt.member = {member} and doubt.kind = 'Identity'
+                and (doubt.state = 'Refused' or (doubt.state = 'Pending' and doubt.is_reset = 1 and doubt.witness is null)))
+            """;
+
+    /// <summary>Part of the transaction that stores the codes, before a password is replaced.</summary>
     public static async Task AfterNewCodes(
         HubDatabase database,
         DbTransaction transaction,
@@ -29,7 +39,7 @@ internal static class IdentityLock
     )
     {
         await Run(Close($"{members}", now));
-        await Run(Open($"{members}", officer, now));
+        await Run(Open($"{members}", officer, now, wasUsed: SignedIn.Ever($"m.id")));
 
         Task Run(Sql statement)
         {
@@ -51,7 +61,7 @@ internal static class IdentityLock
             (select i.id from member i where i.id = {member}
                 and not exists (select 1 from setup s where s.founder = {officer} and s.ended_at >= i.created_at))
             """;
-        return new Changes().May(Close(members, now)).May(Open(members, officer, now));
+        return new Changes().May(Close(members, now)).May(Open(members, officer, now, wasUsed: $"1 = 0"));
     }
 
     /// <summary>
@@ -64,21 +74,24 @@ internal static class IdentityLock
                 and actor = {officer}
                 and not exists (select 1 from dues_request where member = {member} and kind = 'Identity'))
             """;
-        return new Changes().May(Open(members, officer, now));
+        return new Changes().May(Open(members, officer, now, wasUsed: $"1 = 0"));
     }
 
     private static Sql Close(Sql members, DateTimeOffset now) =>
         $"update dues_request set state = 'Closed', decided_at = {now} where member in {members} and {Locks}";
 
     // If the issuer's own account is locked, it may be in the hands of whoever issued its code. That is who must not confirm.
-    private static Sql Open(Sql members, string officer, DateTimeOffset now) =>
+    private static Sql Open(Sql members, string officer, DateTimeOffset now, Sql wasUsed) =>
         $"""
-            insert into dues_request (id, member, kind, state, desk, since, quarters, barred, note, answer, at)
+            insert into dues_request (id, member, kind, state, desk, since, quarters, barred, note, answer, at, issued_by,
+                is_reset)
             select {Ids.New("d-")} || m.id, m.id, 'Identity', 'Pending',
                 case when n.kind = 'Group' then n.parent else n.id end,
                 {new HubCalendar().DateOf(now).FirstOfMonth()}, 0,
                 coalesce((select max(barred) from dues_request where member = o.id and {Locks}), o.id), '', '',
-                {now}
+                {now}, o.id,
+                case when {wasUsed} or exists (select 1 from dues_request earlier
+                    where earlier.member = m.id and earlier.is_reset = 1) then 1 else 0 end
             from member m join node n on n.id = m.node join member o on o.id = {officer} where m.id in {members}
             """;
 

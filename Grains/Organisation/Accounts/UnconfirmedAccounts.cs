@@ -13,7 +13,7 @@ public sealed record AccountDoubt(DateTimeOffset Since, bool IsReset, bool HasAs
 public sealed record AskConfirmation(string? RequestId);
 
 /// <summary>What the holder of an account under <see cref="IdentityLock"/> can learn and do about it.</summary>
-public sealed class UnconfirmedAccounts(CommandRunner commands, HubDatabase database) : IFeature
+public sealed class UnconfirmedAccounts(CommandRunner commands, HubDatabase database, OwnerChecks checks) : IFeature
 {
     private const string Note = "本人请求确认";
 
@@ -25,11 +25,10 @@ public sealed class UnconfirmedAccounts(CommandRunner commands, HubDatabase data
 
     /// <summary>Puts the account on the officers' desks. A first code is not there by itself unless the branch keeps dues.</summary>
     public Task<Refusal?> Ask(Actor by, AskConfirmation request) =>
-        commands.Run(by.Member, request.RequestId, "ask-confirmation", _ =>
-            Task.FromResult(
-                new Changes()
-                    .May($"update dues_request set note = {Note} where member = {by.Member} and {IdentityLock.Locks}")
-                    .TellDesk(by.Branch.Id)
-            )
+        commands.Run(by.Member, request.RequestId, "ask-confirmation", async _ =>
+            OwnerChecks
+                .Notify(await checks.Confirmers(by.Member), by.Member)
+                .May($"update dues_request set note = {Note} where member = {by.Member} and {IdentityLock.Locks}")
+                .TellDesk(by.Branch.Id)
         );
 }

@@ -54,7 +54,8 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
             select m.id, m.name, m.category, m.relation, m.node, n.path, n.kind,
                 case when exists (select 1 from office o where o.member = m.id) then 1 else 0 end as has_offices,
                 case when exists (select 1 from membership s where s.member = m.id and s.kind <> 'Home'
-                    and s.until is null) then 1 else 0 end as has_memberships
+                    and s.until is null) then 1 else 0 end as has_memberships,
+                case when {IdentityLock.AwaitsConfirmation($"m.id")} then 1 else 0 end as awaits_confirmation
             from member m join node n on n.id = m.node where m.id in {ids}
             """,
             cancellation
@@ -124,6 +125,7 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
             )
             {
                 Memberships = [.. memberships[row.Id].Select(static m => m.Membership)],
+                AwaitsConfirmation = row.AwaitsConfirmation,
                 IsInGroup = row.Kind == NodeKind.Group,
                 IsPaused = offices[row.Id].Any(static o => o.IsPaused && !OutsideTree.IsOutside(o.Path)),
             },
@@ -153,7 +155,8 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
         string Path,
         NodeKind Kind,
         bool HasOffices,
-        bool HasMemberships
+        bool HasMemberships,
+        bool AwaitsConfirmation
     );
 
     [method: ExplicitConstructor]

@@ -54,7 +54,7 @@ internal sealed partial class VirtualRules
             (
                 turnout.Tally?.HasVoted(by.Member) == true ? VirtualRefusals.Voted
                 : !election.Candidates.Contains(candidate) ? VirtualRefusals.Candidate
-                : null
+                : by.CheckOwner()
             ) is
             { } refusal
         )

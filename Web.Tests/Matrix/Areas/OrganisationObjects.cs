@@ -27,6 +27,7 @@ internal sealed class OrganisationObjects(Setting on)
             ["enterprises", _, "end"] => EnterpriseAsync(),
             ["org", "nodes", _, "move" or "merge" or "dissolve"] => BranchAsync(),
             ["members", _, "code"] => MemberAsync(),
+            ["owner-checks", _] => ResetAccountAsync(),
             _ => Task.CompletedTask,
         };
 
@@ -160,6 +161,22 @@ internal sealed class OrganisationObjects(Setting on)
     }
 
     private async Task BranchAsync() => on.Given["/id"] = (await on.Hub.AddSecretaryAsync()).Node;
+
+    private async Task ResetAccountAsync()
+    {
+        var (id, member) = (Moves.NewId("d-"), await on.Hub.AddMemberAsync());
+        await on.Database.Execute(
+            $"""
+            insert into dues_request (id, member, kind, state, desk, since, quarters, note, answer, at, is_reset)
+            values ({id}, {member.Id}, 'Identity', 'Pending', {Tenant.Branch}, {new DateOnly(
+                2026,
+                1,
+                1
+            )}, 0, '本人请求确认', '', {on.Now}, 1)
+            """
+        );
+        on.Given["/id"] = id;
+    }
 
     private async Task MemberAsync() => on.Given["/id"] = (await on.Hub.AddSecretaryAsync()).Id;
 }

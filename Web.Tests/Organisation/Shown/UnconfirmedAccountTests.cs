@@ -30,7 +30,7 @@ public sealed class UnconfirmedAccountTests(HubServer hub) : IClassFixture<HubSe
             ).Rule
         );
         Assert.Equal(
-            """{"isUnconfirmed":true,"isListed":true}""",
+            """{"isUnconfirmed":true,"isListed":true,"confirmers":1,"hasAsked":false}""",
             (await holder.GetAsync("/api/me/confirmation")).Text
         );
 

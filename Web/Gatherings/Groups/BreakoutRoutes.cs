@@ -125,8 +125,9 @@ public sealed class BreakoutRoutes : IRoutes
 
     private static async Task<Answer<LogView>> Log(
         string id,
-        HttpContext context,
+        Acting by,
         IGrainFactory grains,
+        Breakouts breakouts,
         LogPages pages,
         TalkQueries talk,
         long after = 0,
@@ -140,10 +141,15 @@ public sealed class BreakoutRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        var member = context.User.Member();
+        var member = by.Actor.Member;
         if (!GroupCommands.IsGroup(id) || await grains.GetGrain<IBreakoutGrain>(id).From(member) is not { } from)
         {
             return Rulebook.NotFound;
+        }
+
+        if (by.Actor.CheckOwner() is { } reset && await breakouts.IsOfLifeMeeting(id))
+        {
+            return reset;
         }
 
         var reader = new LogReader(id, member, From: from);

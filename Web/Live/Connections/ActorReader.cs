@@ -35,7 +35,8 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
         if (
             _held.TryGetValue(member, out var held)
             && now - held.At < (long)options.ActorTrust.TotalMilliseconds
-            && await held.Actor is var known
+            // Somebody who has just been confirmed tries again at once.
+            && await held.Actor is var known and not { AwaitsConfirmation: true }
             && known?.Offices.Any(o => o.Until?.ToUnixTimeMilliseconds() <= now) != true
         )
         {

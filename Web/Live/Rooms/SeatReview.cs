@@ -119,7 +119,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandGate gate, ILiveGrai
             Session = device.Session,
         };
         var refusal = (await gate.Submit(enter)).Refusal;
-        var isShutOut = refusal?.Rule == Rulebook.NotFound.Rule;
+        var isShutOut = refusal?.Rule == Rulebook.NotFound.Rule || refusal?.Rule == RightRefusals.ResetAccount.Rule;
         var mustGo = isShutOut || refusal?.Rule == RightRefusals.OfficerOnly.Rule;
         if (mustGo)
         {

@@ -16,7 +16,13 @@ public sealed record SightsView(SightView[] Sights);
 
 /// <param name="IsUnconfirmed">An officer has had the account in hand, so it opens nothing private.</param>
 /// <param name="IsListed">Officers have the confirmation on their desks.</param>
-public sealed record ConfirmationView(bool IsUnconfirmed, bool IsListed);
+public sealed record ConfirmationView(bool IsUnconfirmed, bool IsListed)
+{
+    /// <summary>Of a reset account that waits for its owner to be confirmed: how many people could do that.</summary>
+    public int? Confirmers { get; init; }
+
+    public bool? HasAsked { get; init; }
+}
 
 /// <summary>谁能看到我的什么, and whether the caller's own account is trusted with private texts.</summary>
 [Tags("Members")]
@@ -61,8 +67,16 @@ public sealed class SightRoutes : IRoutes
                 or { Ground: Ground.Private, Readers: [SeenBy.BranchOfficers] }
         && looks.Any(static it => it is not null);
 
-    private static async Task<Answer<ConfirmationView>> Confirmation(Acting by, UnconfirmedAccounts accounts) =>
+    private static async Task<Answer<ConfirmationView>> Confirmation(
+        Acting by,
+        UnconfirmedAccounts accounts,
+        OwnerChecks checks
+    ) =>
         await accounts.Find(by.Actor.Member) is { } doubt
             ? new ConfirmationView(true, doubt.IsReset || doubt.HasAsked)
+            {
+                Confirmers = by.Actor.AwaitsConfirmation ? (await checks.Confirmers(by.Actor.Member)).Count : null,
+                HasAsked = doubt.HasAsked,
+            }
             : new ConfirmationView(false, false);
 }

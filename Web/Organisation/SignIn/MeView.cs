@@ -27,6 +27,9 @@ public sealed record MeView(
     /// <summary>True for an officer who has left the company and reads no private matters for now.</summary>
     public bool? Paused { get; init; }
 
+    /// <summary>True for an account that an officer has reset, until somebody else confirms its owner.</summary>
+    public bool? AwaitsConfirmation { get; init; }
+
     /// <summary>The optional parts that are switched off.</summary>
     public OptionalPart[] Off { get; init; } = [];
 }

@@ -21,6 +21,7 @@ import Composer from './Composer.vue'
 import Conversation from './Conversation.vue'
 import HandButton from './HandButton.vue'
 import OutboxRow from './OutboxRow.vue'
+import ResetAccounts from './ResetAccounts.vue'
 import RoomHeader from './RoomHeader.vue'
 import SlowLine from './SlowLine.vue'
 import SpeakerRow from './SpeakerRow.vue'
@@ -91,6 +92,7 @@ const isTurnShown = computed(
   <div v-else class="room">
     <RoomHeader :room="room" :wide="wide" :panes="panes" @more="more = true" />
     <ConnectionLine figures :behind="room.behind.value" :catching-up="phase === 'catchingUp'" />
+    <ResetAccounts :room="room" />
     <TrialLine v-if="brief?.trial && isOpen" />
     <TrialOver v-if="brief?.trial && !isOpen" />
     <StateBlock

@@ -151,6 +151,7 @@ const words: typeof zh = {
     '❓': 'Question',
   },
   flag: {
+    openMedia: 'Open attachment',
     title: 'Flags and appeals',
     flag: 'Flag',
     note: 'Only officers see it, without your name.',

@@ -148,6 +148,7 @@ export default {
     '❓': '疑问',
   },
   flag: {
+    openMedia: '查看附件',
     title: '举报与申诉',
     flag: '举报',
     note: '只有负责人能看到，不显示你的姓名。',

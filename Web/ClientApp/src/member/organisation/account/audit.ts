@@ -7,6 +7,8 @@ export const kinds: AuditKinds = {
 export const zh = {
   actions: {
     'account.code': '签发新的登录码',
+    'account.confirm-owner': '确认重置过的账号在本人手里',
+    'account.unconfirm-owner': '撤回对账号的确认',
     'account.slip': '签发邀请单',
     'account.join': '凭邀请单加入',
     'account.group-code': '查看或更换群二维码',
@@ -28,6 +30,8 @@ export const zh = {
 export const en: typeof zh = {
   actions: {
     'account.code': 'gave a new sign-in code',
+    'account.confirm-owner': 'confirmed the owner of a reset account',
+    'account.unconfirm-owner': 'took back the confirmation of an account',
     'account.slip': 'issued an invitation slip',
     'account.join': 'joined with a slip',
     'account.group-code': 'showed or replaced the code for the group chat',

@@ -4,6 +4,23 @@ const words: typeof zh = {
   needsCode: 'You have no password yet. Ask your branch for a sign-in code; you set one when you use it.',
   noPassword: 'You have no password yet. Set one, so that you can still sign in if you leave the company.',
   setPassword: 'Set a password',
+  owner: {
+    own: 'Your account was reset with a sign-in code. Somebody has to confirm that it’s you before you attend a life meeting, vote or confirm a count.',
+    ask: 'Ask somebody',
+    askAgain: 'Ask again',
+    asked:
+      'Sent. The chair or another member of your branch, but not the officer who gave out the code, presses “Confirm owner” at the top of the room, or under Me › Settings › Sign-in and security.',
+    nobody:
+      'Your account was reset with a sign-in code, so it can’t attend a life meeting, vote or confirm a count, and nobody can confirm it yet. Ask another member of your branch to sign in, or ask the operator for a code from the server (hub account code). If an officer has found it in other hands, ask for a new code.',
+    waits: '{name}’s account was reset. It attends life meetings and votes once it is confirmed.',
+    needsOther:
+      '{name}’s account was reset. You gave out its code, or yours is not confirmed either, so they have to press “Ask somebody” and have another member confirm it.',
+    confirm: 'Confirm owner',
+    question:
+      'Ask {name}, in person or by phone, whether they used the code and chose the new password themselves, and have told it to nobody. Your confirmation is recorded.',
+    confirmed: 'You have confirmed {name}’s account.',
+    undo: 'Take back',
+  },
   factors: 'Two-step verification',
   off: 'With it, you confirm each sign-in on your phone or computer. Your password alone then lets nobody in.',
   on: 'It is on. You confirm each sign-in, even after your password was reset.',

@@ -10,6 +10,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
 import TrialLine from '@/member/gatherings/room/TrialLine.vue'
 import TrialOver from '@/member/gatherings/room/TrialOver.vue'
+import ResetAccounts from '@/member/gatherings/room/ResetAccounts.vue'
 import { useCall } from '@/member/gatherings/room/useCall'
 import { GroupRoom, UnsentInGroups } from '@/member/gatherings/stage/lazy'
 import GroupsControls from '@/officer/gatherings/groups/GroupsControls.vue'
@@ -24,7 +25,7 @@ import { useConsole } from './useConsole'
 const props = defineProps<{ id: string }>()
 const Report = defineAsyncComponent(() => import('./Report.vue'))
 const TABS = ['roster', 'order', 'stream'] as const
-const SHUT_OUT = ['right.officer-only', 'request.not-found']
+const SHUT_OUT = ['right.officer-only', 'request.not-found', 'account.reset']
 const { t } = useFormat()
 const view = useConsole(props.id)
 const { brief, counts, refusal, room, state, load } = view
@@ -62,6 +63,7 @@ watch(
 
 <template>
   <div class="desk">
+    <ResetAccounts :room="room" />
     <template v-if="!brief || !counts">
       <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load" />
       <div v-else :class="wide ? 'panes console' : 'alone'">

@@ -1,0 +1,2 @@
+-- Live connections learn of a reset as of any other change of rights.
+select 1;

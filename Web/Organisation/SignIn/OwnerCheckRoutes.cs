@@ -1,0 +1,21 @@
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Organisation;
+
+/// <summary>Confirming the owner of an account that an officer has reset.</summary>
+[Tags("Members")]
+public sealed class OwnerCheckRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/owner-checks", async (Acting by, OwnerChecks checks) => Answers.Ok(await checks.For(by)))
+            .Shows(Shown.Request);
+        api.MapPost("/owner-checks/{id}", async (string id, ConfirmOwner request, Acting by, OwnerChecks checks) =>
+            Answers.Done(await checks.Confirm(by, id, request))
+        );
+    }
+}
