@@ -151,6 +151,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             await gathering.TellAsync(opened + Arriving, new Enter(secretary, Device));
             Actor[] people = [secretary, .. called.Where(static (_, nth) => nth % OneOf != 0)];
             await gathering.TellAsync(opened + Arriving, Proceed(talk, secretary, recorder: people[1]));
+            await gathering.WriteGistsAsync(opened + Arriving, Gists(talk));
             (RoomCommand Command, int Likes)[] said =
             [
                 .. talk.Lines.Select(
@@ -281,12 +282,14 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
         [
             new SetAgenda(chair, [.. talk.Agenda.Select(static item => new AgendaItem(item.Title))]),
             new NameRecorder(chair, NamedPerson.Of(recorder)),
+            .. Gists(talk).Select(it => new GoToItem(chair, it.Item)),
+        ];
+
+    private static ItemGist[] Gists(DemoTalk talk) =>
+        [
             .. talk
                 .Agenda.TakeWhile(static item => item.Gist.Length > 0)
-                .SelectMany(
-                    (item, nth) =>
-                        new RoomCommand[] { new GoToItem(chair, nth + 1), new WriteGist(recorder, nth + 1, item.Gist) }
-                ),
+                .Select(static (item, nth) => new ItemGist(nth + 1, item.Gist)),
         ];
 
     private static async Task PollAsync(ToldGathering gathering, DateTimeOffset at, DemoTalk talk, Actor[] people)

@@ -18,7 +18,7 @@ public sealed class FingerprintTests(HubServer hub) : IClassFixture<HubServer>
     private HubDatabase Database => hub.Services.GetRequiredService<HubDatabase>();
 
     [Fact]
-    public async Task Other_content_gets_the_first_answer_with_a_mark_or_a_strict_refusal()
+    public async Task Other_content_is_refused_for_every_caller_with_the_first_answer()
     {
         var member = await hub.AddMemberAsync();
         using var caller = await hub.CallAsync(member);
@@ -27,16 +27,15 @@ public sealed class FingerprintTests(HubServer hub) : IClassFixture<HubServer>
             Topics,
             $$"""{ "text": "如题", "title": "\u4e03点", "more": 1, "node": "{{Tenant.Branch}}", "requestId": "{{_id}}" }"""
         );
-        var changed = (await caller.PostAsync(Topics, Topic("八点"))).Expect(HttpStatusCode.OK);
-        var strict = (await StrictlyAsync(caller, Topic("八点"))).Expect(HttpStatusCode.Conflict);
+        var changed = (await caller.PostAsync(Topics, Topic("八点"))).Expect(HttpStatusCode.Conflict);
 
         Assert.Null(first.Header("X-Hub-Repeat"));
         Assert.Equal((first.Text, "same"), (respelled.Text, respelled.Header("X-Hub-Repeat")));
-        Assert.Equal((first.Text, "changed"), (changed.Text, changed.Header("X-Hub-Repeat")));
+        Assert.Equal("changed", changed.Header("X-Hub-Repeat"));
         var refusal = Rulebook.ContentChanged;
         Assert.Equal(
             $$"""{"rule":"request.changed","zh":"{{refusal.Zh}}","en":"{{refusal.En}}","first":{{first.Text}}}""",
-            strict.Text
+            changed.Text
         );
         Assert.Equal(["七点"], await TitlesAsync(member));
         // A node of the release before finds it by that id.
@@ -50,7 +49,7 @@ public sealed class FingerprintTests(HubServer hub) : IClassFixture<HubServer>
         using var caller = await hub.CallAsync(member);
         string[] titles = ["六点", "七点", "八点", "九点"];
 
-        var replies = await Task.WhenAll(titles.Select(title => StrictlyAsync(caller, Topic(title))));
+        var replies = await Task.WhenAll(titles.Select(title => caller.PostAsync(Topics, Topic(title))));
 
         var stored = Assert.Single(await TitlesAsync(member));
         Assert.Equal(
@@ -76,7 +75,7 @@ public sealed class FingerprintTests(HubServer hub) : IClassFixture<HubServer>
             Assert.Equal(mark, (await caller.PostAsync(Topics, Topic("七点"))).Header(Repeats.Mark));
         }
 
-        var again = (await StrictlyAsync(caller, Topic("八点"))).Expect(HttpStatusCode.OK);
+        var again = (await caller.PostAsync(Topics, Topic("八点"))).Expect(HttpStatusCode.OK);
 
         Assert.Equal((first.Text, "unknown"), (again.Text, again.Header(Repeats.Mark)));
     }
@@ -96,15 +95,6 @@ public sealed class FingerprintTests(HubServer hub) : IClassFixture<HubServer>
 
         Assert.Equal([null, "same", "changed"], marks);
     }
-
-    private static Task<Reply> StrictlyAsync(HubCaller caller, string json) =>
-        caller.SendAsync(
-            new HttpRequestMessage(HttpMethod.Post, Topics)
-            {
-                Content = HubCaller.Json(json),
-                Headers = { { "X-Hub-Strict", "1" } },
-            }
-        );
 
     private string Topic(string title) =>
         $$"""{"requestId":"{{_id}}","node":"{{Tenant.Branch}}","title":"{{title}}","text":"如题"}""";

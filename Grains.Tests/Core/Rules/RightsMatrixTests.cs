@@ -185,7 +185,6 @@ public sealed class RightsMatrixTests
         .. Of("the hall's code, or for a guest the link", typeof(CheckIn), typeof(AdmitGuest)),
         .. Of("a guest who has entered", typeof(GuestHere)),
         .. Of("reads only one's own notices", typeof(NoticeRequest)),
-        .. Of("the 记录人, else Lead", typeof(WriteGist)),
         .. Of("the node's secretary", typeof(NameStandIn)),
         .. Of("Personnel", typeof(NameCentre)),
         .. Of(
@@ -244,6 +243,7 @@ public sealed class RightsMatrixTests
         .. Of("may chair the meeting", "IGatheringGrain.ChairDesk"),
         .. Of("the chair; a count also a scrutineer; a written opinion a voter", "IGatheringGrain.Conduct"),
         .. Of("may know of the meeting", "IGatheringGrain.Votes"),
+        .. Of("on the box's list of voters, and no reset account", "ISecretBoxGrain.Cast"),
         .. Of("a voter who is inside", typeof(CastBallot), "IGatheringGrain.VoteNames"),
         .. Of("Personnel, never for oneself", typeof(TakeStep)),
         .. Of("Personnel", typeof(ExplainMissed), typeof(WithdrawMissedReason)),
@@ -296,6 +296,7 @@ public sealed class RightsMatrixTests
         .. Of("the candidate, by link or as a member", typeof(TakeCandidateStep)),
         .. Of("the contact's link, or whoever acts as secretary", typeof(AskAttestation), typeof(AttestationStep)),
         .. Of("one's own", typeof(SetPrivacy), typeof(AskConfirmation)),
+        .. Of("another member of the branch or an officer above, never who issued the code", typeof(ConfirmOwner)),
         .. Of("as Summoning.Ask", "IGatheringGrain.Summon"),
         .. Of("Lead", "IGatheringGrain.Sign", "IGatheringGrain.Split"),
         .. Of(

@@ -379,14 +379,17 @@ public abstract class KindSuite(GrainsOverStorage hub)
             new SetAgenda(secretary, [new("学习", "s-1"), new("讨论")]),
             new NameRecorder(secretary, NamedPerson.Of(member)),
             new GoToItem(secretary, 2),
-            new WriteGist(member, 2, "初稿"),
-            new WriteGist(member, 2, "周五前换灯"),
             new MarkOnSite(secretary, member.Member, On: true),
         ];
         Assert.All(await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Submit("n", commands), static answer =>
             Assert.Null(answer.Refusal)
         );
 
+        var editing = hub.Services.GetRequiredService<RecordEditing>();
+        Assert.Null((await editing.Edit(member, meeting.Id, new EditRecord("r-1", "text/2", "初稿", ""))).Refusal);
+        Assert.Null(
+            (await editing.Edit(member, meeting.Id, new EditRecord("r-2", "text/2", "周五前换灯", "初稿"))).Refusal
+        );
         var (stored, proceedings) = (
             (await Queries.One(meeting.Id))!,
             hub.Services.GetRequiredService<ProceedingsQueries>()

@@ -124,14 +124,15 @@ public sealed class ProceedingsTests
             Try(new SetAgenda(Secretary, [.. Lesson.OfferedAgenda(), .. Enumerable.Repeat(new AgendaItem("再议"), 19)]))
         );
         Assert.Equal("agenda.item", Try(new GoToItem(Secretary, 3)));
-        Assert.Equal("agenda.recorder-only", Try(new WriteGist(Member, 1, "要点")));
+        Assert.False(RosterScope.Records(_room.Charter, _room.Proceedings, Member));
         Do(
             new SetAgenda(Secretary, [.. Lesson.OfferedAgenda(), new("分工")]),
             new GoToItem(Secretary, 3),
             new Decide(Secretary, "c", "周五交")
         );
         Assert.Equal(3, _room.Decisions[0].Value);
-        Do(new NameRecorder(Secretary, NamedPerson.Of(Member)), new Close(Secretary), new WriteGist(Member, 1, "要点"));
+        Do(new NameRecorder(Secretary, NamedPerson.Of(Member)), new Close(Secretary));
+        Assert.True(RosterScope.Records(_room.Charter, _room.Proceedings, Member));
     }
 
     [Fact]

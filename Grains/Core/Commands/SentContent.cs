@@ -32,6 +32,9 @@ public sealed class SentContent : IDisposable
     /// <summary>Null unless the request's id was known already.</summary>
     public Repeat? Repeat { get; private set; }
 
+    /// <summary>For a route that has begun its answer, and so has to refuse a changed repeat itself.</summary>
+    public static bool IsChangedRepeat => Current.Value?.Repeat == Core.Repeat.Changed;
+
     /// <param name="content">The operation and its arguments. Only called where a command has an id.</param>
     public static SentContent Begin(Func<byte[]> content) => Current.Value = new SentContent(content);
 

@@ -32,20 +32,17 @@ public static class Edits
     public static Refusal? Merge<T>(FieldValues? was, T sent, T stored, out T merged)
     {
         merged = sent;
-        if (was is null)
+        var (mine, theirs, starts) = (FieldsOf(sent), FieldsOf(stored), was?.Parse() ?? []);
+        var clashes = new JsonObject();
+        foreach (var name in theirs.Concat(starts).Select(static it => it.Key).Distinct())
         {
-            return null;
-        }
-
-        var (mine, theirs, clashes) = (FieldsOf(sent), FieldsOf(stored), new JsonObject());
-        foreach (var (name, start) in was.Parse())
-        {
-            if (Same(theirs[name], start) || Same(theirs[name], mine[name]))
+            if (Same(theirs[name], starts[name]) || Same(theirs[name], mine[name]))
             {
                 continue;
             }
 
-            var target = Same(mine[name], start) ? mine : clashes;
+            // A sender who does not say what they read may not have seen the stored value at all.
+            var target = starts.ContainsKey(name) && Same(mine[name], starts[name]) ? mine : clashes;
             target[name] = theirs[name]?.DeepClone();
         }
 
@@ -54,7 +51,7 @@ public static class Edits
             return Rulebook.EditClash with { Stored = new FieldValues(clashes.ToJsonString()) };
         }
 
-        merged = mine.Deserialize<T>(Options)!;
+        merged = was is null ? sent : mine.Deserialize<T>(Options)!;
         return null;
     }
 

@@ -7,6 +7,7 @@ namespace Grains.Core;
 /// <summary>
 /// Some fields of a request, spelled as in the request. As <c>was</c> they are the values that an edit began from: a field
 /// that still has that value keeps what is stored, and one that somebody else has changed too is refused with <c>edit.clash</c>.
+/// So is a field that holds another value and is not named here.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("field-values"), JsonConverter(typeof(FieldValuesConverter))]
 public sealed record FieldValues([property: Id(0)] string Json)

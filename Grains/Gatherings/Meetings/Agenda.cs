@@ -54,27 +54,6 @@ internal sealed class Agenda(Room room)
         };
     }
 
-    public RoomAnswer DecideGist(WriteGist write, Draft draft)
-    {
-        if (!RosterScope.Records(room.Charter, room.Proceedings, write.By))
-        {
-            return Refuse(room.Knows(write.By) ? AgendaRefusals.RecorderOnly : Rulebook.NotFound);
-        }
-
-        var text = PlainText.Clean(write.Text, lines: true);
-        var refusal =
-            room.Terms.State is not (GatheringState.Open or GatheringState.Closed) ? AgendaRefusals.GistSigned
-            : PlainText.CodePoints(text) > AgendaItem.GistCodePoints ? AgendaRefusals.GistTooLong
-            : AskItem(write.Item);
-        if (refusal is not null)
-        {
-            return Refuse(refusal);
-        }
-
-        draft.Add(new ItemGist(write.Item, text));
-        return Done with { At = draft.At };
-    }
-
     /// <summary>
     /// Until enough people are there, a 民主生活会 is only a roll call. People who leave after its first item stop nothing.
     /// </summary>
@@ -82,7 +61,7 @@ internal sealed class Agenda(Room room)
         room.Charter.Type == GatheringType.DemocraticLife
         && room.IsOpen
         && room.Proceedings.Current == 0
-        && command is GoToItem or WriteGist or Post or AskQuestion or GiveFloor or OpenPoll or Gatherings.Decide
+        && command is GoToItem or Post or AskQuestion or GiveFloor or OpenPoll or Gatherings.Decide
         && room.Attendance.People.Count(static who => who is { Expected: true, Inside: true })
             < room.Charter.Type.NeededToBegin(room.Counts.Expected);
 

@@ -8,7 +8,7 @@ namespace Grains.Gatherings;
 /// <param name="Duties">The duties that it serves, three at most; those it has or that are proposed if absent.</param>
 /// <param name="Type">Another kind, where the one on record is wrong.</param>
 /// <param name="ForYear">The year that a yearly meeting is for. If absent, it keeps the one it has.</param>
-/// <param name="Seen">The keys of the doubts that the signer was shown. With it, any other doubt refuses the signature.</param>
+/// <param name="Seen">The keys of the doubts that the signer was shown. Any other doubt refuses the signature.</param>
 public sealed record SignMinutes(
     int Version,
     [Text(MinutesDraft.RemarksCodePoints, Lines = true)] string? Remarks,
@@ -97,7 +97,7 @@ public sealed class MinutesService(
             return new SignAnswer(refusal ?? MinutesRefusals.Quotes, null);
         }
 
-        var doubts = asked.Seen is null ? [] : await check.Working(meeting, latest.SignedBy is null ? null : latest);
+        var doubts = await check.Working(meeting, latest.SignedBy is null ? null : latest);
         if (doubts.ExceptBy(asked.Seen ?? [], static it => it.Key).Any())
         {
             return new SignAnswer(RecordRefusals.Doubts, null);
@@ -214,7 +214,10 @@ public sealed class MinutesService(
             .Select(static it => (Item: it.Value ?? 0, Decision: new NotedDecision($"noted/{it.Seq}", it.Text ?? "")))
             .ExceptBy(withdrawn.Select(static it => it.Word), static it => it.Decision.Id)
             .ToLookup(static it => it.Item, static it => it.Decision);
-        var voted = (await votes.Of(id)).ToLookup(static it => it.Item ?? 0);
+        // The ids of those who confirmed a count would give a withheld scrutineer away.
+        var voted = (await votes.Of(id))
+            .Select(static it => it with { Confirmed = null })
+            .ToLookup(static it => it.Item ?? 0);
         return
         [
             .. meeting

@@ -27,15 +27,6 @@ public sealed record GoToItem(Actor By, [property: Id(0)] int Item) : RoomComman
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Agenda.DecideItem(this, draft);
 }
 
-/// <summary>The 记录人 or an officer writes the gist of an item, until the minutes are signed.</summary>
-[GenerateSerializer, Immutable, Alias("write-gist")]
-public sealed record WriteGist(Actor By, [property: Id(0)] int Item, [property: Id(1)] string Text) : RoomCommand(By)
-{
-    internal override Phase During => Phase.Open | Phase.Over;
-
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Agenda.DecideGist(this, draft);
-}
-
 [method: ExplicitConstructor]
 public sealed record ItemGist(int Item, string Text) : IRoomFact
 {

@@ -77,19 +77,6 @@ public static class AgendaRefusals
         400
     );
 
-    public static readonly Refusal GistTooLong = new(
-        "agenda.gist",
-        "要点太长。",
-        "The notes on this item are too long.",
-        400
-    );
-
-    public static readonly Refusal GistSigned = new(
-        "agenda.gist-final",
-        "纪要已经定稿，不能再改要点。",
-        "The minutes are final, so the notes can't be changed."
-    );
-
     public static readonly Refusal ClerkPlans = new(
         "meeting.clerk-plans",
         "党务干事可以安排有表决的会议，但要由主持人宣布开始。请选一个以后的时间。",

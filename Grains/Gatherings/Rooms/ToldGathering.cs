@@ -54,6 +54,9 @@ public sealed class ToldGathering
         return _room.Log.Head;
     }
 
+    public Task WriteGistsAsync(DateTimeOffset at, ItemGist[] gists) =>
+        WriteAsync(at, draft => Array.ForEach(gists, draft.Add));
+
     public Task SignAsync(DateTimeOffset at, Actor by) =>
         WriteAsync(at, draft => _room.Lifecycle.Sign(draft, _room.Lifecycle.Minutes!.SignedAs(by, at)));
 

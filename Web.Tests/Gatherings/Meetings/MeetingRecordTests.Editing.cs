@@ -32,7 +32,16 @@ public sealed partial class MeetingRecordTests
         await Edit(Secretary, id, $"mark/{Member.Id}", "Absent", "Present", "record.marks-live");
         await Edit(Secretary, id, "place", "三楼", "二楼, 东厅");
         await Edit(Above, id, "place", "四楼", "二楼, 东厅", "record.changed");
-        await Do(Secretary, $"{id}/gists", new { item = 1, text = "照明不足" });
+        await Do(
+            Secretary,
+            $"{id}/record",
+            new
+            {
+                requestId = Moves.Request(),
+                key = "text/1",
+                text = "照明不足",
+            }
+        );
         await Edit(Above, id, "text/1", "没看见别人写的", refused: "record.changed");
         await Edit(Above, id, "text/1", "照明不足，下周更换", "照明不足");
         await Edit(Secretary, id, speaker.Key.Replace("speaker", "speech", StringComparison.Ordinal), "先换东厅");

@@ -29,7 +29,16 @@ public sealed partial class MeetingRecordTests
         );
         await Pass(id, TimeSpan.FromMinutes(6));
         await Come(id, Member);
-        await Do(Secretary, $"{id}/gists", new { item = 1, text = "照明不足" });
+        await Do(
+            Secretary,
+            $"{id}/record",
+            new
+            {
+                requestId = Moves.Request(),
+                key = "text/1",
+                text = "照明不足",
+            }
+        );
         await VoteAye(id, Secretary, Member);
         await Do(Secretary, $"{id}/votes/v-1/close", new { });
         await CloseAndSign(id);

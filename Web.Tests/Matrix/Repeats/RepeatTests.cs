@@ -38,21 +38,15 @@ public sealed class RepeatTests(ScriptedHubs hubs) : IClassFixture<ScriptedHubs>
         foreach (var (name, values) in Variations.Of(sent.On, sent.Values))
         {
             var changed = await sent.AgainAsync(values);
-            Assert.True(changed.Repeat == "changed" || changed.Status is >= 400 and < 500, $"{name}: {Tell(changed)}");
-            // An import's answer is a stream of lines, which only gets the mark.
-            if (changed.Repeat == "changed" && !isLive && !changed.Text.EndsWith('\n'))
+            Assert.True(IsRefused(changed), $"{name}: {Tell(changed)}");
+            if (changed is { Repeat: "changed", Status: >= 400 })
             {
-                var strict = await sent.AgainAsync(values, isStrict: true);
-                Assert.True(strict is { Status: 409, Rule: "request.changed" }, $"{name}, strict: {Tell(strict)}");
-                Assert.Equal(
-                    changed is { Reach: Reach.Done, Bytes: not [] },
-                    JsonNode.Parse(strict.Bytes)!["first"] is not null
-                );
+                Assert.Equal((409, "request.changed"), (changed.Status, changed.Rule));
             }
         }
 
-        var last = await sent.AgainAsync(sent.Values, isStrict: true);
-        Assert.True((same.Status, same.Repeat) == (last.Status, last.Repeat), $"same, strict: {Tell(last)}");
+        var last = await sent.AgainAsync(sent.Values);
+        Assert.True((same.Status, same.Repeat) == (last.Status, last.Repeat), $"same again: {Tell(last)}");
     }
 
     [Theory]
@@ -62,11 +56,11 @@ public sealed class RepeatTests(ScriptedHubs hubs) : IClassFixture<ScriptedHubs>
     {
         var sent = await SendOnceAsync(row);
         Assert.Equal(sent.CommandsBefore, await CountCommandsAsync(sent.On));
-        var same = await sent.AgainAsync(sent.Values, isStrict: true);
+        var same = await sent.AgainAsync(sent.Values);
         Assert.Equal((sent.First.Status, null), (same.Status, same.Repeat));
         foreach (var (_, values) in Variations.Of(sent.On, sent.Values))
         {
-            Assert.Null((await sent.AgainAsync(values, isStrict: true)).Repeat);
+            Assert.Null((await sent.AgainAsync(values)).Repeat);
         }
     }
 
@@ -81,12 +75,10 @@ public sealed class RepeatTests(ScriptedHubs hubs) : IClassFixture<ScriptedHubs>
         sent.On.File = [.. sent.On.File ?? await picture.ReadAsByteArrayAsync(), 0];
 
         var changed = await sent.AgainAsync(sent.Values);
-        var strict = await sent.AgainAsync(sent.Values, isStrict: true);
         await sent.On.Database.Execute($"delete from command");
-        var older = await sent.AgainAsync(sent.Values, isStrict: true);
+        var older = await sent.AgainAsync(sent.Values);
 
-        Assert.Equal((200, "changed"), (changed.Status, changed.Repeat));
-        Assert.Equal((409, "request.changed"), (strict.Status, strict.Rule));
+        Assert.Equal((409, "request.changed", "changed"), (changed.Status, changed.Rule, changed.Repeat));
         Assert.Equal((200, "unknown"), (older.Status, older.Repeat));
     }
 
@@ -103,6 +95,10 @@ public sealed class RepeatTests(ScriptedHubs hubs) : IClassFixture<ScriptedHubs>
     private static Task<long> CountCommandsAsync(Setting on) =>
         on.Database.First<long>($"select count(*) from command");
 
+    // An import's answer is a stream of lines, of which the last one refuses.
+    private static bool IsRefused(Verdict answer) =>
+        answer.Status is >= 400 and < 500 || answer.Text.Contains("\"kind\":\"refused\"", StringComparison.Ordinal);
+
     private static string Tell(Verdict answer) => $"{answer.Status} [{answer.Repeat}] {answer.Text}";
 
     private sealed record Sent(
@@ -113,7 +109,6 @@ public sealed class RepeatTests(ScriptedHubs hubs) : IClassFixture<ScriptedHubs>
         long CommandsBefore
     )
     {
-        public Task<Verdict> AgainAsync(JsonObject values, bool isStrict = false) =>
-            new Sending(On, On.Operation, values) { IsStrict = isStrict }.SendAsync(Caller);
+        public Task<Verdict> AgainAsync(JsonObject values) => new Sending(On, On.Operation, values).SendAsync(Caller);
     }
 }

@@ -14,8 +14,6 @@ internal sealed class Sending(Setting setting, Operation operation, JsonObject v
 
     public JsonObject Values => values;
 
-    public bool IsStrict { get; init; }
-
     /// <summary>Only the setting's holder keeps the cookies that come back: the others serve many settings.</summary>
     public async Task<Verdict> SendAsync(HubCaller caller)
     {
@@ -25,11 +23,6 @@ internal sealed class Sending(Setting setting, Operation operation, JsonObject v
         }
 
         using var request = setting.Request(operation.Method, Address(), Content(), forged: !setting.IsHolder(caller));
-        if (IsStrict)
-        {
-            request.Headers.Add(Repeats.Strict, "1");
-        }
-
         var cookies = (caller.Token, caller.Device, caller.Guest, caller.Operator);
         var reply = await caller.SendAsync(request);
         if (!setting.IsHolder(caller))

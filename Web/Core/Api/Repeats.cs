@@ -2,11 +2,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace Web.Core;
 
-/// <summary>Tells a caller that its command's id was known, and whether the content was the same (protocol, §2).</summary>
+/// <summary>Tells a caller that its command's id was known, and refuses other content under it (docs/api/retries.md).</summary>
 public static class Repeats
 {
     public const string Mark = "X-Hub-Repeat";
-    public const string Strict = "X-Hub-Strict";
 
     public static ValueTask<object?> Filter(EndpointFilterInvocationContext call, EndpointFilterDelegate next) =>
         HttpMethods.IsPost(call.HttpContext.Request.Method) ? Compare(call, next) : next(call);
@@ -26,7 +25,7 @@ public static class Repeats
             return Task.CompletedTask;
         });
         var answer = await next(call);
-        if (sent.Repeat != Repeat.Changed || context.Request.Headers[Strict] != "1" || context.Response.HasStarted)
+        if (sent.Repeat != Repeat.Changed || context.Response.HasStarted)
         {
             return answer;
         }
@@ -36,6 +35,6 @@ public static class Repeats
         return Results.Json(view, ApiJson.Options, statusCode: refusal.Status);
     }
 
-    /// <param name="First">What a caller that is not strict would have got.</param>
+    /// <param name="First">The answer to the request that is stored.</param>
     private sealed record ChangedRepeat(string Rule, string Zh, string En, object? First);
 }

@@ -12,8 +12,6 @@ public sealed record AgendaRequest(AgendaItem[]? Items, FieldValues? Was = null)
 /// <param name="Item">Its number on the agenda, from 1.</param>
 public sealed record ItemRequest(int Item);
 
-public sealed record GistRequest(int Item, [Text(AgendaItem.GistCodePoints, Lines = true)] string? Text);
-
 /// <param name="Member">If absent, the caller takes the chair, or there is no 记录人 or 主讲人.</param>
 public sealed record PersonRequest(string? Member = null);
 
@@ -35,7 +33,6 @@ public sealed class ProceedingsRoutes : IRoutes
         api.MapPost("/gatherings/{id}/agenda", Agenda);
         api.MapPost("/gatherings/{id}/chair", Chair);
         api.MapPost("/gatherings/{id}/recorder", Recorder);
-        api.MapPost("/gatherings/{id}/gists", Gist);
         api.MapPost("/gatherings/{id}/current-item", (ItemRequest asked, Entrance? entrance, ILiveRooms rooms) =>
             Submit(entrance, rooms, by => new GoToItem(by, asked.Item))
         );
@@ -74,29 +71,6 @@ public sealed class ProceedingsRoutes : IRoutes
         : RosterScope.Records(entrance.Gathering.Charter, entrance.Gathering.Terms.Proceedings, entrance.Actor)
             ? Answers.Ok(await proceedings.Gists(entrance.Id))
         : AgendaRefusals.RecorderOnly;
-
-    private static async Task<Answer> Gist(
-        GistRequest asked,
-        Entrance? entrance,
-        ILiveRooms rooms,
-        IGrainFactory grains
-    )
-    {
-        var answer = await Submit(entrance, rooms, by => new WriteGist(by, asked.Item, asked.Text ?? ""));
-        if (
-            answer.Refused is null
-            && entrance is { Gathering: { Charter: var charter, Terms.Proceedings: var proceedings } }
-        )
-        {
-            string?[] readers = [proceedings.Chair?.Member ?? charter.Summoner, proceedings.Recorder?.Member];
-            foreach (var reader in readers.OfType<string>().Except([entrance.Actor.Member]))
-            {
-                grains.Tell(reader, new Notice(NoticeKinds.Gist, entrance.Id));
-            }
-        }
-
-        return answer;
-    }
 
     private static async Task<Answer> Agenda(
         AgendaRequest asked,

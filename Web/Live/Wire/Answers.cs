@@ -64,7 +64,9 @@ public sealed record Ack(
 ) : IHubAnswer
 {
     public static Ack Of(RoomAnswer answer, string? clientId) =>
-        new(answer.Refusal, answer.Seq, answer.At, answer.ClientId ?? clientId, answer.Worth, answer.Repeat);
+        answer.Repeat == Grains.Core.Repeat.Changed
+            ? new(answer.Refusal ?? Rulebook.ContentChanged, ClientId: answer.ClientId ?? clientId)
+            : new(answer.Refusal, answer.Seq, answer.At, answer.ClientId ?? clientId, answer.Worth, answer.Repeat);
 
     public void WriteTo(Utf8JsonWriter writer)
     {

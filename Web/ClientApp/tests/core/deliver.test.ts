@@ -15,8 +15,7 @@ function hub(request: RequestInit): Response {
   const key = requestId ?? id
   const first = stored.get(key)
   if (!text) return Response.json({ rule: 'post.empty', zh: '', en: '' }, { status: 400 })
-  if (first && first !== text && new Headers(request.headers).has('X-Hub-Strict'))
-    return Response.json(SAVED_OTHERWISE, { status: 409 })
+  if (first && first !== text) return Response.json(SAVED_OTHERWISE, { status: 409 })
   stored.set(key, first ?? text)
   return Response.json(stored.get(key), { headers: first === text ? { 'X-Hub-Repeat': 'same' } : {} })
 }

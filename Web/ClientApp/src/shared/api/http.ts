@@ -13,8 +13,6 @@ type PostAnswer<P extends Route<'post'>> = P extends MakingRoute
   : Answer<paths[P]['post']>
 type Made<A> = (A extends object ? A : unknown) & { id: string }
 
-const STRICT = { 'X-Hub-Strict': '1' }
-
 /** Adds the command's id, and the `id` of what it makes. A file is sent as it is: `storeFile` makes it a command. */
 export function post<P extends Route<'post'>>(
   route: P,
@@ -22,7 +20,7 @@ export function post<P extends Route<'post'>>(
   ...[parts]: Rest<paths[P]['post']>
 ): Promise<PostAnswer<P>> {
   const path = fill(route, parts)
-  const send = (it: object, isStrict = false) => exchange('POST', path, it, isStrict ? STRICT : {})
+  const send = (it: object) => exchange('POST', path, it)
   return (
     !body || isFile(body) ? call('POST', path, body) : sendJson(route, path, body as object, send)
   ) as Promise<PostAnswer<P>>
@@ -33,7 +31,7 @@ export function storeFile<P extends Route<'post'>>(
   file: Blob | FormData,
   ...[parts]: Rest<paths[P]['post']>
 ): Promise<PostAnswer<P>> {
-  const send = (requestId: string) => exchange('POST', fill(route, { ...parts, requestId }), file, STRICT)
+  const send = (requestId: string) => exchange('POST', fill(route, { ...parts, requestId }), file)
   return deliver({ place: fill(route, parts), content: describeFile(file), isFile: true, send }) as Promise<
     PostAnswer<P>
   >

@@ -61,7 +61,6 @@ export function sendWithProgress<T>(
     const request = new XMLHttpRequest()
     request.open('POST', path)
     request.setRequestHeader('X-Hub-Client', '1')
-    request.setRequestHeader('X-Hub-Strict', '1')
     request.upload.onprogress = (event) => event.lengthComputable && progress(event.loaded / event.total)
     request.onerror = request.onabort = () => reject(unreachableError())
     request.onload = () => {

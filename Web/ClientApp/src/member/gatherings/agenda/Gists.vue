@@ -54,7 +54,7 @@ function leave() {
         @focus="focused = number"
         @blur="leave"
       />
-      <Counter :text="textOf(number)" limit="GistRequest.text" />
+      <Counter :text="textOf(number)" limit="EditRecord.text" />
     </template>
     <span v-else class="small gist">{{ textOf(number) }}</span>
     <FieldConflict :fields="fields" :name="`text/${number}`" />

@@ -17,7 +17,7 @@ const SENT_PLAINLY = /\/(preview|draft|vote|form|record|exam\/answer)$/
 const NAMED_BY_PAGE = ['/api/consultations', '/api/lessons', '/api/declarations']
 
 type Content = Record<string, unknown>
-type Send = (body: object, isStrict?: boolean) => Promise<Reply>
+type Send = (body: object) => Promise<Reply>
 
 function put(content: Content, [field, ...below]: string[], id: string): Content {
   return field
@@ -54,13 +54,13 @@ export async function sendJson(route: string, path: string, body: object, send: 
       place: `${path} ${content.id ?? ''}`,
       content,
       makes: named,
-      send: () => send(content, true),
+      send: () => send(content),
     })
-  if (!letter) return deliver({ place: path, content, send: (id) => send(under(id), true) })
+  if (!letter) return deliver({ place: path, content, send: (id) => send(under(id)) })
 
   async function make(requestId: string): Promise<Reply> {
     const id = letter + requestId.slice(1)
-    const { answer, repeat } = await send({ ...under(requestId), id }, true)
+    const { answer, repeat } = await send({ ...under(requestId), id })
     return { answer: { ...(answer as object), id }, repeat }
   }
   return deliver({ place: path, content, send: make })

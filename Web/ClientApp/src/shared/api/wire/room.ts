@@ -73,7 +73,7 @@ export interface Ack {
   /** Of a reflection: whether it earns a point, or why not. */
   worth?: Worth | null
   /** The client id was known, and what is stored under it is not known to be this. */
-  repeat?: 'changed' | 'unknown'
+  repeat?: 'unknown'
 }
 export interface Highlights {
   head: number
