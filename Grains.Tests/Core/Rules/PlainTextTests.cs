@@ -37,6 +37,28 @@ public sealed class PlainTextTests
     public void New_emoji_and_the_spelling_of_other_scripts_stay(string text) =>
         Assert.Equal(text, PlainText.Clean(text));
 
+    [Theory]
+    [InlineData("\u200D")]
+    [InlineData("\u2800")]
+    [InlineData("\uFE0F \u200D\n\u2800\u3000")]
+    [InlineData("\u034F\u17B4\u180B\U000E0100\u0301")]
+    [InlineData("\u3164\uFFFC\U0001D159")]
+    public void A_text_in_which_nothing_can_be_seen_is_empty(string typed)
+    {
+        Assert.Equal(("", ""), (PlainText.Clean(typed), PlainText.Clean(typed, lines: true)));
+        Assert.Contains("好", PlainText.Clean($"{typed}好"));
+    }
+
+    [Theory]
+    [InlineData("食堂加一个窗口。", " 食堂，加一個窗口！\u2800", true)]
+    [InlineData("Wi-Fi 1.5 倍", "ｗｉｆｉ１．５倍", true)]
+    [InlineData("推迟1.5小时", "推迟15小时", false)]
+    [InlineData("+1", "-1", false)]
+    [InlineData("👍", "👎", false)]
+    [InlineData("？", "！", false)]
+    public void Texts_have_one_wording_if_only_their_form_differs(string one, string other, bool isSame) =>
+        Assert.Equal(isSame, Folded.Wording(one) == Folded.Wording(other));
+
     [Fact]
     public void Lines_survive_where_they_are_allowed() => Assert.Equal("a\nb", PlainText.Clean("a\r\nb", lines: true));
 

@@ -63,7 +63,7 @@ public sealed class TableRecord(TableSheet sheet, TableRow row)
     public void PassOver(LineKind kind = LineKind.Unfilled) => sheet.PassOver(this, kind);
 
     private static string Written(string raw) =>
-        raw.Length > 0
+        !PlainText.IsBlank(raw)
         && TableText.AsWritten(raw) is var written
         && !(written.Length <= TableText.NothingMost && TableText.IsNothing(TableText.Tidy(written)))
             ? written

@@ -34,6 +34,25 @@ public static class Folded
         return folded.ToString();
     }
 
+    /// <summary>
+    /// Equal for texts that differ only in spacing, punctuation and the form of their characters. Signs that belong to a number
+    /// are kept, because 1.5 is not 15.
+    /// </summary>
+    public static string Wording(string text)
+    {
+        var whole = Whole(text).Text;
+        var kept = whole.Where(
+            (letter, at) =>
+                char.IsSurrogate(letter)
+                || (!char.IsPunctuation(letter) && PlainText.IsVisible(new Rune(letter)))
+                || letter == '%'
+                || (IsDigit(at + 1) && (IsDigit(at - 1) || letter == '-'))
+        );
+        return string.Concat(kept) is { Length: > 0 } wording ? wording : whole;
+
+        bool IsDigit(int at) => at >= 0 && at < whole.Length && char.IsAsciiDigit(whole[at]);
+    }
+
     /// <summary>Whether a name stands in a text, also padded with spaces or in traditional characters.</summary>
     public static bool Names(string text, string name) =>
         Of(name) is { Length: > 0 } folded && Of(text).Contains(folded, StringComparison.Ordinal);

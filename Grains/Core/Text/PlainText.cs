@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
 
@@ -17,11 +18,11 @@ public static class PlainText
 
     /// <summary>
     /// The cleaned text, trimmed. What separates words goes on doing so: a tab becomes a blank, and so does a line break
-    /// unless <paramref name="lines"/>.
+    /// unless <paramref name="lines"/>. A text in which nothing can be seen comes out empty.
     /// </summary>
     public static string Clean(string? typed, bool lines = false)
     {
-        if (string.IsNullOrEmpty(typed))
+        if (IsBlank(typed))
         {
             return "";
         }
@@ -56,6 +57,29 @@ public static class PlainText
 
         return clean.ToString().Trim();
     }
+
+    /// <summary>Whether nothing can be seen in the text, so that <see cref="Clean"/> leaves nothing of it.</summary>
+    public static bool IsBlank([NotNullWhen(false)] string? text)
+    {
+        foreach (var rune in text.AsSpan().EnumerateRunes())
+        {
+            if (IsVisible(rune))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    /// <summary>Whether the character shows anything by itself. A mark or a joiner needs another character to act on.</summary>
+    public static bool IsVisible(Rune rune) =>
+        !Rune.IsWhiteSpace(rune)
+        && Rune.GetUnicodeCategory(rune) is var category
+        && Allowed(rune, category, before: ' ')
+        // The blank braille cell, the object replacement, two blank hieroglyphs and the null notehead.
+        && rune.Value is not (0x2800 or 0xFFFC or 0x13441 or 0x13442 or 0x1D159)
+        && category is not (UnicodeCategory.Format or UnicodeCategory.NonSpacingMark or UnicodeCategory.EnclosingMark);
 
     public static int CodePoints(string text) => text.EnumerateRunes().Count();
 

@@ -119,7 +119,7 @@ public sealed class GradeSheets(CommandRunner commands, EvaluationQueries querie
         entry?.Grade is { } grade ? Enum.IsDefined(grade) && !entry.Exempt : entry is { Exempt: true };
 
     private static string? ReasonOf(SheetLine entry, string? common) =>
-        entry.Grade is Grade.Excellent or Grade.Qualified && string.IsNullOrWhiteSpace(entry.Reason)
+        entry.Grade is Grade.Excellent or Grade.Qualified && PlainText.IsBlank(entry.Reason)
             ? common
             : Texts.Required(() => entry.Reason);
 }

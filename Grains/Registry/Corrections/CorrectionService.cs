@@ -575,7 +575,7 @@ public sealed class CorrectionService(
         var runes = (text ?? "").Trim().EnumerateRunes();
         var count = runes.Count();
         return count <= ReasonMost
-            && (count > 0 || !needed)
+            && (!PlainText.IsBlank(text) || !needed)
             && !runes.Any(static rune => Rune.IsControl(rune) && !Rune.IsWhiteSpace(rune));
     }
 }
