@@ -146,25 +146,19 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
 
         Sql which =
             $"select id from disclosure where waiting = 1 or ({all} = 1 and (unread = 1 or destroy_on is null))";
-        await transaction.Execute(
-            $"with gone as (delete from disclosure where id in ({which}) returning *) insert into disclosure select * from gone order by id"
-        );
-        await transaction.Execute(
-            $"""
-            with gone as (delete from disclosure_key
-                where disclosure in ({which}) returning *) insert into disclosure_key select * from gone
-                order by disclosure, member
-            """
-        );
         // Pictures are too large to be copied each time. They change places once, when they arrive.
-        await transaction.Execute($"update disclosure_picture set waiting = waiting where disclosure in ({which})");
-        await transaction.Execute(
-            $"""
-            with gone as (delete from disclosure_picture
-                where waiting = 1 and {all} = 1 returning *) insert into disclosure_picture select * from gone
-                order by id
-            """
-        );
+        Sql touchPictures = $"update disclosure_picture set waiting = waiting where disclosure in ({which})";
+        Sql[] statements =
+        [
+            .. UnorderedTable.Reports.Rewrite(database, $"id in ({which})"),
+            .. UnorderedTable.ReportKeys.Rewrite(database, $"disclosure in ({which})"),
+            touchPictures,
+            .. UnorderedTable.ReportPictures.Rewrite(database, $"waiting = 1 and {all} = 1"),
+        ];
+        foreach (var statement in statements)
+        {
+            await transaction.Execute(statement);
+        }
     }
 
     /// <summary>
