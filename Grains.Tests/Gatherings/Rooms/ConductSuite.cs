@@ -1,3 +1,4 @@
+using Grains.Core;
 using Grains.Gatherings;
 using Grains.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -25,11 +26,22 @@ public abstract class ConductSuite(DatabaseFixture fixture)
         Assert.Equivalent(new RulesRows(null, 0, []), await Rows(), strict: true);
 
         var above = new PostingRules(committee.Id, 3, "上级规则");
-        var consent = new ConsentFact(committee.Id, 3, "m-1", Scene.Noon);
+        var consent = new ConsentFact(committee.Id, 3, "m-1", HubCalendar.Usual.FirstMoment(Scene.Noon, 0));
         await journal.AppendAsync(
             Scene.Facts(row, 0) with
             {
-                Facts = [new RulesFact(above, "m-9", Scene.Noon), consent, consent with { At = Scene.Noon.AddDays(1) }],
+                Facts =
+                [
+                    new RulesFact(above, "m-9", Scene.Noon),
+                    consent with
+                    {
+                        At = Scene.Noon,
+                    },
+                    consent with
+                    {
+                        At = Scene.Noon.AddDays(1),
+                    },
+                ],
             }
         );
         Assert.Equivalent(new RulesRows(above, 0, [consent]), await Rows(), strict: true);

@@ -72,8 +72,77 @@ public sealed class RoundPlayTests
         Array.ForEach([4, 5], n => Do(Opinion(n)));
         Assert.Equal(5, JudgeAll(20).Count);
 
-        _play.Release(At(0), atLeast: 1);
+        _play.ReleaseAll(At(0));
         Assert.Single(JudgeAll(20));
+    }
+
+    [Fact]
+    public void Signed_opinions_are_no_crowd_for_an_unsigned_one()
+    {
+        Array.ForEach([0, 1, 2, 3], n => Do(Opinion(n) with { Named = true }));
+        var unsigned = Do(Opinion(4)).Own!.Id;
+        Assert.Equal(4, JudgeAll(20).Count);
+
+        Array.ForEach([5, 6, 7], n => Do(Opinion(n)));
+        Assert.Empty(JudgeAll(20));
+
+        Do(Opinion(8));
+        Assert.Contains(unsigned, JudgeAll(20));
+    }
+
+    [Theory]
+    [InlineData(false, 5)]
+    [InlineData(true, 3)]
+    public void Signatures_leave_three_people_who_could_have_written_an_unsigned_opinion(bool hasUnsigned, int names)
+    {
+        _play.Writers = 6;
+        Array.ForEach([0, 1, 2, 3], n => Do(Opinion(n) with { Named = true }));
+        Do(Opinion(4) with { Named = !hasUnsigned });
+        Assert.Equal(3, JudgeAll(5).Count);
+
+        _play.ReleaseAll(At(0));
+
+        Assert.Equal((2, names), (JudgeAll(5).Count, _play.Box.Cards.Count(static it => it.Author is not null)));
+    }
+
+    [Fact]
+    public void Equal_texts_are_one_opinion_and_each_further_writer_supports_it_once()
+    {
+        string[] forms = ["食堂加一个窗口", "食堂加一个窗口。", "食堂 加一個窗口！"];
+        var ids = Enumerable.Range(0, 22).Select(n => Do(Opinion(n % 11, forms[n % 3])).Own!.Id).ToList();
+        _play.ReleaseAll(At(0));
+
+        Assert.Equal(ids.Distinct(), JudgeAll(20));
+        Assert.Empty(JudgeAll(10));
+        Assert.Equal((1, 10, 11), (_play.Opinions, _play.Box.Find(ids[0])!.Joined, _play.Box.Find(ids[0])!.Support));
+    }
+
+    [Fact]
+    public void Somebody_who_judges_an_opinion_and_then_joins_it_has_one_voice()
+    {
+        Write(5);
+        var id = Do(new DealOpinion(Person(9), 1)).Next!.Id;
+        Do(new JudgeOpinion(Person(9), 1, id, Stance.Disagree));
+
+        Do(new JoinOpinion(Person(9), 1, id));
+        Do(new JudgeOpinion(Person(9), 1, id, Stance.Disagree));
+
+        Assert.Equal((1, 1), (_play.Box.Find(id)!.Support, _play.Box.Find(id)!.Voices));
+    }
+
+    [Fact]
+    public void A_waiting_opinion_is_in_the_seal_whose_length_does_not_depend_on_its_text()
+    {
+        var text = string.Concat(Enumerable.Repeat("😀", RoundLimits.MaxOpinionLength));
+        Do(Opinion(0, "好"));
+        var length = _play.Box.Seal().Length;
+        _play = NewPlay(new RoundBox(), seed: 1);
+        Do(Opinion(0, text));
+
+        var seal = _play.Box.Seal();
+
+        var box = RoundBox.Open(System.Runtime.InteropServices.MemoryMarshal.AsBytes<int>(seal).ToArray())!;
+        Assert.Equal((length, text, true), (seal.Length, box.Cards[0].Text, box.Cards[0].IsWaiting));
     }
 
     [Fact]
@@ -116,8 +185,11 @@ public sealed class RoundPlayTests
 
         Assert.Null(Do(new WithdrawOpinion(Person(4), 1, bus)).Own);
         Assert.Null(Do(Opinion(4, "末班车推迟到十点四十五，等一等晚班。")).Own);
-        Assert.Equal(new OwnOpinion(bus, "", true, false, true), Do(new LookAtRound(Person(5), 1)).Own);
-        Assert.DoesNotContain(bus, JudgeAll(6));
+        Assert.False(Do(new LookAtRound(Person(5), 1)).Own!.Withdrawn);
+        Assert.Contains(bus, JudgeAll(6));
+
+        Assert.Null(Do(new WithdrawOpinion(Person(5), 1, bus)).Own);
+        Assert.DoesNotContain(bus, JudgeAll(7));
         Assert.Equal("意见5", Do(Opinion(5)).Own!.Text);
     }
 
@@ -175,7 +247,7 @@ public sealed class RoundPlayTests
             if (at >= writingEnds && _play.IsWriting)
             {
                 _play.IsWriting = false;
-                _play.Release(At(at), atLeast: 1);
+                _play.ReleaseAll(At(at));
             }
 
             var hand = Do(step.Writes ? Opinion(step.Person) : new DealOpinion(Person(step.Person), 1), at);

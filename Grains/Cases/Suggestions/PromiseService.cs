@@ -33,7 +33,7 @@ public sealed class PromiseService(
     OpinionReplies replies,
     GatheringQueries gatherings,
     HubCalendar calendar
-) : IFeature
+) : IFeature, IVoidFollower
 {
     internal const string OwnerSide = "owner";
 
@@ -41,6 +41,11 @@ public sealed class PromiseService(
     public Task<Refusal?> Reply(Actor by, GatheringSummary meeting, string id, ReplyToOpinion request) =>
         opinions.Change(by, meeting.Charter.Id, id, request.RequestId, "reply", async (sheet, opinion, now) =>
         {
+            if (meeting.Terms.Voided)
+            {
+                return VoidRefusals.IsVoid;
+            }
+
             var earlier = sheet.ReplyTo(id);
             var reply = await ReplyOf(by, meeting.Charter, request, earlier, now);
             if ((OpinionService.CheckStands(sheet, id) ?? Check(request, reply, earlier, now)) is { } refusal)
@@ -80,21 +85,23 @@ public sealed class PromiseService(
             );
         });
 
-    /// <summary>By the promise's owner, who need not have been in the room, or by an officer of the meeting.</summary>
+    /// <summary>By the promise's owner, who need not have been in the room but must not have left, or by an officer of the meeting.</summary>
     public Task<Refusal?> Settle(Actor by, string gathering, string id, SettlePromise request) =>
         commands.Run(by.Member, request.RequestId, $"settle {gathering} {id}", async now =>
         {
             if (
                 await replies.Of(gathering, id) is not { } promise
                 || await gatherings.One(gathering) is not { Charter: var charter }
-                || (promise.Owner != by.Member && !RosterScope.IsOfficer(charter, by))
+                || ((promise.Owner != by.Member || promise.HasOwnerLeft) && !RosterScope.IsOfficer(charter, by))
             )
             {
                 return Rulebook.NotFound;
             }
 
             var text = PlainText.Clean(request.Text, lines: true);
-            if (CheckSettling(promise.Reply, request, text, now) is { } refusal)
+            if (
+                (promise.IsVoid ? VoidRefusals.IsVoid : CheckSettling(promise.Reply, request, text, now)) is { } refusal
+            )
             {
                 return refusal;
             }
@@ -109,6 +116,18 @@ public sealed class PromiseService(
                     return Task.FromResult(changes);
                 });
         });
+
+    /// <summary>The cases of a void meeting's promises are withdrawn. Restoring it opens them again, with their deadlines.</summary>
+    public async Task<Changes> FollowVoid(string gathering, bool isVoid, DateTimeOffset now)
+    {
+        var changes = new Changes();
+        foreach (var file in (await replies.OpenPromises(gathering)).Select(static it => it.File).OfType<string>())
+        {
+            changes = changes.Then(await (isVoid ? End(file, now) : Resume(file, now)));
+        }
+
+        return changes;
+    }
 
     /// <summary>Nobody is there to say whether it is solved, so the outcome ends the case. A new day moves the owner's part too.</summary>
     internal static void Follow(CaseFile file, PromiseResult result)
@@ -175,6 +194,17 @@ public sealed class PromiseService(
             return Task.FromResult(new Changes());
         });
 
+    private Task<Changes> Resume(string id, DateTimeOffset now) => cases.Change(CaseCaller.Hub, id, now, static file =>
+        {
+            if (file.Row.Ending == CaseEnding.Withdrawn)
+            {
+                file.Reopen();
+                file.Accept();
+            }
+
+            return Task.FromResult(new Changes());
+        });
+
     private async Task<OpinionReply> ReplyOf(
         Actor by,
         GatheringCharter charter,
@@ -205,6 +235,7 @@ public sealed class PromiseService(
                 or exists (select 1 from roster_line r where r.gathering = {charter.Id} and r.member = m.id)
                 or exists (select 1 from office o where o.node = {charter.Node} and o.member = m.id
                     and o.ended_at is null))
+                and not {OpinionReplies.HasLeft($"m.id", $"{charter.Id}")}
             """
         )
             is { } name

@@ -26,8 +26,11 @@ public sealed class SuggestionKind(
             Shared = SuggestionRefusals.Shared,
         };
 
+    /// <summary>A promise does not go with an owner who leaves the organisation. Its case stays at the desk.</summary>
     public async Task<bool> Hides(CaseFile file) =>
-        file.Me!.Role == PartyRole.Follower && await sources.IsGone(file.Me.Member!, file.Id);
+        file.Me!.Side == PromiseService.OwnerSide
+            ? await replies.OfCase(file.Id) is { HasOwnerLeft: true }
+            : file.Me.Role == PartyRole.Follower && await sources.IsGone(file.Me.Member!, file.Id);
 
     /// <summary>The owner of a promise is named as on the roster of the meeting that made it.</summary>
     public async Task<string?> Withholds(CaseFile file)

@@ -131,6 +131,12 @@ public enum MatterKind
 
     /// <summary>The author of a hidden opinion disputes the hiding.</summary>
     Opinion,
+
+    /// <summary>The owner of a promise has left. Id: the gathering.</summary>
+    PromiseOwner,
+
+    /// <summary>A signed round of opinions is in a wrong order. Id: the gathering.</summary>
+    RoundOrder,
 }
 
 /// <summary>A matter that waits for an officer.</summary>

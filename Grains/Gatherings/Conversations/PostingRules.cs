@@ -29,13 +29,15 @@ public sealed record RulesFact(PostingRules Rules, string By, DateTimeOffset At)
 }
 
 /// <summary>A member has accepted a version: one row, wherever it was accepted.</summary>
+/// <param name="At">Only its day is stored. People accept just before they write, so the minute would name an unsigned text's author.</param>
 [method: ExplicitConstructor]
 public sealed record ConsentFact(string Node, int Version, string Member, DateTimeOffset At) : IRoomFact
 {
     RowWrite IRoomFact.Row(string gathering) =>
         Sql.May(
             $"""
-            insert into posting_consent (node, version, member, at) values ({Node}, {Version}, {Member}, {At})
+            insert into posting_consent (node, version, member, at)
+            values ({Node}, {Version}, {Member}, {HubCalendar.Usual.FirstMoment(At, 0)})
             on conflict do nothing
             """
         );

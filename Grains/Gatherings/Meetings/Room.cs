@@ -102,7 +102,12 @@ internal sealed class Room : IConversationHost, ISteeredRoom
         return new RoomSnapshot(Charter, Log.Epoch, state, Counts, Log.Fence);
     }
 
-    public Draft Begin(DateTimeOffset now, string node = "") => Log.Begin(now, node, Charter.Trial);
+    public Draft Begin(DateTimeOffset now, string node = "")
+    {
+        var draft = Log.Begin(now, node, Charter.Trial);
+        Rounds.AddOutage(draft);
+        return draft;
+    }
 
     public RoomAnswer Decide(RoomCommand command, Draft draft)
     {

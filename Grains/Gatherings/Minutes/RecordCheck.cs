@@ -28,6 +28,9 @@ public enum RecordDoubtKind
 
     /// <summary>It has only counts for people who can be named now, with <c>mark/others</c>.</summary>
     Unnamed,
+
+    /// <summary>A signed round of opinions is in a wrong order. An amendment takes the right one.</summary>
+    RoundOrder,
 }
 
 /// <summary>Something in a record that disagrees with the rest of it, or with the people of its day.</summary>
@@ -57,8 +60,13 @@ public sealed record RecordDoubt(RecordDoubtKind Kind, string Key)
 }
 
 /// <summary>The one check of a record against itself and the people of its day, whether it was imported, typed or written live.</summary>
-public sealed class RecordCheck(MinutesRoll roll, RecordQueries records, PastPeople past, Backfills backfills)
-    : IFeature
+public sealed class RecordCheck(
+    MinutesRoll roll,
+    RecordQueries records,
+    PastPeople past,
+    Backfills backfills,
+    SignedOrders orders
+) : IFeature
 {
     private const int MaxDoubts = 50;
     private const int KeyBytes = 6;
@@ -104,6 +112,11 @@ public sealed class RecordCheck(MinutesRoll roll, RecordQueries records, PastPeo
             isCounted
         );
         doubts.AddRange((await OfUnnamed(meeting)).Where(static it => it.Kind != RecordDoubtKind.Unconfirmed));
+        if (await orders.IsWrong(meeting.Charter.Id, signed))
+        {
+            doubts.Insert(0, Doubt(RecordDoubtKind.RoundOrder, meeting));
+        }
+
         return [.. doubts.ExceptBy(record?.SeenDoubts ?? [], static it => it.Key).Take(MaxDoubts)];
     }
 

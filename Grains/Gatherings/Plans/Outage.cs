@@ -22,6 +22,7 @@ internal sealed class Outage(Room room)
     /// </summary>
     public void NoteOutage(DateTimeOffset from, DateTimeOffset until)
     {
+        room.Rounds.NoteOutage(until - from);
         // People on site can continue without the hub. If anybody was online, end at the outage so that they are not marked as leaving.
         var isCutOff = room.Attendance.People.Any(static who => who is { Inside: true, OnSite: false });
         var lastAlive = room.Attendance.People.Select(static who => who.LastMarkAt).Append(from).Max();
@@ -41,10 +42,16 @@ internal sealed class Outage(Room room)
     }
 
     /// <summary>
-    /// A room whose time ran out during an outage has ended then, unless somebody has come or gone since.
+    /// A room whose time ran out during an outage has ended then, unless somebody has come or gone since. A round that
+    /// still runs keeps the room open, so the answer waits for its end.
     /// </summary>
     public DateTimeOffset? TakeEndInOutage()
     {
+        if (room.Rounds.Running is not null)
+        {
+            return null;
+        }
+
         (var end, _endedInOutage) = (_endedInOutage, null);
         return end is null || room.Attendance.People.Any(who => who.LastMarkAt > end) ? null : end;
     }

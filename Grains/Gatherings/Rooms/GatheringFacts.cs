@@ -120,6 +120,8 @@ public sealed record GatheringFacts(string Gathering, long Fence, long Head, Dat
     /// <summary>What a vote changes outside the room.</summary>
     public IReadOnlyList<RelationFacts> Relations { get; init; } = [];
 
+    internal (UnorderedTable Table, Sql Where)[] Rewrites { get; init; } = [];
+
     internal override string Sequence => Gathering;
 
     internal override bool CanWait => BelowItem || RoomId.IsChat(Gathering) || AreFewArrivals;
@@ -191,6 +193,14 @@ public sealed record GatheringFacts(string Gathering, long Fence, long Head, Dat
         foreach (var fact in Facts)
         {
             writer.Write(fact.Row(Gathering));
+        }
+
+        foreach (var (table, where) in Rewrites)
+        {
+            foreach (var statement in table.Rewrite(writer.Database, where))
+            {
+                writer.Write(Sql.May(statement));
+            }
         }
 
         writer.Write(Audit);

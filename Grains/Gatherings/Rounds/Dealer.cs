@@ -45,7 +45,7 @@ internal sealed class Dealer(IReadOnlyList<OpinionCard> cards, Random random)
     {
         if (_ranked.Length != cards.Count || ++_dealsSinceRanking >= DealsBetweenRankings)
         {
-            _ranked = [.. cards.OrderByDescending(static it => it.IsInPlay ? Wilson.Upper(it.Agreed, it.Judged) : -1)];
+            _ranked = [.. cards.OrderByDescending(static it => it.IsInPlay ? Wilson.Upper(it.Support, it.Voices) : -1)];
             _dealsSinceRanking = 0;
         }
 

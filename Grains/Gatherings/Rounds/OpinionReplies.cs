@@ -12,6 +12,31 @@ public sealed record PromisedOpinion(string Opinion, string Text, [property: Sai
 /// </summary>
 public sealed class OpinionReplies(HubDatabase database) : IFeature
 {
+    /// <summary>Whether the reply <c>r</c> is the one that holds, and promises something that has no final outcome yet.</summary>
+    internal static Sql IsOpenPromise =>
+        $"r.owner is not null and (r.outcome is null or r.outcome = 'Planned') and {IsLatest}";
+
+    private static Sql IsLatest =>
+        $"r.version = (select max(l.version) from opinion_reply l where l.gathering = r.gathering and l.opinion = r.opinion)";
+
+    /// <summary>
+    /// Whether somebody belonged to a meeting's organisation when it opened, by a membership or a post there or above, and no
+    /// longer does. It is read from the roster, so it covers every way of leaving, and ends when that is taken back.
+    /// </summary>
+    internal static Sql HasLeft(Sql member, Sql gathering) =>
+        $"""
+            exists (select 1 from gathering held join node host on host.id = held.node
+                join node org on org.id = case when host.kind = 'Group' then host.parent else host.id end
+                join (select node, until as ended, 0 as is_post from membership where member = {member}
+                    union all select node, ended_at, 1 from office where member = {member}) tie on 1 = 1
+                join node there on there.id = tie.node
+                where held.id = {gathering} and org.dissolved_at is null
+                    and (substr(there.path, 1, length(org.path)) = org.path
+                        or (tie.is_post = 1 and substr(org.path, 1, length(there.path)) = there.path))
+                    and (tie.ended is null or tie.ended >= held.opens_at)
+                group by held.id having count(tie.ended) = count(*))
+            """;
+
     public async Task<PromisedOpinion[]> Promises(string gathering, bool isOfficer)
     {
         var replies = await Latest(gathering);
@@ -39,6 +64,9 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
 
     /// <summary>The reply whose promise this suggestion is, unless a newer one has replaced it.</summary>
     internal async Task<ReplyRow?> OfCase(string file) => (await Read($"r.file = {file}")).SingleOrDefault();
+
+    internal Task<IReadOnlyList<ReplyRow>> OpenPromises(string gathering) =>
+        Read($"r.gathering = {gathering} and {IsOpenPromise}");
 
     internal async Task<ReplyRow?> Of(string gathering, string opinion) =>
         (await Read($"r.gathering = {gathering} and r.opinion = {opinion}")).SingleOrDefault();
@@ -99,10 +127,11 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
         database.Query<ReplyRow>(
             $"""
             select r.gathering, r.opinion, r.version, r.kind, r.text, r.replied_by, b.name as replied_by_name, r.at,
-                r.owner, w.name as owner_name, r.due, r.file, r.outcome, r.outcome_text, r.outcome_at, r.outcome_due
-            from opinion_reply r left join member b on b.id = r.replied_by left join member w on w.id = r.owner
-            where {which} and r.version = (select max(l.version) from opinion_reply l
-                where l.gathering = r.gathering and l.opinion = r.opinion)
+                r.owner, w.name as owner_name, r.due, r.file, r.outcome, r.outcome_text, r.outcome_at, r.outcome_due,
+                g.voided as is_void, case when {HasLeft($"r.owner", $"g.id")} then 1 else 0 end as has_owner_left
+            from opinion_reply r join gathering g on g.id = r.gathering
+                left join member b on b.id = r.replied_by left join member w on w.id = r.owner
+            where {which} and {IsLatest}
             """
         );
 }
@@ -124,7 +153,9 @@ internal sealed record ReplyRow(
     PromiseOutcome? Outcome,
     string? OutcomeText,
     DateTimeOffset? OutcomeAt,
-    DateOnly? OutcomeDue
+    DateOnly? OutcomeDue,
+    bool IsVoid,
+    bool HasOwnerLeft
 )
 {
     public OpinionReply Reply =>
@@ -138,5 +169,12 @@ internal sealed record ReplyRow(
             Due,
             File,
             Outcome is { } outcome ? new PromiseResult(outcome, OutcomeText!, OutcomeAt!.Value, OutcomeDue) : null
-        );
+        )
+        {
+            Lapse =
+                Owner is null || Outcome is not (null or PromiseOutcome.Planned) ? null
+                : IsVoid ? PromiseLapse.MeetingVoided
+                : HasOwnerLeft ? PromiseLapse.OwnerLeft
+                : null,
+        };
 }

@@ -12,6 +12,7 @@ internal sealed class OpinionRounds(Room room)
     private readonly List<RoundRow> _rounds = [];
     private RoundPlay? _play;
     private string[] _unanswered = [];
+    private TimeSpan _outage;
 
     /// <summary>The log tells of a round, so there are rows to read.</summary>
     public bool HasAny { get; private set; }
@@ -31,6 +32,23 @@ internal sealed class OpinionRounds(Room room)
         _rounds.AddRange(stored.Rounds);
         _unanswered = stored.Unanswered;
         _play = stored.Box is null ? null : new RoundPlay(room.Id, Running!.Number, stored.Box, Random.Shared);
+    }
+
+    /// <summary>The hub has not run the room for so long. A pause no longer than that between two signs of life is none.</summary>
+    public void NoteOutage(TimeSpan length) => _outage = length > RoomLimits.AliveEvery ? length : TimeSpan.Zero;
+
+    /// <summary>
+    /// Gives a running round the time back that an outage took. Every turn begins with this, because the first commit
+    /// erases the evidence of the outage.
+    /// </summary>
+    public void AddOutage(Draft draft)
+    {
+        (var outage, _outage) = (_outage, TimeSpan.Zero);
+        if (outage > TimeSpan.Zero && Running is { } round)
+        {
+            Prolong(draft, round, outage);
+            Tell(draft);
+        }
     }
 
     public void Follow(RoundChanges changes)
@@ -102,8 +120,7 @@ internal sealed class OpinionRounds(Room room)
             return Done with { At = draft.At };
         }
 
-        var writingEndsAt = round.Stage == RoundStage.Writing ? round.WritingEndsAt + more : round.WritingEndsAt;
-        Put(draft, round with { WritingEndsAt = writingEndsAt, EndsAt = round.EndsAt + more });
+        Prolong(draft, round, more);
         return Ordered(extend, RoundActions.Time, draft);
     }
 
@@ -161,6 +178,11 @@ internal sealed class OpinionRounds(Room room)
         DropUnanswered(draft);
         _play.IsWriting = round.Stage == RoundStage.Writing;
         _play.SavesJudgments = room.Attendance.MembersInside > LargeRoom;
+        if (move is GiveOpinion { Named: true })
+        {
+            _play.Writers = room.Attendance.People.Count(it => CouldTakePart(it, round));
+        }
+
         var cannotWrite =
             room.Log.Fold.IsMuted(member) ? PostRefusals.Muted
             : !room.Conversation.Rules.HasAccepted(member) ? PostRefusals.Rules
@@ -198,6 +220,9 @@ internal sealed class OpinionRounds(Room room)
 
     private static bool MayTakePart(Attendee who) => who.Line is not null && !Guests.IsGuest(who.Member);
 
+    private static bool CouldTakePart(Attendee who, RoundRow round) =>
+        MayTakePart(who) && (who.Inside || who.LastSeen >= round.OpenedAt);
+
     private Refusal? CheckOpening(OpenRound open, string question) =>
         !RequestId.IsValid(open.ClientId) ? PostRefusals.ClientId
         : room.Charter.Type.IsLife() ? RoundRefusals.Private
@@ -213,9 +238,16 @@ internal sealed class OpinionRounds(Room room)
         _unanswered = [];
     }
 
+    private void Prolong(Draft draft, RoundRow round, TimeSpan more)
+    {
+        var writingEndsAt = round.Stage == RoundStage.Writing ? round.WritingEndsAt + more : round.WritingEndsAt;
+        Put(draft, round with { WritingEndsAt = writingEndsAt, EndsAt = round.EndsAt + more });
+    }
+
     private void EndWriting(Draft draft, RoundRow round)
     {
-        _play?.Release(draft, atLeast: 1);
+        _play?.ReleaseAll(draft);
+        new OpinionRows(room.Id, round.Number).ForgetOrder(draft, round.OpenedAt);
         Put(draft, round with { Stage = RoundStage.Judging, WritingEndsAt = draft.At });
     }
 
@@ -223,17 +255,22 @@ internal sealed class OpinionRounds(Room room)
     {
         DropUnanswered(draft);
         var rows = new OpinionRows(room.Id, round.Number);
-        if (_play is not null)
+        if (_play is null)
         {
-            foreach (var counts in rows.Counts(_play.Box))
+            draft.Add(rows.WithoutOrder());
+        }
+        else
+        {
+            _play.ReleaseAll(draft);
+            foreach (var result in OpinionResult.Of(_play.Box))
             {
-                draft.Add(counts);
+                draft.Add(rows.Store(result));
             }
 
             Reward(draft, round, _play.Box);
         }
 
-        draft.Add(rows.ReleaseAll());
+        rows.ForgetOrder(draft, round.OpenedAt);
         draft.Set(new BallotCount(rows.SealName, Counts: null));
         var stage = _play?.Opinions == 0 ? RoundStage.Empty : RoundStage.Closed;
         Put(draft, round with { Stage = stage, EndsAt = draft.At, People = _play?.Box.People });
@@ -253,11 +290,10 @@ internal sealed class OpinionRounds(Room room)
 
         var wouldTell =
             box.People < RoundLimits.Crowd
-            || box.Cards.Any(it => Math.Max(it.Agreed, it.Judged - it.Agreed) >= box.People - 1);
+            || box.Cards.Any(it => Math.Max(it.Support, it.Voices - it.Support) >= box.People - 1);
         foreach (var who in room.Attendance.People.Where(who => who.Earns && who.Member != round.AskedBy))
         {
-            var couldTakePart = MayTakePart(who) && (who.Inside || who.LastSeen >= round.OpenedAt);
-            if ((wouldTell && couldTakePart) || box.PlayerOf(who.Member) is { TookPart: true })
+            if ((wouldTell && CouldTakePart(who, round)) || box.PlayerOf(who.Member) is { TookPart: true })
             {
                 draft.Add(new Award(who.Member, PointRules.Poll, room.Earnings.SourceOf(round.Seq), draft.At));
             }

@@ -49,48 +49,57 @@ internal sealed class OpinionRows(string gathering, int round)
     /// <summary>No poll's id has a dot.</summary>
     public string SealName => $"round.{round}";
 
+    private Sql OfRound => $"gathering = {gathering} and round = {round}";
+
     /// <summary>The hash omits the member. Otherwise anyone with the key could find the author by trying every member.</summary>
     public long KeyOf(string deviceKey) => SecretTally.NumberOf($"{gathering}/{round}/{deviceKey}");
 
-    /// <summary>The row is there already if the hub died between its commit and the seal's key, before it had answered.</summary>
-    public PlanFact Insert(OpinionCard card, string? author) =>
+    /// <summary>An opinion gets its row when it comes out. A row that was stored while it waited is completed.</summary>
+    public PlanFact Insert(OpinionCard card, int batch) =>
         PlanFact.Must(
             $"""
             insert into opinion (gathering, id, round, text, author, batch)
-            values ({gathering}, {card.Id}, {round}, {card.Text}, {author}, 0)
-            on conflict (gathering, id) do update set text = excluded.text, author = excluded.author, batch = 0
+            values ({gathering}, {card.Id}, {round}, {card.Text}, {card.Author}, {batch})
+            on conflict (gathering, id) do update set text = excluded.text, author = excluded.author, batch = excluded.batch
             """
         );
 
-    public PlanFact Release(int batch) =>
-        PlanFact.May(
-            $"update opinion set batch = {batch} where gathering = {gathering} and round = {round} and batch = 0"
-        );
-
-    public PlanFact Delete(OpinionCard card) => Delete(card.Id);
+    public PlanFact Unsign(OpinionCard card) =>
+        PlanFact.May($"update opinion set author = null where gathering = {gathering} and id = {card.Id}");
 
     public PlanFact Delete(string id) =>
         PlanFact.May($"delete from opinion where gathering = {gathering} and id = {id}");
 
-    public IEnumerable<PlanFact> Counts(RoundBox box)
-    {
-        var joined = box.Players.Where(static it => it.HasJoined).CountBy(static it => it.Own!).ToDictionary();
-        foreach (var card in box.Cards.Where(static it => it.Text is not null))
-        {
-            var isTold = card.Judged >= RoundLimits.Crowd;
-            yield return PlanFact.May(
-                $"""
-                update opinion set joined = {joined.GetValueOrDefault(card)}, seen = {card.Seen},
-                    judged = {(isTold ? card.Judged : (int?)null)}, agreed = {(isTold ? card.Agreed : (int?)null)}
-                where gathering = {gathering} and id = {card.Id}
-                """
-            );
-        }
-    }
+    public PlanFact Store(OpinionResult result) =>
+        PlanFact.May(
+            $"""
+            update opinion set joined = {result.Joined}, seen = {result.Seen}, standing = {result.Standing},
+                judged = {result.Judged}, agreed = {result.Agreed}
+            where gathering = {gathering} and id = {result.Id}
+            """
+        );
 
-    /// <summary>After the close, nothing says which opinions came in together.</summary>
-    public PlanFact ReleaseAll() =>
-        PlanFact.May($"update opinion set batch = 1 where gathering = {gathering} and round = {round}");
+    /// <summary>For a round whose judgments were lost.</summary>
+    public PlanFact WithoutOrder() => PlanFact.May($"update opinion set standing = 0 where {OfRound}");
+
+    /// <summary>
+    /// Afterwards nothing stored says which opinions came in together, or in which order the room's people accepted the posting
+    /// rules, which they do just before they write.
+    /// </summary>
+    public void ForgetOrder(Draft draft, DateTimeOffset openedAt)
+    {
+        Sql consents = $"""
+            at >= {HubCalendar.Usual.FirstMoment(openedAt, daysAgo: 0)}
+                and member in (select member from roster_line where gathering = {gathering})
+            """;
+        draft.Add(PlanFact.May($"update opinion set batch = 1 where {OfRound}"));
+        draft.Rewrites =
+        [
+            .. draft.Rewrites,
+            (UnorderedTable.Opinions, OfRound),
+            (UnorderedTable.PostingConsents, consents),
+        ];
+    }
 
     /// <summary>With a meeting's log. What has a reply stays, so that a promise can still be followed. So does a hiding, without its text.</summary>
     public static Sql[] Erase(string gathering)

@@ -82,20 +82,16 @@ public sealed class OpinionService(
                 .May($"update opinion set merged_into = null where gathering = {gathering} and merged_into = {id}");
         });
 
+    /// <summary>The author's dispute is kept, and waits for a review again if the opinion is hidden once more.</summary>
     public Task<Refusal?> Restore(Actor by, string gathering, string id, UndoOnOpinion request) =>
         Change(by, gathering, id, request.RequestId, "restore", (_, _) =>
-            Set(
-                gathering,
-                id,
-                RoundActions.Restore,
-                $"hidden_by = null, hidden_why = null, dispute = null, disputed_on = null, upheld_why = null"
-            )
+            Set(gathering, id, RoundActions.Restore, $"hidden_by = null, hidden_why = null, upheld_why = null")
         );
 
     public Task<Refusal?> Uphold(Actor by, string gathering, string id, RuleOnOpinion request) =>
         Change(by, gathering, id, request.RequestId, "uphold", (_, opinion) =>
         {
-            if (opinion is not { Dispute: not null, UpheldWhy: null })
+            if (opinion is not { IsHidden: true, Dispute: not null, UpheldWhy: null })
             {
                 return RoundRefusals.NotDisputable;
             }

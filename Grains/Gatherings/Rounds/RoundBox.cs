@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
+using System.Text;
 
 namespace Grains.Gatherings;
 
@@ -17,10 +18,26 @@ internal sealed class OpinionCard(long key, int place)
     public int Judged => Agreed + Counts[(int)Stance.Disagree];
     public int Seen => Judged + Counts[(int)Stance.Skip];
 
-    /// <summary>Null once it is withdrawn. This and what follows is not in the seal.</summary>
+    /// <summary>How many have it as their own, by writing or joining it.</summary>
+    public int Owners { get; set; }
+    public int Joined { get; set; }
+
+    /// <summary>Those who joined it without having judged it. The others are in <see cref="Counts"/>, so nobody counts twice.</summary>
+    public int Backers { get; set; }
+
+    /// <summary>Those who agreed or joined, of the <see cref="Voices"/> that took a side.</summary>
+    public int Support => Agreed + Backers;
+    public int Voices => Judged + Backers;
+
+    /// <summary>Null once it is withdrawn. The seal holds the text and the author until it comes out, and its row afterwards.</summary>
     public string? Text { get; set; }
+
+    /// <summary>Only if it is signed.</summary>
+    public string? Author { get; set; }
     public PairSet Pairs => field ??= PairSet.Of(Text!);
+    public string Wording => field ??= Folded.Wording(Text!);
     public bool IsReleased { get; set; }
+    public bool IsWaiting => !IsReleased && Text is not null;
     public bool IsHidden { get; set; }
     public bool IsInPlay => IsReleased && !IsHidden && Text is not null;
 
@@ -37,8 +54,8 @@ internal sealed class RoundPlayer
     /// <summary>The places of what they have judged, in ascending order.</summary>
     private readonly List<ushort> _seen = [];
 
-    public OpinionCard? Own { get; set; }
-    public bool HasJoined { get; set; }
+    public OpinionCard? Own { get; private set; }
+    public bool HasJoined { get; private set; }
     public byte Writes { get; set; }
     public OpinionCard? Dealt { get; set; }
     public OpinionCard? Last { get; set; }
@@ -58,15 +75,35 @@ internal sealed class RoundPlayer
         Dealt = card;
         Dealt?.Held += 1;
     }
+
+    /// <summary>Gives up the opinion that was theirs, for this one or for none.</summary>
+    public void Adopt(OpinionCard? card, bool joins = false)
+    {
+        CountOwn(-1);
+        (Own, HasJoined) = (card, joins);
+        CountOwn(1);
+    }
+
+    private void CountOwn(int step)
+    {
+        if (Own is { } card)
+        {
+            card.Owners += step;
+            card.Joined += HasJoined ? step : 0;
+            card.Backers += HasJoined && !HasSeen(card) ? step : 0;
+        }
+    }
 }
 
 /// <summary>
 /// All that a running round knows of its people, with the counts. It is stored as one seal, and destroyed at the close (ADR 9).
-/// Every field has a fixed width, so that a seal's length tells nothing about a judgment.
+/// Every field has a fixed width, so that a seal's length tells nothing about a judgment or a text.
 /// </summary>
 internal sealed class RoundBox
 {
     private const byte Format = 1;
+    private const int TextBytes = 4 * RoundLimits.MaxOpinionLength;
+    private const int AuthorBytes = 128;
 
     private readonly List<OpinionCard> _cards = [];
     private readonly Dictionary<string, OpinionCard> _byId = [];
@@ -117,6 +154,15 @@ internal sealed class RoundBox
             writer.Write(MemoryMarshal.AsBytes(player.Seen));
         }
 
+        var waiting = _cards.FindAll(static it => it.IsWaiting);
+        writer.Write(waiting.Count);
+        foreach (var card in waiting)
+        {
+            writer.Write((ushort)card.Place);
+            writer.Write(Padded(card.Text, TextBytes));
+            writer.Write(Padded(card.Author, AuthorBytes));
+        }
+
         var seal = new int[(bytes.Length + sizeof(int) - 1) / sizeof(int)];
         Buffer.BlockCopy(bytes.GetBuffer(), 0, seal, 0, (int)bytes.Length);
         return seal;
@@ -140,22 +186,41 @@ internal sealed class RoundBox
         for (var players = reader.ReadInt32(); players > 0; players--)
         {
             var player = box._players[reader.ReadInt64()] = new RoundPlayer();
-            player.Own = NextCard();
+            var own = NextCard();
             player.Hold(NextCard());
             player.Last = NextCard();
             player.LastStance = (Stance)reader.ReadByte();
-            player.HasJoined = reader.ReadBoolean();
+            var hasJoined = reader.ReadBoolean();
             player.Writes = reader.ReadByte();
             for (var seen = reader.ReadUInt16(); seen > 0; seen--)
             {
                 player.See(NextCard()!);
             }
 
+            player.Adopt(own, hasJoined);
             box.People += player.TookPart ? 1 : 0;
+        }
+
+        // A seal that was stored while waiting opinions had rows ends here.
+        var hasMore = seal.Length - reader.BaseStream.Position >= sizeof(int);
+        for (var waiting = hasMore ? reader.ReadInt32() : 0; waiting > 0; waiting--)
+        {
+            var card = NextCard()!;
+            (card.Text, card.Author) = (NextText(TextBytes), NextText(AuthorBytes));
         }
 
         return box;
 
+        string? NextText(int width) =>
+            Encoding.UTF8.GetString(reader.ReadBytes(width)).TrimEnd('\0') is { Length: > 0 } text ? text : null;
+
         OpinionCard? NextCard() => reader.ReadUInt16() is > 0 and var place ? box._cards[place - 1] : null;
+    }
+
+    private static byte[] Padded(string? text, int width)
+    {
+        var bytes = new byte[width];
+        Encoding.UTF8.GetBytes(text, bytes.AsSpan());
+        return bytes;
     }
 }

@@ -28,8 +28,11 @@ public static class RoundLimits
     /// <summary>Opinions that the record always holds.</summary>
     public const int Leading = 10;
 
-    /// <summary>Fewer judgments show no counts, and opinions come out at least so many at a time.</summary>
+    /// <summary>Fewer judgments show no counts, fewer judges give no order, and unsigned opinions come out at least so many at a time.</summary>
     public const int Crowd = RoomLimits.BallotsLeast;
+
+    /// <summary>Signatures must leave so many who could have written an unsigned opinion. Of two, the other one would know.</summary>
+    public const int MinPossibleAuthors = 3;
 
     /// <summary>Pairs of characters in common from which a writer is offered an opinion: 末班车 has two.</summary>
     public const int PairsToOffer = 2;

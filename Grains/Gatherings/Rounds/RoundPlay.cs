@@ -15,6 +15,9 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
 
     /// <summary>Half of each person's judgments are kept for opinions that are not written yet.</summary>
     public bool SavesJudgments { get; set; }
+
+    /// <summary>How many people in the room could write.</summary>
+    public int Writers { get; set; } = int.MaxValue;
     public int Opinions => box.Cards.Count(static it => it.Text is not null);
 
     /// <param name="cannotWrite">Why this person may not write here, if so.</param>
@@ -50,20 +53,40 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
     public void Seal(Draft draft) => draft.Set(_rows.SealName, box.Seal);
 
     /// <summary>
-    /// Opinions come out together, so that somebody who sees a neighbour press 提交 does not know which one that was.
+    /// Unsigned opinions come out together, so that somebody who sees a neighbour press 提交 does not know which one that was.
+    /// Signed ones hide nobody, and so do not count towards the crowd.
     /// </summary>
-    public void Release(Draft draft, int atLeast)
+    private void ReleaseCrowd(Draft draft)
     {
-        var waiting = box.Cards.Where(static it => it is { IsReleased: false, Text: not null }).ToList();
-        if (waiting.Count >= atLeast)
+        if (box.Cards.Count(static it => it is { IsWaiting: true, Author: null }) >= RoundLimits.Crowd)
         {
-            waiting.ForEach(static it => it.IsReleased = true);
-            draft.Add(_rows.Release(batch: box.Cards.Count));
+            ReleaseAll(draft);
         }
+    }
+
+    /// <summary>An opinion that waited with its signature loses it, if the name would leave too few for the unsigned ones.</summary>
+    public void ReleaseAll(Draft draft)
+    {
+        var unsigned = box.Cards.Count(static it => it is { Text: not null, Author: null });
+        foreach (
+            var card in box.Cards.Where(static it => it.IsWaiting).OrderBy(static it => it.Id, StringComparer.Ordinal)
+        )
+        {
+            card.Author = unsigned is > 0 and < RoundLimits.MinPossibleAuthors ? null : card.Author;
+            Release(card, draft);
+        }
+
+        Seal(draft);
     }
 
     private static (OpinionCard?, OpinionCard?, OpinionCard?, Stance) StateOf(RoundPlayer player) =>
         (player.Own, player.Dealt, player.Last, player.LastStance);
+
+    private void Release(OpinionCard card, Draft draft)
+    {
+        card.IsReleased = true;
+        draft.Add(_rows.Insert(card, batch: box.Cards.Count));
+    }
 
     private Refusal? Give(RoundPlayer player, GiveOpinion give, Refusal? cannotWrite, Draft draft)
     {
@@ -76,7 +99,8 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         if (box.Find($"{key:x16}") is { } known)
         {
             // Sent again: the answer shows what is stored, also if that has been withdrawn since.
-            return known.Text is null || (known == player.Own && !player.HasJoined) ? null : Rulebook.Conflict;
+            var hasAuthor = known.Text is not null && known.Owners > known.Joined;
+            return !hasAuthor || (known == player.Own && !player.HasJoined) ? null : Rulebook.Conflict;
         }
 
         var text = PlainText.Clean(give.Text);
@@ -85,12 +109,28 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
             return refusal;
         }
 
+        var wording = Folded.Wording(text);
+        var equal = box.Cards.FirstOrDefault(it => it.Text is not null && it.Wording == wording);
+        // Where the text is there already, the new card stays empty, and only recognises a repeat of the key.
         var card = box.Add(key);
-        card.Text = text;
-        (player.Own, player.HasJoined) = (card, false);
         player.Writes++;
-        draft.Add(_rows.Insert(card, give.Named ? give.By.Member : null));
-        Release(draft, RoundLimits.Crowd);
+        if (equal is not null)
+        {
+            Back(player, equal);
+            return null;
+        }
+
+        (card.Text, card.Author) = (text, give.Named ? give.By.Member : null);
+        player.Adopt(card);
+        if (!give.Named)
+        {
+            ReleaseCrowd(draft);
+        }
+        else if (Writers - box.Cards.Count(static it => it.Author is not null) >= RoundLimits.MinPossibleAuthors)
+        {
+            Release(card, draft);
+        }
+
         return null;
     }
 
@@ -117,11 +157,28 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
             : null;
         if (refusal is null)
         {
-            (player.Own, player.HasJoined) = (card, true);
-            player.Hold(player.Dealt == card ? null : player.Dealt);
+            Back(player, card!);
         }
 
         return refusal;
+    }
+
+    /// <summary>Joining is agreement. It replaces the person's judgment of that opinion, if that can still be changed.</summary>
+    private static void Back(RoundPlayer player, OpinionCard card)
+    {
+        player.Adopt(card, joins: true);
+        player.Hold(player.Dealt == card ? null : player.Dealt);
+        if (player.Last == card)
+        {
+            ChangeLast(player, Stance.Agree);
+            player.Last = null;
+        }
+    }
+
+    private static void ChangeLast(RoundPlayer player, Stance stance)
+    {
+        player.Last!.Counts[(int)player.LastStance]--;
+        player.Last.Counts[(int)(player.LastStance = stance)]++;
     }
 
     private Refusal? Withdraw(RoundPlayer player, WithdrawOpinion withdraw, Draft draft)
@@ -131,13 +188,20 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
             return null;
         }
 
-        if (!player.HasJoined)
+        var wasSigned = !player.HasJoined && card.Author is not null;
+        player.Adopt(null);
+        if (card.Owners == 0)
         {
-            card.Text = null;
-            draft.Add(_rows.Delete(card));
+            (card.Text, card.Author) = (null, null);
+            draft.Add(_rows.Delete(card.Id));
+        }
+        else if (wasSigned)
+        {
+            // It stays for those who joined it.
+            card.Author = null;
+            draft.Add(_rows.Unsign(card));
         }
 
-        (player.Own, player.HasJoined) = (null, false);
         return null;
     }
 
@@ -157,8 +221,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         }
         else if (card == player.Last)
         {
-            card.Counts[(int)player.LastStance]--;
-            card.Counts[(int)(player.LastStance = judge.Stance)]++;
+            ChangeLast(player, judge.Stance);
         }
         else if (card.IsInPlay && !player.HasSeen(card))
         {

@@ -66,7 +66,7 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
             ? sheet
             : null;
 
-    private async Task<RoundSheet?> Sheet(string gathering, int round) =>
+    internal async Task<RoundSheet?> Sheet(string gathering, int round) =>
         (await database.Query<RoundRow>(RoundRow.Of(gathering))).FirstOrDefault(it => it.Number == round) is { } row
             ? await Sheet(gathering, row)
             : null;
@@ -94,7 +94,9 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
 
         var opinions = await database.Query<OpinionRow>(
             $"""
-            select o.id, o.text, o.author, m.name as author_name, o.batch, o.joined, o.seen, o.judged, o.agreed,
+            select o.id, o.text, o.author, m.name as author_name, o.batch, o.joined, o.seen, o.standing,
+                o.judged + case when o.standing is null then o.joined else 0 end as judged,
+                o.agreed + case when o.standing is null then o.joined else 0 end as agreed,
                 o.merged_into, o.picked, o.hidden_by, o.hidden_why, o.dispute, o.upheld_why
             from opinion o left join member m on m.id = o.author
             where o.gathering = {gathering} and o.round = {round.Number} and o.batch > 0

@@ -2,7 +2,8 @@ using Dapper;
 
 namespace Grains.Gatherings;
 
-/// <summary>A row of <c>opinion</c>.</summary>
+/// <summary>A row of <c>opinion</c>. Its counts include those who joined it.</summary>
+/// <param name="Standing">Its rank at the close: 0 if the round has no order, and null if no ranks are stored.</param>
 [method: ExplicitConstructor]
 internal sealed record OpinionRow(
     string Id,
@@ -12,6 +13,7 @@ internal sealed record OpinionRow(
     int Batch,
     int Joined,
     int Seen,
+    int? Standing,
     int? Judged,
     int? Agreed,
     string? MergedInto,
@@ -24,8 +26,14 @@ internal sealed record OpinionRow(
 {
     public bool IsHidden => HiddenBy is not null;
 
-    /// <summary>Without counts it stands behind all that have some.</summary>
-    public double Support => Judged is { } judged ? Wilson.Lower(Agreed!.Value, judged) : -1;
+    /// <summary>Orders those without a rank. Without counts, it is as if one of two had agreed beside those who joined.</summary>
+    public double Support => Wilson.Lower(Agreed ?? (Joined + 1), Judged ?? (Joined + 2));
+
+    /// <summary>The most that judgments which were too few to be stored could have given it.</summary>
+    public double MaxSupport =>
+        Joined + Math.Min(Seen, RoundLimits.Crowd - 1) is var voices and > 0
+            ? Math.Max(Support, Wilson.Lower(voices, voices))
+            : Support;
 
     public int Minority => Math.Min(Agreed ?? 0, (Judged ?? 0) - (Agreed ?? 0));
 }
@@ -43,6 +51,7 @@ internal sealed class RoundSheet
     private readonly OpinionRow[] _ordered;
     private readonly Dictionary<string, int> _ranks;
     private readonly OpinionRow[] _standing;
+    private readonly Dictionary<string, int> _positions;
     private readonly Dictionary<string, int> _places;
     private readonly ILookup<string, OpinionRow> _merged;
     private readonly OpinionRow[] _divisive;
@@ -60,13 +69,15 @@ internal sealed class RoundSheet
         _ordered =
         [
             .. opinions
-                .OrderByDescending(static it => it.Support)
+                .OrderBy(static it => it.Standing)
+                .ThenByDescending(static it => it.Support)
                 .ThenByDescending(static it => it.Batch)
                 .ThenBy(static it => it.Id, StringComparer.Ordinal),
         ];
         _ranks = _ordered.Index().ToDictionary(static it => it.Item.Id, static it => it.Index);
         _standing = Array.FindAll(_ordered, it => !it.IsHidden && HeadOf(it) == it);
-        _places = _standing.Index().ToDictionary(static it => it.Item.Id, static it => it.Index + 1);
+        _positions = _standing.Index().ToDictionary(static it => it.Item.Id, static it => it.Index + 1);
+        _places = PlacesOf(_standing);
         _merged = _ordered.Where(it => !it.IsHidden && HeadOf(it) != it).ToLookup(it => HeadOf(it).Id);
         _hidden = Array.FindAll(_ordered, static it => it.IsHidden);
         _divisive =
@@ -80,10 +91,15 @@ internal sealed class RoundSheet
 
     public RoundRow Round { get; }
 
+    /// <summary>Those that are neither hidden nor merged, in order.</summary>
+    public IReadOnlyList<OpinionRow> Standing => _standing;
+
+    public int? PlaceOf(string id) => _places.TryGetValue(id, out var place) ? place : null;
+
     public OpinionRow? Find(string id) => _ranks.TryGetValue(id, out var rank) ? _ordered[rank] : null;
 
     /// <summary>Neither hidden nor merged into another.</summary>
-    public bool Stands(string id) => _places.ContainsKey(id);
+    public bool Stands(string id) => _positions.ContainsKey(id);
 
     public bool IsAhead(string one, string other) => _ranks[one] < _ranks[other];
 
@@ -140,7 +156,7 @@ internal sealed class RoundSheet
 
     public OpinionText[] AlikeBehind(string id)
     {
-        var (place, pairs) = (_places[id], _pairs.Value);
+        var (place, pairs) = (_positions[id], _pairs.Value);
         return
         [
             .. Enumerable
@@ -152,6 +168,21 @@ internal sealed class RoundSheet
                 .OrderByDescending(at => pairs[at].Like(pairs[place - 1]))
                 .Select(at => new OpinionText(_standing[at].Id, _standing[at].Text)),
         ];
+    }
+
+    /// <summary>
+    /// Equal opinions share a place. Where no ranks are stored, a place is given only if no opinion without counts could be ahead.
+    /// </summary>
+    private static Dictionary<string, int> PlacesOf(OpinionRow[] standing)
+    {
+        var doubtfulUpTo = standing.Where(static it => it.Judged is null).Max(static it => (double?)it.MaxSupport)
+            ?? -1;
+        return standing
+            .Index()
+            .Where(it => it.Item.Standing is { } rank ? rank > 0 : it.Item.Support > doubtfulUpTo)
+            .GroupBy(static it => it.Item.Standing ?? it.Item.Support)
+            .SelectMany(static equals => equals.Select(it => (it.Item.Id, equals.First().Index + 1)))
+            .ToDictionary();
     }
 
     private static OpinionHiding? HidingOf(OpinionRow opinion, bool isOfficer) =>
@@ -185,16 +216,20 @@ internal sealed class RoundSheet
 
     private OpinionView View(OpinionRow opinion, bool isOfficer)
     {
-        if (opinion.IsHidden)
+        if (opinion.IsHidden && !isOfficer)
         {
-            return new OpinionView(opinion.Id, isOfficer ? opinion.Text : "") { Hidden = HidingOf(opinion, isOfficer) };
+            return new OpinionView(opinion.Id, "") { Hidden = HidingOf(opinion, isOfficer) };
         }
 
+        // Whoever reviews a hiding gets the counts, which show what the room thought of the opinion.
         var merged = _merged[opinion.Id].ToArray();
         return new OpinionView(opinion.Id, opinion.Text)
         {
-            Author = opinion.Author is { } author ? new NamedPerson(author, opinion.AuthorName ?? "") : null,
-            Place = Round.IsRunning || !Stands(opinion.Id) ? null : _places[opinion.Id],
+            Author = opinion is { Author: { } author, IsHidden: false }
+                ? new NamedPerson(author, opinion.AuthorName ?? "")
+                : null,
+            Place = PlaceOf(opinion.Id),
+            Hidden = HidingOf(opinion, isOfficer),
             Judged = opinion.Judged,
             Agreed = opinion.Agreed,
             IsFew = !Round.IsRunning && !(opinion.Judged >= EnoughJudgments || 2 * opinion.Judged >= Round.People),

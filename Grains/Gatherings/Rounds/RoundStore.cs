@@ -29,11 +29,12 @@ internal sealed class RoundStore(HubDatabase database)
         }
 
         var unanswered = new List<string>();
-        foreach (var (id, text, batch, hiddenBy) in await Opinions(gathering, running.Number, cancellation))
+        foreach (var (id, text, author, batch, hiddenBy) in await Opinions(gathering, running.Number, cancellation))
         {
             if (box.Find(id) is { } card)
             {
-                (card.Text, card.IsReleased, card.IsHidden) = (text, batch > 0, hiddenBy is not null);
+                (card.Text, card.Author) = (text, author);
+                (card.IsReleased, card.IsHidden) = (batch > 0, hiddenBy is not null);
             }
             else
             {
@@ -54,13 +55,13 @@ internal sealed class RoundStore(HubDatabase database)
         return revision == known ? null : new RoundChanges(revision, [.. await database.Query<string>(hidden)]);
     }
 
-    private Task<IReadOnlyList<(string, string, long, string?)>> Opinions(
+    private Task<IReadOnlyList<(string, string, string?, long, string?)>> Opinions(
         string gathering,
         int round,
         CancellationToken cancellation
     ) =>
-        database.Query<(string, string, long, string?)>(
-            $"select id, text, batch, hidden_by from opinion where gathering = {gathering} and round = {round}",
+        database.Query<(string, string, string?, long, string?)>(
+            $"select id, text, author, batch, hidden_by from opinion where gathering = {gathering} and round = {round}",
             cancellation
         );
 }

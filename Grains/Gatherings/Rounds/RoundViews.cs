@@ -26,6 +26,15 @@ public enum PromiseOutcome
     Planned,
 }
 
+public enum PromiseLapse
+{
+    /// <summary>Its owner has left the organisation, whose officers answer for it until they name another.</summary>
+    OwnerLeft,
+
+    /// <summary>Its meeting is void, so nothing is owed unless the meeting is restored.</summary>
+    MeetingVoided,
+}
+
 /// <param name="Version">Above 1, the reply has been changed.</param>
 /// <param name="Due">As it was promised in this reply.</param>
 /// <param name="Case">The suggestion that a promise became. Only its desk and its owner can open it.</param>
@@ -42,6 +51,10 @@ public sealed record OpinionReply(
     [property: Id(8)] PromiseResult? Result
 )
 {
+    /// <summary>Why an open promise does not stand as it was made.</summary>
+    [Id(9)]
+    public PromiseLapse? Lapse { get; init; }
+
     internal bool IsPromise => Kind is ReplyKind.Adopted or ReplyKind.Later;
 }
 
@@ -64,7 +77,7 @@ public sealed record OpinionHiding(
 );
 
 /// <summary>An opinion with its counts, which are absent while the round runs and where fewer than five have judged it.</summary>
-/// <param name="Text">Of a hidden one, empty for all but officers.</param>
+/// <param name="Text">Of a hidden one, only officers get the text and the counts.</param>
 [GenerateSerializer, Immutable, Alias("opinion-view")]
 public sealed record OpinionView([property: Id(0)] string Id, [property: Id(1)] string Text)
 {
@@ -73,11 +86,11 @@ public sealed record OpinionView([property: Id(0)] string Id, [property: Id(1)] 
     [SaidInRoom]
     public NamedPerson? Author { get; init; }
 
-    /// <summary>From 1, among those that are neither hidden nor merged.</summary>
+    /// <summary>From 1, among those that are neither hidden nor merged. Equal ones share it. Absent where there is no order.</summary>
     [Id(3)]
     public int? Place { get; init; }
 
-    /// <summary>Agreed or disagreed. Skips are not counted.</summary>
+    /// <summary>Agreed, disagreed or joined it. Skips are not counted.</summary>
     [Id(4)]
     public int? Judged { get; init; }
 

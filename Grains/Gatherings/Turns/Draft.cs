@@ -1,4 +1,5 @@
 using Grains.Organisation;
+using Storage;
 using Storage.Journal;
 
 namespace Grains.Gatherings;
@@ -52,6 +53,9 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
     /// <summary>Those who were put into another group. Null in nearly every turn.</summary>
     public HashSet<string>? MovedPeople { get; set; }
 
+    /// <summary>Rows that lose their order once the turn's facts are written. Empty in nearly every turn.</summary>
+    public (UnorderedTable Table, Sql Where)[] Rewrites { get; set; } = [];
+
     public bool IsEmpty =>
         _entries.Count
             + _marks.Count
@@ -63,6 +67,7 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
             + _counts.Count
             + _changes.Count
             + _facts.Count
+            + Rewrites.Length
             == 0
         && Terms is null;
 
@@ -176,6 +181,7 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
             Reactions = _reactions,
             Awards = _awards,
             Audit = _audit,
+            Rewrites = Rewrites,
             Relations =
                 _changes.Count == 0 ? [] : [.. _changes.Select(one => one.Changes.Facts(one.By, command: null, at))],
             // By member, so that rows do not lie in the order in which people voted.

@@ -1,5 +1,6 @@
 using Dapper;
 using Grains.Organisation;
+using Microsoft.Extensions.DependencyInjection;
 using Storage;
 
 namespace Grains.Gatherings;
@@ -36,7 +37,8 @@ public sealed class MeetingVoids(
     CommandRunner commands,
     HubDatabase database,
     GatheringQueries gatherings,
-    IGrainFactory grains
+    IGrainFactory grains,
+    IServiceProvider services
 ) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.VoidMeeting;
@@ -68,7 +70,9 @@ public sealed class MeetingVoids(
 
             return await HasVote(meeting, VoteState.Open)
                 ? VoteRefusals.Running
-                : Voiding(by, meeting, reason, now).Audit(VoidActions.Void, id);
+                : Voiding(by, meeting, reason, now)
+                    .Then(await Followers(id, isVoid: true, now))
+                    .Audit(VoidActions.Void, id);
         });
 
     public Task<Refusal?> Restore(Actor by, string id, RestoreMeeting asked) =>
@@ -82,7 +86,9 @@ public sealed class MeetingVoids(
 
             return await WasEnteredAgain(id)
                 ? VoidRefusals.EnteredAgain
-                : Restoring(by, id, voiding!, now).Audit(VoidActions.Restore, id);
+                : Restoring(by, id, voiding!, now)
+                    .Then(await Followers(id, isVoid: false, now))
+                    .Audit(VoidActions.Restore, id);
         });
 
     /// <summary>Only somebody who came or caught up loses anything by it.</summary>
@@ -107,6 +113,7 @@ public sealed class MeetingVoids(
         return await WasEnteredAgain(id)
             ? Rulebook.AppealUndo
             : Restoring(reviewer, id, voiding, now)
+                .Then(await Followers(id, isVoid: false, now))
                 .AfterCommit(all => all.GetGrain<IGatheringGrain>(id).Reread().Ignore());
     }
 
@@ -136,6 +143,18 @@ public sealed class MeetingVoids(
         }
 
         return refusal;
+    }
+
+    // They are resolved on use, because cases, which follow a voiding, also take appeals against one.
+    private async Task<Changes> Followers(string id, bool isVoid, DateTimeOffset now)
+    {
+        var changes = new Changes();
+        foreach (var follower in services.GetServices<IVoidFollower>())
+        {
+            changes = changes.Then(await follower.FollowVoid(id, isVoid, now));
+        }
+
+        return changes;
     }
 
     // The head stands for the votes, which a meeting that was entered later still takes.

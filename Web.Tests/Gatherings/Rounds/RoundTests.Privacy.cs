@@ -38,7 +38,7 @@ public sealed partial class RoundTests
     [Fact]
     public async Task No_row_log_or_answer_tells_who_wrote_an_unnamed_opinion_or_how_anybody_judged()
     {
-        var (round, people, ids, key) = await Hold(RoundStage.Writing);
+        var (round, people, ids, key) = await Hold(RoundStage.Judging);
         await round.ActAsync(Chair, ids[4], "hide", new { reason = "人身攻击" });
         await round.PostAsync(
             people[4],
@@ -149,7 +149,7 @@ public sealed partial class RoundTests
     [Fact]
     public async Task A_hidden_opinion_is_counted_for_all_read_from_above_and_disputed_from_its_device()
     {
-        var (round, people, ids, key) = await Hold(RoundStage.Writing);
+        var (round, people, ids, key) = await Hold(RoundStage.Judging);
         var dispute = new
         {
             opinion = ids[4],

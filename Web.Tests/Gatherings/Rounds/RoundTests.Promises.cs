@@ -6,6 +6,8 @@ using Grains.Cases;
 using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
+using Storage.Migrations;
+using Web.Tests.Matrix;
 using Web.Tests.Organisation;
 using Web.Tests.Support;
 
@@ -189,6 +191,143 @@ public sealed partial class RoundTests
         Assert.Contains($"外包同事能不能坐班车？|1|{Chair.Name}|可以，凭工牌上车。", rows);
         Assert.Contains($"{people[0].Name}|晚班十点半下班。", rows);
         Assert.DoesNotContain(Rude, record.Text + string.Concat(rows));
+    }
+
+    [Theory]
+    [InlineData("transfer")]
+    [InlineData("branch")]
+    [InlineData("end")]
+    public async Task A_promise_stays_with_the_officers_when_its_owner_leaves_and_they_name_another(string way)
+    {
+        var (round, people, ids, _) = await Hold();
+        var owner = people[7];
+        await round.ActAsync(Chair, ids[0], "reply", Adopted(owner));
+        await hub.SubmitAsync(round.Gathering, new Close(round.Chair));
+        await round.PostAsync(Chair, "minutes", new { version = 1 });
+        var file = (await PromiseOf(round, Chair)).Text("case");
+        Assert.False(await WaitsFor(Chair, MatterKind.PromiseOwner, round));
+
+        await (
+            way switch
+            {
+                "transfer" => Transfer(round, owner),
+                "branch" => round.PostAsync(
+                    Above,
+                    $"/api/members/{owner.Id}/branch",
+                    new { branch = Tenant.Elsewhere, reason = "录错了" }
+                ),
+                _ => (Task)
+                    round.PostAsync(
+                        Above,
+                        "/api/roster/end",
+                        new
+                        {
+                            members = new[] { owner.Id },
+                            why = "transferredOut",
+                            day = InDays(0),
+                        }
+                    ),
+            }
+        );
+
+        Assert.Equal("ownerLeft", (await PromiseOf(round, people[0])).Text("lapse"));
+        Assert.True(await WaitsFor(Chair, MatterKind.PromiseOwner, round));
+        Assert.Equal("accepted", (await CaseOf(round, Chair, file)).Text("state"));
+        await round.ActAsync(Chair, ids[0], "reply", Adopted(owner), "opinion.owner");
+        if (way != "end")
+        {
+            (await round.GetAsync(owner, $"/api/cases/{file}")).Expect(HttpStatusCode.NotFound);
+            await round.ActAsync(
+                owner,
+                ids[0],
+                "outcome",
+                new { outcome = "done", text = "好了" },
+                "request.not-found"
+            );
+        }
+
+        await round.ActAsync(Chair, ids[0], "reply", Adopted(people[6]));
+        Assert.False((await PromiseOf(round, people[0])).TryGetProperty("lapse", out _));
+        Assert.False(await WaitsFor(Chair, MatterKind.PromiseOwner, round));
+    }
+
+    [Fact]
+    public async Task A_promise_returns_to_an_owner_who_comes_back()
+    {
+        var (round, people, ids, _) = await Hold();
+        await round.ActAsync(Chair, ids[0], "reply", Adopted(people[7]));
+        foreach (var branch in new[] { Tenant.Elsewhere, Tenant.Branch })
+        {
+            await round.PostAsync(Above, $"/api/members/{people[7].Id}/branch", new { branch, reason = "录错了" });
+        }
+
+        var promise = await PromiseOf(round, Chair);
+
+        Assert.False(promise.TryGetProperty("lapse", out _));
+        Assert.True((await CaseOf(round, people[7], promise.Text("case"))).GetProperty("isMine").GetBoolean());
+    }
+
+    [Fact]
+    public async Task A_promise_ends_with_the_voiding_of_its_meeting_and_goes_on_when_that_is_restored()
+    {
+        var (round, people, ids, _) = await Hold();
+        await round.ActAsync(Chair, ids[0], "reply", Adopted(people[7]));
+        await hub.SubmitAsync(round.Gathering, new Close(round.Chair));
+        var (file, outcome) = ((await PromiseOf(round, Chair)).Text("case"), new { outcome = "done", text = "好了" });
+
+        await round.PostAsync(Chair, "void", new { reason = "开错了" });
+
+        Assert.Equal("meetingVoided", (await PromiseOf(round, Chair)).Text("lapse"));
+        Assert.Equal("withdrawn", (await CaseOf(round, people[7], file)).Text("ending"));
+        await round.ActAsync(people[7], ids[0], "outcome", outcome, VoidRefusals.IsVoid.Rule);
+        await round.ActAsync(Chair, ids[1], "reply", Adopted(people[6]), VoidRefusals.IsVoid.Rule);
+
+        await round.PostAsync(Chair, "restore", new { });
+
+        Assert.Equal("accepted", (await CaseOf(round, people[7], file)).Text("state"));
+        await round.ActAsync(people[7], ids[0], "outcome", outcome);
+    }
+
+    [Fact]
+    public async Task An_upgrade_ends_the_promises_of_meetings_that_are_void_already()
+    {
+        var (round, people, ids, _) = await Hold();
+        await round.ActAsync(Chair, ids[0], "reply", Adopted(people[7]));
+        await hub.SubmitAsync(round.Gathering, new Close(round.Chair));
+        var file = (await PromiseOf(round, Chair)).Text("case");
+        await round.PostAsync(Chair, "void", new { reason = "开错了" });
+        await Database.Execute(
+            $"update case_file set state = 'Accepted', ending = null, closed_at = null, deadline = due_at, wakes_at = due_at where id = {file}"
+        );
+
+        await Database.Execute(
+            Script.SqlOf(
+                Migration.All.Single(static it => it.Name.EndsWith("_voided_promises", StringComparison.Ordinal)).Shared
+            )
+        );
+
+        Assert.Equal("withdrawn", (await CaseOf(round, Chair, file)).Text("ending"));
+        Assert.Null(
+            await Database.First<long?>($"select coalesce(deadline, wakes_at) from case_file where id = {file}")
+        );
+        await round.PostAsync(Chair, "restore", new { });
+        Assert.Equal("accepted", (await CaseOf(round, Chair, file)).Text("state"));
+    }
+
+    private async Task Transfer(HeldRound round, Person person)
+    {
+        var id = await hub.MoveAsync(person);
+        foreach (
+            var (by, from) in new[]
+            {
+                (Chair, "submitted"),
+                (Above, "sourceBranchOk"),
+                (Tenant.OfficerElsewhere, "targetCommitteeReceived"),
+            }
+        )
+        {
+            await round.PostAsync(by, $"/api/transfers/{id}/advance", new { from });
+        }
     }
 
     [Fact]

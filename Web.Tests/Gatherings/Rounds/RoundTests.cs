@@ -60,6 +60,7 @@ public sealed partial class RoundTests(RecordingHub hub) : IClassFixture<Recordi
             ids[n] = await round.GiveAsync(actors[n], texts[n], n == 4 ? key : null, named: n == 1);
         }
 
+        await round.AdvanceAsync(RoundStage.Judging);
         var ayes = texts.Zip([6, 5, 4, 3, 1]).ToDictionary();
         foreach (var actor in actors)
         {
@@ -215,7 +216,7 @@ public sealed partial class RoundTests(RecordingHub hub) : IClassFixture<Recordi
     [Fact]
     public async Task A_round_whose_seal_is_lost_ends_with_its_opinions_and_without_counts()
     {
-        var (round, _, _, _) = await Hold(RoundStage.Writing);
+        var (round, _, _, _) = await Hold(RoundStage.Judging);
         await Restart(round);
         await Database.Execute(
             $"update ballot_count set counts = '', earlier = '' where gathering = {round.Gathering}"
@@ -225,7 +226,7 @@ public sealed partial class RoundTests(RecordingHub hub) : IClassFixture<Recordi
 
         var result = await round.ResultAsync(Chair);
         Assert.Equal(("closed", 5), (result.Text("stage"), Opinions(result).Length));
-        Assert.DoesNotMatch("\"(people|judged|agreed)\"", result.GetRawText());
+        Assert.DoesNotMatch("\"(people|judged|agreed|place)\"", result.GetRawText());
     }
 
     [Fact]

@@ -42,7 +42,9 @@ internal static class DiscussionTable
     private static IEnumerable<object[]> Opinion(RoundView round, OpinionView opinion) =>
         [
             Line(round, opinion, opinion.Hidden is null ? DiscussionText.FewOf(opinion) : DiscussionText.Of(opinion)),
-            .. opinion.Merged.Select(it => Line(round, it, $"已并入第{opinion.Place}条")),
+            .. opinion.Merged.Select(it =>
+                Line(round, it, opinion.Place is { } place ? $"已并入第{place}条" : "已并入上面的意见")
+            ),
         ];
 
     private static object[] Line(RoundView round, OpinionView opinion, string note) =>
@@ -65,7 +67,13 @@ internal static class DiscussionTable
             promise.Reply.Text,
             promise.Reply.Owner!.Name,
             promise.Reply.Due!.Value.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
-            promise.Reply.Result is { } result ? DiscussionText.Of(result) : "办理中",
+            promise.Reply switch
+            {
+                { Lapse: PromiseLapse.MeetingVoided } => "会议已作废",
+                { Lapse: PromiseLapse.OwnerLeft } => "负责人已离开，待另定",
+                { Result: { } result } => DiscussionText.Of(result),
+                _ => "办理中",
+            },
             promise.Reply.Result?.Text ?? "",
         ];
 

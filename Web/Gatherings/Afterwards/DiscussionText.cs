@@ -89,8 +89,9 @@ internal static class DiscussionText
     private static string Of(RoundView round)
     {
         var hidden = round.Hidden > 0 ? $"，其中{round.Hidden}条被隐藏" : "";
+        var isUnordered = round.Opinions.Any(static it => it is { Hidden: null, Place: null });
         return round.People is { } people
-            ? $"{people}人参加，{round.Total}条意见{hidden}。{Caveat}"
+            ? $"{people}人参加，{round.Total}条意见{hidden}。{Caveat}{(isUnordered ? "表态的人太少，没有序号的意见不分先后。" : "")}"
             : $"{round.Total}条意见{hidden}。这一轮的表态因故障丢失，以下意见不分先后。";
     }
 

@@ -1,0 +1,57 @@
+using Dapper;
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>What past rounds need from their officers: a new owner for a promise, or an amendment of a signed order.</summary>
+public sealed class RoundFollowUps(HubDatabase database, MinutesService minutes, SignedOrders orders) : IFeature, IDesk
+{
+    public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    {
+        if (DeskScope.NodesOf(officer, Rights.AskOfficer) is not [_, ..] nodes)
+        {
+            return [];
+        }
+
+        // Once a meeting's log is erased, its replies cannot be changed and its order cannot be worked out.
+        Sql isNear = $"g.voided = 0 and g.log_erased_at is null and g.node in ({DeskScope.Answered(nodes)})";
+        var rows = await database.Query<Row>(
+            $"""
+            select g.id, g.type, g.topic, g.node_path as path, g.summoner, 'PromiseOwner' as kind
+            from opinion_reply r join gathering g on g.id = r.gathering
+            where {OpinionReplies.IsOpenPromise} and {isNear} and {OpinionReplies.HasLeft($"r.owner", $"g.id")}
+            union
+            select g.id, g.type, g.topic, g.node_path as path, g.summoner, 'RoundOrder' as kind from gathering g
+            where g.id in (select gathering from opinion where standing is null) and g.state = 'Signed' and {isNear}
+            order by kind, id
+            """,
+            cancellation
+        );
+        var matters = new List<Matter>();
+        foreach (var row in rows.Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer)))
+        {
+            var matter = new Matter(row.Kind, row.Id, row.Topic, Since: null, Due: null);
+            if (row.Kind == MatterKind.PromiseOwner)
+            {
+                matters.Add(matter with { To = PromiseNotices.PathOf(row.Id) });
+            }
+            else if (await minutes.NewestSigned(row.Id) is { } signed && await orders.IsWrong(row.Id, signed))
+            {
+                matters.Add(matter with { To = $"/minutes/{row.Id}" });
+            }
+        }
+
+        return matters;
+    }
+
+    [method: ExplicitConstructor]
+    private sealed record Row(
+        string Id,
+        GatheringType Type,
+        string Topic,
+        string Path,
+        string Summoner,
+        MatterKind Kind
+    );
+}
