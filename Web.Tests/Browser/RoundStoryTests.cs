@@ -50,6 +50,7 @@ public sealed class RoundStoryTests(DemoHub hub) : IClassFixture<DemoHub>
         await chair.At("round-question").FillAsync("今年最该先办的一件实事是什么？");
         await chair.At("round-open-send").ClickAsync();
         await phone.At("opinion-text").WaitForAsync();
+        await AcceptRulesAsync(id, phone, crowd);
         await SubmitAsync(
             id,
             [.. Opinions.Select((text, n) => new GiveOpinion(crowd[n], 1, $"key-of-opinion-{n:00}", text))]
@@ -89,6 +90,20 @@ public sealed class RoundStoryTests(DemoHub hub) : IClassFixture<DemoHub>
         await chair.AnswerAsync("离题");
         await chair.Page.GotoAsync($"/discussion/{id}?hidden");
         await Expect(chair.At("opinion-restore")).ToBeVisibleAsync();
+    }
+
+    /// <summary>The page asks before it knows whether the member will write.</summary>
+    private async Task AcceptRulesAsync(string id, Visitor phone, Actor[] crowd)
+    {
+        var meeting = (await hub.Services.GetRequiredService<GatheringQueries>().One(id))!.Charter;
+        var chair = await hub.Services.GetRequiredService<IOrganisationStore>().Actor(meeting.Summoner, default);
+        await SubmitAsync(id, [new SetPostingRules(chair!, "就事论事。")]);
+        var rules = await hub.Services.GetRequiredService<IGatheringStore>().PostingRules(meeting, default);
+        await SubmitAsync(id, [.. crowd.Select(it => new AcceptRules(it, rules.OwnVersion))]);
+
+        await Expect(phone.At("opinion-none")).ToHaveCountAsync(0);
+        await phone.At("round").GetByTestId("rules-read").ClickAsync();
+        await phone.At("rules-accept").ClickAsync();
     }
 
     private static async Task WriteAsync(Visitor phone)

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
+import type { OpinionReply } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import Pending from '@/shared/pages/Pending.vue'
@@ -24,6 +25,8 @@ const done = computed(
   () => data.value?.promises.filter((it) => it.reply.result?.outcome === 'done').length ?? 0,
 )
 const revision = ref(0)
+const maySettle = ({ lapse, owner }: OpinionReply) =>
+  isOfficer.value ? lapse !== 'meetingVoided' : !lapse && owner?.member === session.me?.member
 
 function reload(): Promise<void> {
   revision.value++
@@ -78,7 +81,7 @@ useNotice(['answered'], reload, () => props.id)
           <li v-for="it in data.promises" :key="it.opinion" class="promise" data-testid="promise">
             <p>{{ it.text }}</p>
             <ReplyNote :reply="it.reply" />
-            <div v-if="isOfficer || it.reply.owner?.member === session.me?.member">
+            <div v-if="maySettle(it.reply)">
               <SettleButton :gathering="id" :opinion="it.opinion" :reply="it.reply" @done="reload" />
             </div>
           </li>

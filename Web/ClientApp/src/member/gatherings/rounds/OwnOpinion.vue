@@ -58,13 +58,16 @@ const dispute = () =>
         />
       </ActButton>
     </template>
-    <template v-else-if="standing.place">
+    <template v-else-if="standing.text">
       <p class="small quiet">
-        {{ t(data.mergedInto ? 'rounds.own.merged' : 'rounds.own.place', { n: standing.place }) }}
+        <template v-if="standing.place">{{
+          t(data.mergedInto ? 'rounds.own.merged' : 'rounds.own.place', { n: standing.place })
+        }}</template>
+        <template v-else-if="data.mergedInto">{{ t('rounds.own.mergedUnplaced') }}</template>
         {{ ofOpinion(standing) }}
       </p>
       <ReplyNote v-if="standing.reply" :reply="standing.reply" />
-      <p v-if="standing.reply?.owner && !standing.reply.result" class="small">
+      <p v-if="standing.reply?.owner && !standing.reply.result && !standing.reply.lapse" class="small">
         {{ t('rounds.own.willHear') }}
       </p>
     </template>

@@ -21,7 +21,10 @@ const { ofRound, ofOpinion, ofPromise } = useRoundWords()
       </p>
       <div v-for="it in round.opinions" :key="it.id" class="opinion" data-testid="minutes-opinion">
         <p v-if="it.hidden" class="quiet">{{ t('rounds.hidden.why', { why: it.hidden.why }) }}</p>
-        <p v-else>{{ it.place }}. {{ it.text }} <span class="small quiet">{{ ofOpinion(it) }}</span></p>
+        <p v-else>
+          {{ it.place ? `${it.place}. ` : '' }}{{ it.text }}
+          <span class="small quiet">{{ ofOpinion(it) }}</span>
+        </p>
         <p v-for="merged in it.merged.slice(0, MAX_MERGED)" :key="merged.id" class="small quiet">
           {{ t('rounds.mergedOne') }} {{ merged.text }} {{ ofOpinion(merged) }}
         </p>

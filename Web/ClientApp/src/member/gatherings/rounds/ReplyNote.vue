@@ -12,9 +12,9 @@ const props = defineProps<{ reply: OpinionReply }>()
 const { t, date } = useFormat()
 const { ofPromise } = useRoundWords()
 const isLate = computed(() => {
-  const { due, result } = props.reply
+  const { due, result, lapse } = props.reply
   const owed = result ? result.due : due
-  return !!owed && owed < toField(serverNow()).slice(0, 10)
+  return lapse !== 'meetingVoided' && !!owed && owed < toField(serverNow()).slice(0, 10)
 })
 </script>
 
@@ -33,6 +33,7 @@ const isLate = computed(() => {
       }}</b>
       {{ reply.result.text }} <span class="tiny">{{ date(reply.result.at) }}</span>
     </p>
+    <p v-if="reply.lapse" data-testid="promise-lapse"><b>{{ t(`rounds.lapse.${reply.lapse}`) }}</b></p>
     <p v-if="isLate"><b>{{ t('rounds.outcome.late') }}</b></p>
   </div>
 </template>

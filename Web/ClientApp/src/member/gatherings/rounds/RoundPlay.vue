@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import RulesGate from '@/member/gatherings/room/RulesGate.vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import type { RoundNotice } from '@/shared/api/schema'
 import { useCommand } from '@/shared/forms/useCommand'
@@ -30,6 +31,13 @@ watch(
 
 <template>
   <Pending v-if="!hand" :refusal="refusal" @retry="begin" />
+  <!-- Everybody is asked, because a consent that only writers gave would tell who they are. -->
+  <div v-else-if="mayWrite && room.mustAccept.value" class="play">
+    <div class="body">
+      <h2>{{ round.question }}</h2>
+      <RulesGate :room="room" />
+    </div>
+  </div>
   <WriteOpinion v-else-if="isWriting" :room="room" :round="round" :play="play" @done="isWriting = false" />
   <JudgeOpinions
     v-else-if="isShown"
@@ -40,3 +48,5 @@ watch(
     @write="isWriting = true"
   />
 </template>
+
+<style scoped src="./play.css" />

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue'
-import RulesGate from '@/member/gatherings/room/RulesGate.vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import type { OpinionText, RoundNotice } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -102,7 +101,6 @@ const joining = useCommand(async (opinion: string) => {
       <button v-if="isOver" type="button" class="button primary" @click="emit('done')">
         {{ t('rounds.write.toJudging') }}
       </button>
-      <RulesGate v-else-if="room.mustAccept.value" class="gate" :room="room" />
       <button v-else class="button primary" :aria-busy="busy" data-testid="opinion-give">
         {{ t('rounds.write.give') }}
       </button>
@@ -126,8 +124,5 @@ label {
 }
 .so-far {
   text-align: center;
-}
-.gate {
-  flex: 1;
 }
 </style>

@@ -2,6 +2,8 @@ import type { DeskKinds } from '@/shared/featureTexts'
 
 export const kinds: DeskKinds = {
   opinion: { page: (id) => `/discussion/${id}?hidden` },
+  promiseOwner: { page: (id) => `/discussion/${id}` },
+  roundOrder: { page: (id) => `/minutes/${id}` },
 }
 
 export const zh = {
@@ -11,6 +13,18 @@ export const zh = {
     act: '去复核',
     line: '',
   },
+  promiseOwner: {
+    one: '“{title}”里有承诺的负责人已离开',
+    many: '{n} 场会里有承诺的负责人已离开',
+    act: '另定负责人',
+    line: '',
+  },
+  roundOrder: {
+    one: '“{title}”已签署的纪要里，大家说的排序有误',
+    many: '{n} 份已签署的纪要里，大家说的排序有误',
+    act: '去更正',
+    line: '先合并相同的意见，再签署一份更正，排序就会改对。',
+  },
 }
 
 export const en: typeof zh = {
@@ -19,5 +33,17 @@ export const en: typeof zh = {
     many: 'Hidden opinions in {n} gatherings are disputed',
     act: 'Review',
     line: '',
+  },
+  promiseOwner: {
+    one: 'The owner of a promise from “{title}” has left',
+    many: 'Owners of promises from {n} gatherings have left',
+    act: 'Name another',
+    line: '',
+  },
+  roundOrder: {
+    one: 'The signed record of “{title}” has opinions in a wrong order',
+    many: '{n} signed records have opinions in a wrong order',
+    act: 'Amend',
+    line: 'Merge any copies of an opinion, then sign an amendment. It takes the right order.',
   },
 }

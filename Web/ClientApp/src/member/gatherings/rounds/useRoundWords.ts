@@ -13,7 +13,8 @@ export function useRoundWords() {
     const total = t('rounds.total', { n: count(round.total) })
     if (round.people == null) return joined(total, t('rounds.lost'))
     const seen = round.leastSeen && t('rounds.leastSeen', { n: count(round.leastSeen) })
-    return joined(t('rounds.people', { n: count(round.people) }), total, seen)
+    const unordered = round.opinions.some((it) => !it.hidden && !it.place) && t('rounds.unordered')
+    return joined(t('rounds.people', { n: count(round.people) }), total, seen, unordered)
   }
 
   const ofOpinion = ({ judged, agreed, isFew, alsoSaid, author }: OpinionView) =>

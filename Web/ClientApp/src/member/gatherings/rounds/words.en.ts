@@ -21,6 +21,7 @@ const words: typeof zh = {
   released: 'Opinions being dealt: {n}',
   leastSeen: 'each seen by at least {n}',
   lost: 'the judgments were lost in a failure, so they are in no order',
+  unordered: 'too few have judged, so opinions without a number are in no order',
   counts: '{agreed} of {judged} agree',
   few: 'few so far',
   tooFew: 'Too few judgments to show',
@@ -45,7 +46,7 @@ const words: typeof zh = {
     hint: 'One thing, in up to 140 characters',
     unnamed: 'Without my name',
     nobodySees: 'Neither the chair nor the level above sees who wrote it',
-    signed: 'Your name will be in the result and the minutes',
+    signed: 'Your name will be in the result and the minutes, unless that would expose an unsigned author',
     whoCould:
       'Who could still find out: whoever controls the running server, and anybody who knows how you write.',
     alike: 'Others have said something alike',
@@ -68,7 +69,7 @@ const words: typeof zh = {
     changing: 'This is the previous one. Choose again',
     dealing: 'Dealing an opinion…',
     notYet:
-      'Nothing new yet. So that nobody can guess who wrote what, opinions come out five at a time, and the rest when writing ends.',
+      'Nothing new yet. So that nobody can guess who wrote what, unsigned opinions come out five at a time, and the rest when writing ends.',
     saved: 'Others are still writing. The rest of your ten are kept for later opinions.',
     none: 'There is no other opinion to judge.',
     done: 'That is all, thank you. The result comes after the round.',
@@ -80,12 +81,15 @@ const words: typeof zh = {
     title: 'Yours:',
     joined: 'You joined:',
     withdraw: 'Withdraw',
-    withdrawAsk: 'Afterwards you can write another, or join one.',
-    withdrawLate: 'The time for writing is over, so you cannot write another.',
+    withdrawAsk:
+      'Afterwards you can write another, or join one. If others have joined yours, it stays without your name.',
+    withdrawLate:
+      'The time for writing is over, so you cannot write another. If others have joined yours, it stays without your name.',
     joinedGone: 'The opinion that you joined was withdrawn.',
     onDevice: 'Your opinion (only this device knows)',
     place: 'It is number {n} in the list.',
     merged: 'It was merged into number {n} in the list.',
+    mergedUnplaced: 'It was merged into another opinion.',
     willHear: 'You will be told the outcome.',
     dispute: 'Dispute this',
     disputeWhy: 'Why it should not be hidden',
@@ -118,6 +122,10 @@ const words: typeof zh = {
     declined: 'Will not be done',
     planned: 'Now by {day}',
     late: 'Overdue, with no outcome yet',
+  },
+  lapse: {
+    ownerLeft: 'Its owner has left. The officers answer for it until they name another.',
+    meetingVoided: 'The meeting is void, so this is not owed unless the meeting is restored.',
   },
   settle: {
     title: 'Report the outcome',

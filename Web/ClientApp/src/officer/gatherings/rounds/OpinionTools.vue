@@ -72,7 +72,7 @@ function close(): void {
           {{ t('rounds.desk.mergeAhead') }}
         </button>
         <button
-          v-if="(opinion.place ?? 0) > LEADING"
+          v-if="ahead.length >= LEADING || opinion.isPicked || (opinion.place ?? 0) > LEADING"
           type="button"
           class="button bare slim"
           data-testid="opinion-pick"

@@ -22,7 +22,8 @@ const earlier = props.opinion.reply?.kind === 'withdrawn' ? undefined : props.op
 const kinds: ReplyKind[] = ['adopted', 'later', 'declined', ...(earlier ? (['withdrawn'] as const) : [])]
 const kind = ref<ReplyKind>(earlier?.kind ?? 'adopted')
 const text = ref(earlier?.text ?? '')
-const owner = ref(earlier?.owner?.member ?? '')
+const earlierOwner = earlier?.lapse ? undefined : earlier?.owner
+const owner = ref(earlierOwner?.member ?? '')
 const due = ref(earlier?.due ?? '')
 const today = toField(serverNow()).slice(0, 10)
 const promises = computed(() => kind.value === 'adopted' || kind.value === 'later')
@@ -39,7 +40,7 @@ const { items, word, refusal } = usePaged<Owner>(
   { isLive: true },
 )
 const owners = computed(() => {
-  const offered: (Owner | undefined)[] = [me, earlier?.owner, known.get(owner.value), ...(items.value ?? [])]
+  const offered: (Owner | undefined)[] = [me, earlierOwner, known.get(owner.value), ...(items.value ?? [])]
   const found = offered.filter((it) => !!it).filter((it) => it.name)
   for (const it of found) known.set(it.member, it)
   return inNameOrder([...new Map(found.map((it) => [it.member, it])).values()])

@@ -22,9 +22,9 @@ function partsOf(period = '') {
   }
 }
 
-function wordsOf({ kind, period, type, topic, duty, count: people }: HandbookGap): string {
+function wordsOf({ kind, period, type, topic, duty, doubts, count: people }: HandbookGap): string {
   const { year, n, months } = partsOf(period)
-  return t(`handbook.gaps.${kind}`, {
+  return t(`handbook.gaps.${doubts?.includes('roundOrder') ? 'roundOrder' : kind}`, {
     period: period ? t(`handbook.period.${months}`, { year, n }) : '',
     type: type ? term('type', type) : '',
     topic,

@@ -25,6 +25,8 @@ const words: typeof zh = {
     dues: 'Overdue for {period}: {n}',
     duty: '{duty}, {period}: {state}',
     roster: 'The record of the {type} “{topic}” disagrees with that day’s roster, or with itself',
+    roundOrder:
+      'The record of the {type} “{topic}” has opinions in a wrong order, which an amendment corrects',
   },
   states: { open: 'not done yet', missed: 'missed', unrecorded: 'not recorded' },
   mend: {
