@@ -199,7 +199,14 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
         {
             var request = Rehearsals.Request(row, scene, person, caller.Token);
             Rehearsals.AssertSupplied(row, request.RequestUri!.OriginalString);
+            var path = request.RequestUri.OriginalString;
+            var body = request.Content is StringContent text ? await text.ReadAsStringAsync() : "{}";
             var reply = await caller.SendAsync(request);
+            if (await caller.ConfirmedAsync(path, body, reply) is { } confirmed)
+            {
+                reply = await caller.PostAsync(path, confirmed);
+            }
+
             if (reply.Cookie is not null)
             {
                 // The row has replaced the session, perhaps with somebody else's.

@@ -105,6 +105,8 @@ public sealed partial class StoredDataTests
         await (await HubDatabase.OpenAsync(data.Storage)).DisposeAsync();
 
         var lost = Lost(before, await data.ColumnsAsync())
+            // Only its day is kept, because the minute named the authors of unsigned opinions.
+            .Where(static it => it != "posting_consent.at")
             .Where(it => release != ReleasedData.First || !ChangedBySecondRelease().IsMatch(it))
             .ToList();
         Assert.True(lost.Count == 0, string.Join('\n', lost));

@@ -15,7 +15,7 @@ public static class Calls
     public static async Task<JsonElement> ReadAsync(this HubServer hub, Person by, string path) =>
         (await hub.GetAsync(by, path)).Expect(HttpStatusCode.OK).Json;
 
-    /// <summary>Posts, and expects success or else the given rule.</summary>
+    /// <summary>Posts, and expects success (see <see cref="Confirming"/>) or else the given rule.</summary>
     public static async Task<Reply> DoAsync(
         this HubServer hub,
         Person by,
@@ -25,7 +25,8 @@ public static class Calls
     )
     {
         using var caller = await hub.CallAsync(by);
-        var reply = await caller.PostAsync(path, JsonSerializer.Serialize(body));
+        var json = JsonSerializer.Serialize(body);
+        var reply = await (refused is null ? caller.PostConfirmedAsync(path, json) : caller.PostAsync(path, json));
         Assert.Equal((refused, refused is null), (reply.Rule, reply.Status < HttpStatusCode.Ambiguous));
         return reply;
     }

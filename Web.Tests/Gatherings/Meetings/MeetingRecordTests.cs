@@ -102,12 +102,8 @@ public sealed partial class MeetingRecordTests(HubServer hub) : IClassFixture<Hu
         (await Get(person, path)).Expect(HttpStatusCode.OK).Json.GetProperty(field);
 
     /// <summary>Posts, and expects success or else the given rule.</summary>
-    private async Task<Reply> Do(Person person, string path, object body, string? refused = null)
-    {
-        var reply = await Send(person, HttpMethod.Post, path, HubCaller.Json(JsonSerializer.Serialize(body)));
-        Assert.Equal((refused, refused is null), (reply.Rule, reply.Status < HttpStatusCode.Ambiguous));
-        return reply;
-    }
+    private Task<Reply> Do(Person person, string path, object body, string? refused = null) =>
+        hub.DoAsync(person, PathOf(path), body, refused);
 
     private async Task<string[]> Notices(Person person, string id) =>
         [

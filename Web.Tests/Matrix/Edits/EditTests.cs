@@ -79,6 +79,22 @@ public sealed class EditTests(ScriptedHubs hubs) : IClassFixture<ScriptedHubs>
     [Theory]
     [Trait("Category", "Slow")]
     [MemberData(nameof(Rows))]
+    public async Task An_edit_that_does_not_say_what_it_began_from_overwrites_nothing(string row)
+    {
+        var form = await OpenAsync(row);
+        AssertDone(await form.SendAsync(form.Changing(form.Fields[0], 1)));
+        var (on, blind) = (form.Scene.Setting, form.Changing(form.Fields[0], 2));
+        blind.Remove("was");
+
+        var answer = await new Sending(on, on.Operation, blind) { Confirms = false }.SendAsync(form.Caller);
+
+        Assert.Equal((409, "edit.clash"), (answer.Status, answer.Rule));
+        await AssertStoredAsync(form, form.Fields[0], 1);
+    }
+
+    [Theory]
+    [Trait("Category", "Slow")]
+    [MemberData(nameof(Rows))]
     public async Task A_clash_tells_nothing_to_somebody_who_may_not_edit(string row)
     {
         var form = await OpenAsync(row);

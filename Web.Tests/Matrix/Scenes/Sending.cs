@@ -14,6 +14,9 @@ internal sealed class Sending(Setting setting, Operation operation, JsonObject v
 
     public JsonObject Values => values;
 
+    /// <summary>False: a refusal that asks for <c>was</c> or <c>seen</c> is the answer. See <see cref="Confirming"/>.</summary>
+    public bool Confirms { get; init; } = true;
+
     /// <summary>Only the setting's holder keeps the cookies that come back: the others serve many settings.</summary>
     public async Task<Verdict> SendAsync(HubCaller caller)
     {
@@ -25,6 +28,11 @@ internal sealed class Sending(Setting setting, Operation operation, JsonObject v
         using var request = setting.Request(operation.Method, Address(), Content(), forged: !setting.IsHolder(caller));
         var cookies = (caller.Token, caller.Device, caller.Guest, caller.Operator);
         var reply = await caller.SendAsync(request);
+        if (Confirms && raw is null && await caller.ConfirmedAsync(Address(), Body(), reply) is { } confirmed)
+        {
+            reply = await caller.PostAsync(Address(), confirmed);
+        }
+
         if (!setting.IsHolder(caller))
         {
             (caller.Token, caller.Device, caller.Guest, caller.Operator) = cookies;
@@ -88,17 +96,18 @@ internal sealed class Sending(Setting setting, Operation operation, JsonObject v
                 .Content,
             not Operation.Json when setting.File is { } file => Bytes(file),
             Operation.Form => Table(),
-            Operation.Json or null when operation.Path != "/api/box/picture" => HubCaller.Json(
-                Json(
-                    new JsonObject(
-                        from it in values
-                        where !Operation.IsInAddress(it.Key)
-                        select KeyValuePair.Create(it.Key, it.Value?.DeepClone())
-                    )
-                )
-            ),
+            Operation.Json or null when operation.Path != "/api/box/picture" => HubCaller.Json(Body()),
             _ => Picture(),
         };
+
+    private string Body() =>
+        Json(
+            new JsonObject(
+                from it in values
+                where !Operation.IsInAddress(it.Key)
+                select KeyValuePair.Create(it.Key, it.Value?.DeepClone())
+            )
+        );
 
     public static ByteArrayContent Picture()
     {

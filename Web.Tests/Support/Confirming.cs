@@ -1,0 +1,36 @@
+using System.Text.Json.Nodes;
+
+namespace Web.Tests.Support;
+
+/// <summary>
+/// For steps that only prepare a test. An edit that names no <c>was</c>, and a signature that names no <c>seen</c>, are refused with
+/// what their sender has not seen. This sends them again with it, as a person does who reads the refusal and confirms.
+/// </summary>
+public static class Confirming
+{
+    public static async Task<Reply> PostConfirmedAsync(this HubCaller caller, string path, string json)
+    {
+        var reply = await caller.PostAsync(path, json);
+        return await caller.ConfirmedAsync(path, json, reply) is { } again ? await caller.PostAsync(path, again) : reply;
+    }
+
+    /// <summary>The body to send again, or null if the reply asks for no confirmation.</summary>
+    public static async Task<string?> ConfirmedAsync(this HubCaller caller, string path, string json, Reply reply)
+    {
+        if (reply is not { Status: System.Net.HttpStatusCode.Conflict, Rule: "edit.clash" or "record.doubts" })
+        {
+            return null;
+        }
+
+        var (request, field) = (JsonNode.Parse(json)!, reply.Rule == "edit.clash" ? "was" : "seen");
+        if (request[field] is not null)
+        {
+            return null;
+        }
+
+        request[field] = field == "was"
+            ? JsonNode.Parse(reply.Bytes)!["stored"]?.DeepClone()
+            : new JsonArray([.. (await caller.GetAsync(path)).Json.Each("doubts", "key").Select(static it => JsonValue.Create(it))]);
+        return request.ToJsonString();
+    }
+}
