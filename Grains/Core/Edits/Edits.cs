@@ -55,6 +55,9 @@ public static class Edits
         return null;
     }
 
+    /// <summary>The <c>was</c> of a caller inside the hub that has just read these values.</summary>
+    public static FieldValues Was<T>(T values) => new(FieldsOf(values).ToJsonString());
+
     private static JsonObject FieldsOf<T>(T request) => JsonSerializer.SerializeToNode(request, Options)!.AsObject();
 
     private static bool Same(JsonNode? one, JsonNode? other) => JsonNode.DeepEquals(Plain(one), Plain(other));

@@ -16,8 +16,8 @@ public sealed class BackfillBatches(
     MeetingVoids voids
 ) : IFeature
 {
-    /// <param name="doubtful">False leaves the drafts with doubts unsigned, and true signs them as seen.</param>
-    public async Task<Refusal?> Sign(Actor by, string id, bool doubtful = false) =>
+    /// <param name="doubtful">False leaves the drafts with doubts unsigned, and true signs them as seen. With null, the first of them refuses.</param>
+    public async Task<Refusal?> Sign(Actor by, string id, bool? doubtful = null) =>
         await batches.Find(by, id) switch
         {
             null => Rulebook.NotFound,
@@ -49,10 +49,10 @@ public sealed class BackfillBatches(
             );
     }
 
-    private async Task<Refusal?> SignDraft(Actor by, GatheringSummary meeting, bool doubtful)
+    private async Task<Refusal?> SignDraft(Actor by, GatheringSummary meeting, bool? doubtful)
     {
-        var seen = Array.ConvertAll(await check.Working(meeting, null), static it => it.Key);
-        if (!doubtful && seen is not [])
+        var seen = doubtful is null ? [] : Array.ConvertAll(await check.Working(meeting, null), static it => it.Key);
+        if (doubtful == false && seen is not [])
         {
             return null;
         }

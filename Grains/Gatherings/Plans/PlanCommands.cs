@@ -56,7 +56,8 @@ public sealed record AcceptProposal(Actor By, [property: Id(0)] string Proposal,
 
     internal override RoomAnswer DecideIn(Room room, Draft draft)
     {
-        var answer = room.Decide(new SetAgenda(By, [.. room.Proceedings.Agenda, new AgendaItem(Title)]), draft);
+        var items = room.Proceedings.Agenda;
+        var answer = room.Decide(new SetAgenda(By, [.. items, new AgendaItem(Title)], Edits.Was(new { items })), draft);
         if (answer.Refusal is null)
         {
             draft.Add(PlanFact.Must(AgendaProposals.Close(Proposal, ProposalState.Accepted, "", draft.At)));

@@ -74,7 +74,7 @@ public sealed class EveryJobTests(HubServer hub) : IClassFixture<HubServer>
     [Fact]
     public void A_loop_of_its_own_is_only_for_what_has_to_go_on_without_the_database() =>
         Assert.Equal(
-            ["BackupMeter", "ClockTimer", "CutOffWatch", "GatewayNode", "NodeGauges", "Peers"],
+            ["BackupMeter", "ClockTimer", "CutOffWatch", "GatewayNode", "NodeGauges", "Peers", "PurgeAtStop"],
             new[] { typeof(Job), typeof(JobRoutes), typeof(ClockTimer) }
                 .SelectMany(static it => Features.Implementing<IHostedService>(it.Assembly))
                 .Select(static it => it.Name)

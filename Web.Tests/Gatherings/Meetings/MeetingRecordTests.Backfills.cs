@@ -24,7 +24,8 @@ public sealed partial class MeetingRecordTests
 
         var batch = $"{(await Import(secretary, table)).GetProperty("batch")}";
         var again = await Import(secretary, table);
-        await Do(secretary, $"/api/backfills/{batch}/sign", new { });
+        await Do(secretary, $"/api/backfills/{batch}/sign", new { }, "record.doubts");
+        await Do(secretary, $"/api/backfills/{batch}/sign?doubtful=true", new { });
 
         Assert.Equal((0, 2), (again.GetProperty("added").GetInt32(), again.GetProperty("known").GetInt32()));
         var meetings = await Read(secretary, $"/api/backfills/{batch}", "meetings");

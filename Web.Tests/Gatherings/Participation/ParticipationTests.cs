@@ -160,7 +160,7 @@ public sealed class ParticipationTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Empty(await FindAsync(member, "夜班安全"));
 
         (
-            await officer.PostAsync(
+            await officer.PostConfirmedAsync(
                 $"/api/gatherings/{older}/minutes",
                 """{"version":1,"remarks":"三号门的灯周五前换好"}"""
             )

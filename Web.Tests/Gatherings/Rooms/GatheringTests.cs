@@ -36,7 +36,7 @@ public sealed class GatheringTests(HubServer hub) : IClassFixture<HubServer>
         var id = await hub.OpenAsync("一");
         (await officer.PostAsync("/api/gatherings", TestGatherings.Body(id, topic: "二"))).Expect(
             HttpStatusCode.Conflict,
-            "request.conflict"
+            "request.changed"
         );
     }
 

@@ -173,27 +173,27 @@ public sealed class OfficerPagesTests(HubServer hub) : IClassFixture<HubServer>
         var version = draft.GetProperty("version").GetInt32();
 
         var signed = (
-            await officer.PostAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{version}},"remarks":"无"}""")
+            await officer.PostConfirmedAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{version}},"remarks":"无"}""")
         )
             .Expect(HttpStatusCode.OK)
             .Json;
         Assert.Equal(Tenant.Officer.Name, signed.GetProperty("signedBy").GetString());
         var again = (
-            await officer.PostAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{version}},"remarks":"无"}""")
+            await officer.PostConfirmedAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{version}},"remarks":"无"}""")
         )
             .Expect(HttpStatusCode.OK)
             .Json;
         Assert.Equal(signed.GetProperty("version").GetInt32(), again.GetProperty("version").GetInt32());
         (
-            await officer.PostAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{version}},"remarks":"旧"}""")
+            await officer.PostConfirmedAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{version}},"remarks":"旧"}""")
         ).Expect(HttpStatusCode.Conflict, "minutes.version");
         var next = signed.GetProperty("version").GetInt32();
-        (await officer.PostAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{next}},"remarks":"改"}""")).Expect(
+        (await officer.PostConfirmedAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{next}},"remarks":"改"}""")).Expect(
             HttpStatusCode.BadRequest,
             "minutes.reason"
         );
         (
-            await officer.PostAsync(
+            await officer.PostConfirmedAsync(
                 $"/api/gatherings/{id}/minutes",
                 $$"""{"version":{{next}},"remarks":"改","reason":"笔误"}"""
             )
@@ -213,7 +213,7 @@ public sealed class OfficerPagesTests(HubServer hub) : IClassFixture<HubServer>
     {
         var id = await hub.OpenAsync();
         using var officer = await hub.SignInAsync(Tenant.Officer);
-        (await officer.PostAsync($"/api/gatherings/{id}/minutes", """{"version":1,"remarks":""}""")).Expect(
+        (await officer.PostConfirmedAsync($"/api/gatherings/{id}/minutes", """{"version":1,"remarks":""}""")).Expect(
             HttpStatusCode.Conflict,
             "minutes.not-closed"
         );

@@ -43,7 +43,7 @@ public sealed partial class StageTests
             .. (await hub.Services.GetRequiredService<GatheringQueries>().One(id))!.Terms.Proceedings.Agenda,
             new("讨论某同志的入党申请", AboutPerson: true),
         ];
-        await hub.SubmitAsync(id, new SetAgenda(chair, agenda));
+        await hub.SubmitAsync(id, new SetAgenda(chair, agenda, Edits.Was(new { items = agenda[..^1] })));
         await Do(Chair, $"{id}/recording", new { on = true });
 
         await hub.SubmitAsync(id, new GoToItem(chair, agenda.Length));

@@ -149,7 +149,8 @@ public sealed class EditTests(ScriptedHubs hubs) : IClassFixture<ScriptedHubs>
         await scene.PlayAsync(Scripts[row].SkipLast(1));
         var form = new Form(scene, caller, JsonNode.Parse(scene.Expand(Scripts[row].Last()))!.AsObject());
         var first = form.Changing(form.Fields[0], 0);
-        first.Remove("was");
+        // An audited clash does not say what is stored, so the scene's own values stand in.
+        first["was"] = Audited.Contains(row) ? scene.Setting.Given["was"]?.DeepClone() : null;
         AssertDone(await form.SendAsync(first));
         return form;
     }

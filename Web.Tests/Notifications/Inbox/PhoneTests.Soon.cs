@@ -289,7 +289,7 @@ public sealed partial class PhoneTests
         using var officer = await hub.CallAsync(Tenant.Officer);
         var opensAt = hub.Clock.Now().AddHours(5).ToUnixTimeMilliseconds();
 
-        (await officer.PostAsync($"/api/gatherings/{id}/time", $$"""{"opensAt":{{opensAt}}}""")).Expect(
+        (await officer.PostConfirmedAsync($"/api/gatherings/{id}/time", $$"""{"opensAt":{{opensAt}}}""")).Expect(
             HttpStatusCode.NoContent
         );
 
@@ -311,7 +311,7 @@ public sealed partial class PhoneTests
             ("moved", opensAt),
             (line.GetProperty("kind").GetString(), line.GetProperty("opensAt").GetInt64())
         );
-        (await officer.PostAsync($"/api/gatherings/{id}/time", """{"opensAt":1}""")).Expect(
+        (await officer.PostConfirmedAsync($"/api/gatherings/{id}/time", """{"opensAt":1}""")).Expect(
             HttpStatusCode.BadRequest,
             "gathering.opens-at"
         );

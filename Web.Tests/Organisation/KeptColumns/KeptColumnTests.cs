@@ -69,15 +69,15 @@ public sealed class KeptColumnTests(HubServer hub) : IClassFixture<HubServer>
         );
         var (value, column) = ($"/api/members/{one.Id}/columns", $"/api/nodes/{Tenant.Branch}/columns");
 
-        (await SendAsync(value, "籍贯", "text", "河北")).Expect(HttpStatusCode.NoContent);
-        (await SendAsync(value, "籍贯", "text", "99010119700101000x")).Expect(
+        (await SendAsync(value, "籍贯", "text", "河北", was: "山东")).Expect(HttpStatusCode.NoContent);
+        (await SendAsync(value, "籍贯", "text", "99010119700101000x", was: "河北")).Expect(
             HttpStatusCode.BadRequest,
             "columns.identity-card"
         );
         (await SendAsync(column, "籍贯", "newHeading", "职称")).Expect(HttpStatusCode.Conflict, "columns.taken");
         (await SendAsync(column, "籍贯", "newHeading", "出生地")).Expect(HttpStatusCode.NoContent);
         (await SendAsync(column, "职称", "newHeading", "")).Expect(HttpStatusCode.NoContent);
-        (await SendAsync($"/api/members/{two.Id}/columns", "出生地", "text", "")).Expect(HttpStatusCode.NoContent);
+        (await SendAsync($"/api/members/{two.Id}/columns", "出生地", "text", "", was: "山西")).Expect(HttpStatusCode.NoContent);
 
         Assert.Equal(["出生地 河北"], await ValuesAsync(officer, one.Id));
         Assert.Empty(await ValuesAsync(officer, two.Id));
@@ -89,10 +89,10 @@ public sealed class KeptColumnTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Contains((Tenant.Officer.Id, "member.column-correct"), audit);
         Assert.Contains((Tenant.Officer.Id, "members.look"), audit);
 
-        Task<Reply> SendAsync(string path, string heading, string field, string text) =>
+        Task<Reply> SendAsync(string path, string heading, string field, string text, string was = "") =>
             officer.PostAsync(
                 path,
-                $$"""{"requestId":"{{Moves.Request()}}","heading":"{{heading}}","{{field}}":"{{text}}"}"""
+                $$"""{"requestId":"{{Moves.Request()}}","heading":"{{heading}}","{{field}}":"{{text}}","was":{"text":"{{was}}"} }"""
             );
     }
 

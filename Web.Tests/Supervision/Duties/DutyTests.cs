@@ -32,13 +32,13 @@ public sealed class DutyTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Equal((DutyIds.ThemeDay, "toSign"), await Proved());
 
         (
-            await secretary.PostAsync(
+            await secretary.PostConfirmedAsync(
                 $"/api/gatherings/{id}/minutes",
                 """{"version":1,"remarks":"","duties":["lesson"]}"""
             )
         ).Expect(HttpStatusCode.BadRequest, "duty.not-named");
         (
-            await secretary.PostAsync(
+            await secretary.PostConfirmedAsync(
                 $"/api/gatherings/{id}/minutes",
                 """{"version":1,"remarks":"","duties":["themeDay"]}"""
             )
@@ -46,7 +46,7 @@ public sealed class DutyTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Equal((DutyIds.ThemeDay, "done"), await Proved());
 
         (
-            await secretary.PostAsync(
+            await secretary.PostConfirmedAsync(
                 $"/api/gatherings/{id}/minutes",
                 """{"version":2,"remarks":"","reason":"是党课","type":"lesson"}"""
             )

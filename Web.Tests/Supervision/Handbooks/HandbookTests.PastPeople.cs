@@ -272,7 +272,7 @@ public sealed partial class HandbookTests
     }
 
     [Fact]
-    public async Task A_record_prints_reasons_for_officers_counts_no_vote_on_ones_own_confirmation_and_invents_no_chair()
+    public async Task A_record_prints_the_kind_of_leave_for_officers_counts_no_vote_on_ones_own_confirmation_and_invents_no_chair()
     {
         var secretary = await hub.AddSecretaryAsync();
         var (member, branch) = (await hub.AddMemberAsync(secretary.Node), $"第{secretary.Serial}支部");
@@ -280,13 +280,13 @@ public sealed partial class HandbookTests
             $"""
             所在支部,姓名,入党时间,转正时间
             {branch},岑溪,{On(6, 9).AddYears(-1):O},{On(6, 9):O}
-            {branch},温知许,{On(6, 9):O},
+            {branch},温知许,{On(6, 9):O},{On(6, 9).AddYears(1):O}
             {branch},乔木,2001-07-01,2002-07-01
             """
         );
         var id = await SignedLastYear(
             secretary,
-            $"日期,类型,主题,出席,请假\n{On(6, 9):O} 15:00,党员大会,讨论岑溪转正,全体,乔木（住院）"
+            $"日期,类型,主题,出席,请假\n{On(6, 9):O} 15:00,党员大会,讨论岑溪转正,全体,乔木（病假住院）"
         );
 
         using var officers = await WordFile.GetAsync(hub, secretary, $"/api/gatherings/{id}/minutes.docx");
@@ -297,8 +297,8 @@ public sealed partial class HandbookTests
             await Marks(secretary, id)
         );
         Assert.Contains("有表决权的正式党员应到3人，实到2人", officers.Text, StringComparison.Ordinal);
-        Assert.Contains("乔木（住院）", officers.Text, StringComparison.Ordinal);
-        Assert.DoesNotContain("住院", members.Text, StringComparison.Ordinal);
+        Assert.Contains("乔木（病假）", officers.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("病假", members.Text, StringComparison.Ordinal);
         Assert.Equal(
             "未记录",
             $"{(await hub.ReadAsync(member, $"/api/gatherings/{id}/minutes")).GetProperty("content").GetProperty("chairs")[0]}"

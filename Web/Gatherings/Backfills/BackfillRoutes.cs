@@ -38,7 +38,7 @@ public sealed class BackfillRoutes : IRoutes
                 Answers.Done(await entries.Decide(by, id, asked))
         );
         api.MapPost("/backfills/{id}/sign", async (string id, bool? doubtful, Acting by, BackfillBatches batches) =>
-            Answers.Done(await batches.Sign(by, id, doubtful ?? false))
+            Answers.Done(await batches.Sign(by, id, doubtful))
         );
         api.MapPost("/backfills/{id}/void", async (string id, VoidMeeting asked, Acting by, BackfillBatches batches) =>
             Answers.Done(await batches.Void(by, id, asked))
