@@ -11,7 +11,7 @@ using Storage;
 namespace Grains.Notifications;
 
 /// <summary>A program outside that is told what happens.</summary>
-/// <param name="PausedAt">It failed for two days; from then on nothing is kept for it.</param>
+/// <param name="PausedAt">It failed for two days. Its calls wait until it is resumed.</param>
 /// <param name="Waiting">Calls that are still to be made.</param>
 /// <param name="Why">Why a waiting call failed: an HTTP status, <c>unreachable</c> or <c>timeout</c>.</param>
 /// <param name="NextAt">When the next one that failed is tried again.</param>
@@ -42,6 +42,10 @@ public sealed partial class Webhooks(
     IOperatorDirectory operators
 ) : IFeature, IDueSource, IWatch
 {
+    /// <summary>How many calls wait for a paused webhook. Older ones are replaced by one <see cref="Missed"/>.</summary>
+    internal const int MaxWaiting = 10_000;
+
+    private const string Missed = "events.missed";
     private const int Page = 200;
     private const int Beside = 8;
     private const int SecretBytes = 32;
@@ -58,7 +62,7 @@ public sealed partial class Webhooks(
         TimeSpan.FromHours(24),
     ];
 
-    public Job Job { get; } = new("webhooks", "发送回调", "Call webhooks") { SendsOut = true, RunsOnAnyClock = true };
+    public Job Job { get; } = new("webhooks", "发送回调", "Call webhooks") { SendsOut = true };
 
     public Task<IReadOnlyList<Webhook>> Read(CancellationToken cancellation) =>
         database.Query<Webhook>(
@@ -117,7 +121,7 @@ public sealed partial class Webhooks(
             by
         );
 
-    /// <summary>What failed is tried again at once, and what happens from now on is told.</summary>
+    /// <summary>All calls that wait are made at once.</summary>
     public Task<Refusal?> Resume(string by, string id) =>
         commands.Run(
             new Changes()
@@ -134,11 +138,12 @@ public sealed partial class Webhooks(
     /// </summary>
     internal async Task Round()
     {
+        await JobTurn.Each(await Overflowing(), Trim);
         var due = await database.Query<Call>(
             $"""
-            select c.id, c.webhook, c.kind, c.subject, c.at, c.tries, w.url, w.secret from webhook_call c
+            select c.id, c.webhook, c.kind, c.subject, c.at, c.until, c.tries, w.url, w.secret from webhook_call c
                 join webhook w on w.id = c.webhook
-            where c.next_at <= {clock.Now()} and w.paused_at is null order by c.next_at, c.id limit {Page}
+            where c.next_at <= {clock.Now()} and w.paused_at is null order by c.next_at, c.at, c.id limit {Page}
             """
         );
         await JobTurn.All(due, atOnce: Beside, Make);
@@ -149,6 +154,51 @@ public sealed partial class Webhooks(
     public static Sql ForgetAddresses => $"update webhook set url = 'https://lost.invalid/'";
 
     public static Sql Cancel(string subject) => $"delete from webhook_call where subject = {subject}";
+
+    /// <summary>
+    /// After a restore. A backup holds no calls, and one that was waiting may be two days older than the backup or the pause.
+    /// </summary>
+    public static Sql ReportLoss(DateTimeOffset backupAt, DateTimeOffset now) =>
+        $"""
+            insert into webhook_call (id, webhook, kind, subject, at, until, tries, next_at)
+            select {Ids.New("")} || id, id, {Missed}, id,
+                coalesce(paused_at, {backupAt}) - {(long)TimeSpan.FromDays(2).TotalMilliseconds}, {now}, 0, {now}
+            from webhook
+            """;
+
+    private Task<IReadOnlyList<string>> Overflowing() =>
+        database.Query<string>(
+            $"""
+            select w.id from webhook w where w.paused_at is not null
+                and (select count(*) from webhook_call c where c.webhook = w.id and c.kind <> {Missed}) > {MaxWaiting}
+            """
+        );
+
+    /// <summary>Replaces the oldest calls, and any earlier report of a gap, with one call that covers them all.</summary>
+    private Task Trim(string webhook)
+    {
+        var id = Ids.New("");
+        Sql dropped = $"""
+            from webhook_call where webhook = {webhook} and id <> {id} and id not in (
+                select id from webhook_call where webhook = {webhook} and kind <> {Missed} order by at desc, id limit {MaxWaiting})
+            """;
+        return database.WriteAsync(
+            async (_, transaction) =>
+            {
+                await transaction.Execute(
+                    $"""
+                    insert into webhook_call (id, webhook, kind, subject, at, until, tries, next_at)
+                    select {id}, webhook, {Missed}, webhook, min(at), max(coalesce(until, at)), 0, min(at) {dropped} group by webhook
+                    """
+                );
+                // On PostgreSQL, a call that has arrived since must not push out one that the report does not cover.
+                return await transaction.Execute(
+                    $"delete {dropped} and at <= (select until from webhook_call where id = {id})"
+                );
+            },
+            default
+        );
+    }
 
     private async Task Make(Call call)
     {
@@ -189,7 +239,14 @@ public sealed partial class Webhooks(
             {
                 type = call.Kind,
                 timestamp = call.At,
-                data = new { id = call.Subject },
+                data = call.Until is { } until
+                    ? new
+                    {
+                        id = call.Subject,
+                        from = call.At,
+                        until,
+                    }
+                    : (object)new { id = call.Subject },
             }
         );
         using var request = new HttpRequestMessage(HttpMethod.Post, call.Url)
@@ -226,6 +283,7 @@ public sealed partial class Webhooks(
         string Kind,
         string Subject,
         DateTimeOffset At,
+        DateTimeOffset? Until,
         int Tries,
         string Url,
         string Secret

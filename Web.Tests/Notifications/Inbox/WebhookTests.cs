@@ -139,6 +139,66 @@ public sealed class WebhookTests(HubServer hub) : IClassFixture<HubServer>, IAsy
     }
 
     [Fact]
+    public async Task What_happens_while_a_webhook_is_paused_is_told_once_it_is_resumed()
+    {
+        using var operators = await hub.OperatorAsync();
+        var ((id, _), webhooks) = (await AddAsync(operators), hub.Services.GetRequiredService<Webhooks>());
+        await Database.Execute(Webhooks.PauseAll(hub.Clock.Now()));
+        var gathering = await hub.OpenAsync();
+        await webhooks.Round();
+        Assert.Empty(_calls);
+
+        (await operators.PostAsync($"/api/admin/webhooks/{id}/resume")).Expect(HttpStatusCode.NoContent);
+        await webhooks.Round();
+
+        Assert.Equal(gathering, Parse(Assert.Single(_calls).Body).GetProperty("data").GetProperty("id").GetString());
+        (await operators.DeleteAsync($"/api/admin/webhooks/{id}")).Expect(HttpStatusCode.NoContent);
+    }
+
+    [Fact]
+    public async Task Past_the_limit_the_oldest_calls_give_way_to_one_event_that_names_the_gap()
+    {
+        using var operators = await hub.OperatorAsync();
+        var ((id, _), webhooks) = (await AddAsync(operators), hub.Services.GetRequiredService<Webhooks>());
+        await Database.Execute(Webhooks.PauseAll(hub.Clock.Now()));
+        foreach (
+            var (first, last) in new[]
+            {
+                (1, Webhooks.MaxWaiting + 3),
+                (Webhooks.MaxWaiting + 4, Webhooks.MaxWaiting + 5),
+            }
+        )
+        {
+            await Database.Execute(
+                $"""
+                insert into webhook_call (id, webhook, kind, subject, at, tries, next_at)
+                with recursive many (nth) as (select cast({first} as bigint) union all select nth + 1 from many where nth < {last})
+                select 'c' || nth, {id}, 'membership.changed', 'm-1', nth * 1000, 0, 0 from many
+                """
+            );
+            await webhooks.Round();
+        }
+
+        Assert.Equal(Webhooks.MaxWaiting + 1, (await webhooks.Read(default)).Single(it => it.Id == id).Waiting);
+        (await operators.PostAsync($"/api/admin/webhooks/{id}/resume")).Expect(HttpStatusCode.NoContent);
+        await webhooks.Round();
+
+        var gap = Assert
+            .Single(_calls.Select(static call => Parse(call.Body)), static it =>
+                $"{it.GetProperty("type")}" == "events.missed"
+            )
+            .GetProperty("data");
+        Assert.Equal(
+            (1, 5),
+            (
+                gap.GetProperty("from").GetDateTimeOffset().ToUnixTimeSeconds(),
+                gap.GetProperty("until").GetDateTimeOffset().ToUnixTimeSeconds()
+            )
+        );
+        (await operators.DeleteAsync($"/api/admin/webhooks/{id}")).Expect(HttpStatusCode.NoContent);
+    }
+
+    [Fact]
     public async Task Of_an_answer_without_end_only_the_status_is_read()
     {
         using var operators = await hub.OperatorAsync();
