@@ -22,6 +22,9 @@ public enum NoticeKind
     FactorRemoved,
     FactorDue,
 
+    /// <summary>The member's calendar address ends at <c>OpensAt</c>. The variant is <c>ending</c> or <c>ended</c>.</summary>
+    Calendar,
+
     /// <summary>The member signs in through the company alone.</summary>
     NoPassword,
 

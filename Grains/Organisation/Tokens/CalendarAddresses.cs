@@ -1,19 +1,36 @@
+using Dapper;
 using Storage;
 
 namespace Grains.Organisation;
 
+/// <summary>Whose calendar address it is, and for how long it works.</summary>
+[method: ExplicitConstructor]
+public sealed record CalendarAddress(string Member, DateTimeOffset Since, DateTimeOffset Until);
+
 /// <summary>
-/// The secret address from which a calendar app fetches a member's meetings. A member has one at most.
+/// The secret address from which a calendar app fetches a member's meetings. A member has one at most, and it works for a year.
 /// </summary>
 public sealed class CalendarAddresses(HubDatabase database, CommandRunner commands, TimeProvider clock) : IFeature
 {
-    public Task<DateTimeOffset?> Since(string member, CancellationToken cancellation) =>
-        database.First<DateTimeOffset?>($"select at from calendar_address where member = {member}", cancellation);
+    /// <summary>How long before the end the member is told.</summary>
+    public static readonly TimeSpan Warning = TimeSpan.FromDays(30);
 
-    public Task<string?> Owner(string secret, CancellationToken cancellation) =>
-        database.First<string>(
+    private static readonly TimeSpan Lifetime = TimeSpan.FromDays(365);
+
+    /// <summary>When the address <c>a</c> ends.</summary>
+    internal static Sql Until => $"coalesce(a.until, a.at + {(long)Lifetime.TotalMilliseconds})";
+
+    private static Sql Rows => $"select a.member, a.at as since, {Until} as until from calendar_address a";
+
+    /// <summary>The member's address, even if it has ended.</summary>
+    public Task<CalendarAddress?> Of(string member, CancellationToken cancellation) =>
+        database.First<CalendarAddress>($"{Rows} where a.member = {member}", cancellation);
+
+    /// <summary>The address with this secret, if it still works.</summary>
+    public Task<CalendarAddress?> Find(string secret, CancellationToken cancellation) =>
+        database.First<CalendarAddress>(
             $"""
-            select a.member from calendar_address a where a.hash = {SessionToken.IdOf(secret)}
+            {Rows} where a.hash = {SessionToken.IdOf(secret)} and {Until} > {clock.Now()}
                 and not exists (select 1 from credential c where c.member = a.member and c.locked_at is not null)
             """,
             cancellation

@@ -11,7 +11,7 @@ public sealed class TokenData : IFeature, IPersonalData
             ["api_token", "calendar_address"],
             """
             select name, scopes, at, until, used_at from api_token where member = @Member
-            union all select '日历订阅', '', at, null, null from calendar_address where member = @Member order by at
+            union all select '日历订阅', '', at, coalesce(until, at + 31536000000), null from calendar_address where member = @Member order by at
             """
         );
 }

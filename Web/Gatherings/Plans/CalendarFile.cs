@@ -7,7 +7,7 @@ using Ical.Net.Serialization;
 namespace Web.Gatherings;
 
 /// <summary>
-/// Meetings as an .ics file. Calendars often belong to the employer, so it names no organisation or topic unless the
+/// Meetings as an .ics file. Calendars often belong to the employer, so it names no organisation, topic or place unless the
 /// member asks.
 /// </summary>
 internal static class CalendarFile
@@ -16,11 +16,13 @@ internal static class CalendarFile
     private const int AlarmMinutes = 15;
     private const string Refresh = "PT1H";
 
+    /// <param name="endsAt">When the subscription ends. The file then has an entry that says so.</param>
     public static string Write(
         IEnumerable<(GatheringSummary Meeting, int Revision)> meetings,
         bool fullTitle,
         Uri hub,
-        DateTimeOffset now
+        DateTimeOffset now,
+        DateTimeOffset? endsAt
     )
     {
         var calendar = new Calendar { Method = CalendarMethods.Publish };
@@ -32,8 +34,25 @@ internal static class CalendarFile
         calendar.AddProperty(refresh);
         calendar.AddProperty("X-PUBLISHED-TTL", Refresh);
         calendar.Events.AddRange(meetings.Select(it => EventOf(it.Meeting, it.Revision, fullTitle, hub, now)));
+        if (endsAt is { } end)
+        {
+            calendar.Events.Add(EndOfSubscription(end, hub, now));
+        }
+
         return new CalendarSerializer().SerializeToString(calendar)!;
     }
+
+    // An app whose address stops answering keeps showing what it has, so the member would not notice.
+    private static CalendarEvent EndOfSubscription(DateTimeOffset end, Uri hub, DateTimeOffset now) =>
+        new()
+        {
+            Uid = $"subscription-{end.ToUnixTimeSeconds()}",
+            DtStamp = new CalDateTime(now.UtcDateTime),
+            Start = new CalDateTime(end.UtcDateTime),
+            Summary = "会议日历的订阅到期，请重新订阅",
+            Description = new Uri(hub, "/me/programs").AbsoluteUri,
+            Class = "PRIVATE",
+        };
 
     private static CalendarEvent EventOf(
         GatheringSummary meeting,
@@ -53,7 +72,7 @@ internal static class CalendarFile
             Start = new CalDateTime(charter.OpensAt.UtcDateTime),
             End = new CalDateTime(meeting.Terms.ClosesAt.UtcDateTime),
             Summary = fullTitle ? $"{charter.NodeName} {charter.Type.Word()}：{charter.Topic}" : Name,
-            Location = charter.Place,
+            Location = fullTitle ? charter.Place : null,
             Url = link,
             // Many phones do not show the URL field.
             Description = link.AbsoluteUri,

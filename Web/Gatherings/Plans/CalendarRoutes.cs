@@ -25,11 +25,11 @@ public sealed class CalendarRoutes : IRoutes
         );
     }
 
-    private static async Task<Answer<ShownOnce>> Renew(HttpContext context, CalendarAddresses addresses, OwnHttps https)
+    private static async Task<Answer<ShownOnce>> Renew(HttpContext context, CalendarAddresses addresses, OwnAddress own)
     {
         var (secret, request) = (SessionToken.Create(), context.Request);
         return await addresses.Set(context.User.Member(), secret)
-            ?? Answers.Ok(new ShownOnce($"{https.SharedOrigin(request)}/api/calendars/{secret}/meetings.ics"));
+            ?? Answers.Ok(new ShownOnce($"{own.For(request).Origin}/api/calendars/{secret}/meetings.ics"));
     }
 
     private static async Task<IResult> One(
@@ -54,7 +54,7 @@ public sealed class CalendarRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await addresses.Owner(secret, cancellation) is not { } member)
+        if (await addresses.Find(secret, cancellation) is not { Member: var member, Until: var until })
         {
             return Answers.Refused(Rulebook.NotFound);
         }
@@ -70,7 +70,8 @@ public sealed class CalendarRoutes : IRoutes
             fullTitle: false,
             plans,
             hub.Value.Url,
-            clock.Now()
+            clock.Now(),
+            until - clock.Now() <= CalendarAddresses.Warning ? until : null
         );
     }
 
@@ -79,7 +80,8 @@ public sealed class CalendarRoutes : IRoutes
         bool fullTitle,
         PlanQueries plans,
         Uri hub,
-        DateTimeOffset now
+        DateTimeOffset now,
+        DateTimeOffset? endsAt = null
     )
     {
         var revised = new List<(GatheringSummary, int)>();
@@ -89,7 +91,7 @@ public sealed class CalendarRoutes : IRoutes
         }
 
         return Results.File(
-            Encoding.UTF8.GetBytes(CalendarFile.Write(revised, fullTitle, hub, now)),
+            Encoding.UTF8.GetBytes(CalendarFile.Write(revised, fullTitle, hub, now, endsAt)),
             $"{Calendar}; charset=utf-8",
             "meeting.ics"
         );

@@ -15,13 +15,17 @@ public sealed class TokenRoutes : IRoutes
         api.MapGet(
             "/me/tokens",
             static async (Acting by, ApiTokens tokens, CalendarAddresses calendars, CancellationToken cancellation) =>
-                Answers.Ok(
+            {
+                var calendar = await calendars.Of(by.Actor.Member, cancellation);
+                return Answers.Ok(
                     new TokensView(
                         [.. await tokens.Of(by, cancellation)],
                         [.. await tokens.BotChats(by, cancellation)],
-                        await calendars.Since(by.Actor.Member, cancellation)
+                        calendar?.Since,
+                        calendar?.Until
                     )
-                )
+                );
+            }
         );
         api.MapPost("/me/tokens", static async (NewToken asked, Acting by, ApiTokens tokens) =>
             Answers.Either(await tokens.Add(by, asked))
@@ -44,4 +48,10 @@ public sealed class TokenRoutes : IRoutes
 /// <param name="Tokens">The member's own, and the bots of <paramref name="Chats"/>.</param>
 /// <param name="Chats">Those that the member may give a bot.</param>
 /// <param name="Calendar">Since when the member has a calendar address.</param>
-public sealed record TokensView(ApiToken[] Tokens, BotChat[] Chats, DateTimeOffset? Calendar);
+/// <param name="CalendarUntil">When that address ends, or has ended.</param>
+public sealed record TokensView(
+    ApiToken[] Tokens,
+    BotChat[] Chats,
+    DateTimeOffset? Calendar,
+    DateTimeOffset? CalendarUntil
+);

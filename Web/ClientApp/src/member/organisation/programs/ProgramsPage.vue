@@ -36,8 +36,23 @@ const stop = () => del('/api/me/calendar').then(load)
       <section class="card stack">
         <h2>{{ t('programs.calendar.title') }}</h2>
         <p class="quiet">{{ t('programs.calendar.lead') }}</p>
-        <p v-if="data.calendar">{{ t('programs.since', { day: date(data.calendar) }) }}</p>
+        <template v-if="data.calendar && data.calendarUntil">
+          <p v-if="data.calendarUntil > Date.now()">
+            {{ t('programs.since', { day: date(data.calendar), until: date(data.calendarUntil) }) }}
+          </p>
+          <p v-else class="fault">{{ t('programs.calendar.ended', { day: date(data.calendarUntil) }) }}</p>
+          <p class="small quiet">{{ t('programs.calendar.renewLine') }}</p>
+        </template>
         <RefusalNote :refusal="calendar.refusal.value" />
+        <button
+          type="button"
+          class="button"
+          :aria-busy="calendar.busy.value"
+          data-testid="calendar-add"
+          @click="calendar.submit"
+        >
+          {{ t(data.calendar ? 'programs.calendar.renew' : 'programs.calendar.add') }}
+        </button>
         <button
           v-if="data.calendar"
           type="button"
@@ -46,16 +61,6 @@ const stop = () => del('/api/me/calendar').then(load)
           @click="stopping = true"
         >
           {{ t('programs.stop') }}
-        </button>
-        <button
-          v-else
-          type="button"
-          class="button"
-          :aria-busy="calendar.busy.value"
-          data-testid="calendar-add"
-          @click="calendar.submit"
-        >
-          {{ t('programs.calendar.add') }}
         </button>
       </section>
       <section

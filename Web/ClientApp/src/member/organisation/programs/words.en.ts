@@ -3,8 +3,11 @@ import type zh from './words.zh'
 const words: typeof zh = {
   calendar: {
     title: 'Calendar subscription',
-    lead: "Your meetings appear in your phone's calendar. It shows only “会议”, the time and the place, never the organisation or the topic.",
+    lead: "Your meetings appear in your phone's calendar. It shows only “会议” and the time, never the organisation, the topic or the place. An address works for a year.",
     add: 'Get an address',
+    renew: 'Get a new address',
+    renewLine: 'The old address then stops at once, so subscribe again in your calendar.',
+    ended: 'The subscription ended on {day}, and your calendar is no longer updated.',
   },
   token: {
     title: 'Token',
@@ -16,7 +19,7 @@ const words: typeof zh = {
     lead: "Lets a program post in a chat that you lead. Its messages are marked 机器人. It can't read the chat, and is never counted.",
     add: 'Add a bot',
   },
-  since: 'Subscribed since {day}.',
+  since: 'Subscribed since {day}, until {until}.',
   stop: 'Stop subscribing',
   stopped: 'The address stops working at once. You can get a new one afterwards.',
   subscribe: 'Add to calendar',

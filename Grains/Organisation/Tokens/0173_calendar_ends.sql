@@ -1,0 +1,2 @@
+-- A calendar address ends a year after `at`. One that is about that old already gets `until`, 30 days from now, so that its
+-- member is told in time. Each database tells the time in its own way, so the statements are in its own script.
