@@ -373,11 +373,8 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
     public Task<IReadOnlyList<Award>> Due(string gathering, int count, CancellationToken cancellation) =>
         Read(() => _due.Where(d => Caps.GroupOf(d.Source) == gathering).Take(count));
 
-    public Task<IReadOnlyList<string>> Pending(
-        DateTimeOffset now,
-        CancellationToken cancellation,
-        DateTimeOffset? endingAfter = null
-    ) => Read(() => _gatherings.Keys);
+    public Task<IReadOnlyList<string>> Pending(DateTimeOffset now, CancellationToken cancellation) =>
+        Read(() => _gatherings.Keys);
 
     public Task<long> Head(string member, CancellationToken cancellation)
     {

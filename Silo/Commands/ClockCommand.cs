@@ -4,11 +4,11 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Silo.Commands;
 
-/// <summary><c>clock confirm</c> lets the hub go on after a long stop, or after its clock was set.</summary>
+/// <summary><c>clock confirm</c> lets deletions go on after a long stop, or after its clock was set.</summary>
 internal static class ClockCommand
 {
     public static Command Create(ServerSettings server) =>
-        new("clock", "let the background jobs go on after a long stop or a jump of the clock")
+        new("clock", "let deletions go on after a long stop or a jump of the clock")
         {
             CommandServices.Create(
                 "confirm",
@@ -27,7 +27,7 @@ internal static class ClockCommand
         var now = services.GetRequiredService<TimeProvider>().Now();
         await output.WriteLineAsync(
             await services.GetRequiredService<ClockGuard>().Confirm("hub", cancellation)
-                ? $"the hub now believes that it is {now:u}, and its background jobs go on"
+                ? $"the hub now believes that it is {now:u}, and deletions go on"
                 : "nothing waits for the clock"
         );
         return ExitCode.Done;

@@ -230,11 +230,8 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
     public Task<IReadOnlyList<Award>> Due(string gathering, int count, CancellationToken cancellation) =>
         throw new NotSupportedException();
 
-    public Task<IReadOnlyList<string>> Pending(
-        DateTimeOffset now,
-        CancellationToken cancellation,
-        DateTimeOffset? endingAfter = null
-    ) => throw new NotSupportedException();
+    public Task<IReadOnlyList<string>> Pending(DateTimeOffset now, CancellationToken cancellation) =>
+        throw new NotSupportedException();
 }
 
 /// <summary>Grains that are one fake gathering.</summary>

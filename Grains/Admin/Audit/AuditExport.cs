@@ -76,7 +76,6 @@ public sealed class AuditExport(
             Every = TimeSpan.FromSeconds(5),
             Patience = TimeSpan.FromHours(1),
             SendsOut = true,
-            RunsOnAnyClock = true,
         };
 
     /// <summary>Those that are set, also before their first entry.</summary>

@@ -10,7 +10,6 @@ public sealed class BackupJob(DailyBackups backups) : IFeature, IDueSource
             StartsAfter = TimeSpan.FromMinutes(1),
             IsHeavy = true,
             SendsOut = true,
-            RunsOnAnyClock = true,
         };
 
     public async ValueTask<bool> IsEnabled() => (await backups.Read()).State != DailyState.Off;
@@ -18,7 +17,7 @@ public sealed class BackupJob(DailyBackups backups) : IFeature, IDueSource
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         await backups.RunIfDue(cancellation);
-        if (await backups.Read(cancellation) is { Failure: not null } or { Obstacle: not null })
+        if (await backups.Read(cancellation) is { Failure: not null })
         {
             JobTurn.FailWithOwnAlarm();
         }

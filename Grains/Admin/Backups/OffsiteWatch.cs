@@ -11,7 +11,6 @@ public sealed class OffsiteWatch(HubDatabase database, Offsite offsite, BackupKe
         {
             Every = TimeSpan.FromHours(1),
             StartsAfter = TimeSpan.FromMinutes(1),
-            RunsOnAnyClock = true,
         };
 
     public async ValueTask<bool> IsEnabled() => await Promised(default) is not null;

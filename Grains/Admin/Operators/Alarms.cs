@@ -37,12 +37,7 @@ public sealed class Alarms(
     private const int AddressMost = 128;
     private static readonly TimeSpan Lapses = TimeSpan.FromDays(1);
 
-    public Job Job { get; } =
-        new("alarms", "向管理员发送告警", "Alert operators")
-        {
-            Every = TimeSpan.FromSeconds(30),
-            RunsOnAnyClock = true,
-        };
+    public Job Job { get; } = new("alarms", "向管理员发送告警", "Alert operators") { Every = TimeSpan.FromSeconds(30) };
 
     public async Task<IReadOnlyList<Trouble>> Troubles(CancellationToken cancellation)
     {

@@ -17,6 +17,7 @@ public sealed class DisclosureRounds(
     DisclosureStore store,
     DisclosurePolicies policies,
     HubCalendar calendar,
+    ClockGuard guard,
     TimeProvider clock
 ) : IFeature, IDueSource
 {
@@ -144,7 +145,7 @@ public sealed class DisclosureRounds(
 
     private async Task<bool> Hold(DbTransaction transaction, DateTimeOffset now)
     {
-        var today = calendar.DateOf(now);
+        var today = calendar.DateOf(await guard.TrustedTime(now));
         Sql expired = $"select id from disclosure where destroy_on <= {today}";
         foreach (
             var quarter in (

@@ -42,10 +42,7 @@ public sealed class SecretBoxes(CommandRunner commands, HubDatabase database, IG
     private static readonly TimeSpan MarksKept = TimeSpan.FromHours(24);
 
     public Job Job { get; } =
-        new("ballot-box-cleanup", "清除无记名票箱的投票痕迹", "Erase voter marks from secret ballot boxes")
-        {
-            RunsOnAnyClock = true,
-        };
+        new("ballot-box-cleanup", "清除无记名票箱的投票痕迹", "Erase voter marks from secret ballot boxes") { };
 
     /// <summary>The voters are fixed from here on.</summary>
     public static Changes Open(string id, int questions, int options, IReadOnlyCollection<string> voters) =>

@@ -88,7 +88,7 @@ public sealed partial class RetentionJob(
         var day = DayOf(now);
         if (
             await HasRun(day)
-            || (await guard.Read(now, cancellation)).Trust != ClockTrust.Believed
+            || await guard.TrustedTime(now, cancellation) != now
             || await Run(now, cancellation) is not { } deleted
         )
         {

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Storage;
@@ -7,31 +8,29 @@ using Storage.Journal;
 namespace Grains.Core;
 
 /// <summary>
-/// Holds the machine's clock against the time that the hub last believed. A long stop and a jump look alike, so either waits for
-/// an operator, or for the clock to come back. Meanwhile only jobs with <see cref="Job.RunsOnAnyClock"/> run.
+/// Compares the machine's clock with the time that the hub last trusted. A long stop and a jump look alike, so after either,
+/// deletions wait until somebody confirms the time or the clock comes back. All other work goes on.
 /// </summary>
 public sealed partial class ClockGuard(
     HubDatabase database,
     IOptions<ClockOptions> settings,
     TimeProvider clock,
     ILogger<ClockGuard> log
-) : IFeature, IWatch
+) : IFeature, IDueSource, IWatch
 {
     public static readonly Bilingual Advice = new(
-        "如果时间没错，请运行 hub clock confirm，或在“后台任务”里确认；否则请校准时钟。",
-        "If that time is right, run hub clock confirm, or confirm it under Background jobs. Otherwise set the clock right."
+        "如果时间没错，请在书记的待办或“后台任务”里确认，或运行 hub clock confirm；否则请校准时钟。",
+        "If that time is right, confirm it in the top secretary's to-do list or under Background jobs, or run hub clock confirm. Otherwise set the clock right."
     );
 
-    private static readonly TimeSpan StoredEvery = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan SettlesWithin = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan LongStop = TimeSpan.FromHours(1);
     private static readonly TimeSpan SpanMargin = TimeSpan.FromMinutes(5);
 
-    /// <summary>The stored time, and when this process wrote or first saw it.</summary>
-    private (DateTimeOffset At, long Timestamp)? _anchor;
-    private long? _steppedAt;
-    private long? _backSince;
-    private ClockReading? _latest;
+    /// <summary>The time that this process stored last, and its monotonic timestamp at that moment.</summary>
+    private (DateTimeOffset At, long Timestamp)? _stored;
+    private bool _hasWarned;
+
+    public Job Job { get; } =
+        new("trusted-time", "记录当前时间", "Record the time") { Every = TimeSpan.FromMinutes(1) };
 
     private TimeSpan MaxGap => TimeSpan.FromHours(settings.Value.MaxGapHours);
 
@@ -43,31 +42,34 @@ public sealed partial class ClockGuard(
     internal static Sql CatchUp(DateTimeOffset now, TimeSpan longest) =>
         $"update trusted_time set at = {now} where at between {now - longest} and {now}";
 
-    /// <summary>For any process; it changes nothing.</summary>
-    public async Task<ClockReading> Read(DateTimeOffset now, CancellationToken cancellation = default)
-    {
-        var expected = MaxGap == TimeSpan.Zero ? now : await Stored(cancellation) ?? now;
-        return (now - expected).Duration() > MaxGap ? new(now, expected, ClockTrust.Doubted)
-            : _latest is { Trust: ClockTrust.Settling } ? new(now, expected, ClockTrust.Settling)
-            : new(now, expected, ClockTrust.Believed);
-    }
+    /// <summary>
+    /// The time by which erasures go that were promised for a date. It is <paramref name="now"/>, except after a jump: then only
+    /// the time counts that the hub has seen pass.
+    /// </summary>
+    public async Task<DateTimeOffset> TrustedTime(DateTimeOffset now, CancellationToken cancellation = default) =>
+        await Read(cancellation) is { } trusted && IsJump(trusted, now) ? trusted : now;
 
-    /// <summary>The operator says that the clock is right. False: it was not doubted.</summary>
+    /// <summary>Why deletions wait, or null if they do not.</summary>
+    public async Task<Bilingual?> Doubt(DateTimeOffset now, CancellationToken cancellation = default) =>
+        await TrustedTime(now, cancellation) is var trusted && trusted != now ? Describe(trusted, now) : null;
+
+    /// <summary>Accepts the clock's time, so that deletions go on. Returns false if they were not waiting.</summary>
     public async Task<bool> Confirm(string by, CancellationToken cancellation = default)
     {
-        var (now, expected, trust) = await Read(clock.Now(), cancellation);
-        return trust == ClockTrust.Doubted
+        var now = clock.Now();
+        var trusted = await TrustedTime(now, cancellation);
+        return trusted != now
             && await database.WriteAsync(
                 async (connection, transaction) =>
                 {
                     await transaction.Execute($"update trusted_time set at = {now}");
-                    foreach (var statement in DeletionGate.StandingSince(expected))
+                    foreach (var statement in DeletionGate.StandingSince(trusted))
                     {
                         await transaction.Execute(statement);
                     }
 
                     await transaction.Execute($"delete from misdated_span where true_at > {now + MaxGap}");
-                    AuditFact fact = new(now, by, ClockActions.Confirm, "clock", $"{expected:u}");
+                    AuditFact fact = new(now, by, ClockActions.Confirm, "clock", $"{trusted:u}");
                     await AuditRows.AppendAsync(database, connection, transaction, [fact], cancellation);
                     return true;
                 },
@@ -76,144 +78,88 @@ public sealed partial class ClockGuard(
     }
 
     public async Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation) =>
-        (await Read(now, cancellation)).Doubt is { } doubt
+        await Doubt(now, cancellation) is { } doubt
             ? [new Trouble("clock jump", doubt.Zh + Advice.Zh, $"{doubt.En} {Advice.En}", JobBoard.Page)]
             : [];
 
-    /// <summary>Also false for the first minutes after a stop of hours, in which a machine may still be setting its clock.</summary>
-    internal async Task<bool> HasSettled(DateTimeOffset now, CancellationToken cancellation)
-    {
-        var reading = await Read(now, cancellation);
-        var isJustBack = _backSince is { } back
-            ? clock.GetElapsedTime(back) < SettlesWithin
-            : _anchor is null && now - reading.Expected > LongStop;
-        return reading.Trust == ClockTrust.Believed && !isJustBack;
-    }
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Observe(cancellation);
 
-    /// <summary>False where it is doubted. Otherwise it counts as seen, also by a command that runs while the hub is off.</summary>
+    /// <summary>Returns false after a jump. Otherwise the time counts as seen, also by a command that runs while the hub is off.</summary>
     internal async Task<bool> Believe(DateTimeOffset now)
     {
-        var reading = await Read(now);
-        if (reading.Trust == ClockTrust.Believed && now - reading.Expected > ClockReading.Step)
+        if (await TrustedTime(now) != now)
         {
-            await database.Execute($"update trusted_time set at = {now} where at = {reading.Expected}");
+            return false;
         }
 
-        return reading.Trust == ClockTrust.Believed;
+        await database.Execute(CatchUp(now, MaxGap));
+        return true;
     }
 
-    /// <summary>Moves the believed time on. For the rounds of the hub's jobs, one call at a time.</summary>
-    internal async Task<ClockReading> Observe(CancellationToken cancellation)
+    /// <summary>Moves the trusted time on: with the clock or, after a jump, by the time that has passed since the last call.</summary>
+    internal async Task Observe(CancellationToken cancellation)
     {
-        var stored = MaxGap == TimeSpan.Zero ? null : await Stored(cancellation);
+        var stored = await Read(cancellation);
         var (now, timestamp) = (clock.Now(), clock.GetTimestamp());
-        if (MaxGap == TimeSpan.Zero)
+        var trusted = now;
+        if (stored is { } last && IsJump(last, now))
         {
-            return new ClockReading(now, now, ClockTrust.Believed);
+            // Some machines let even their monotonic clock jump.
+            var elapsed =
+                _stored is { } own && own.At == last ? clock.GetElapsedTime(own.Timestamp, timestamp) : default;
+            trusted = elapsed > MaxGap ? last : last + elapsed;
+            if (!_hasWarned)
+            {
+                Jumped(Describe(trusted, now).En, Advice.En);
+            }
         }
 
-        var reading = Judge(stored ?? now, now, timestamp);
-        var believed = reading.Trust == ClockTrust.Believed ? now : reading.Expected;
-        if (!((believed - stored)?.Duration() < StoredEvery))
+        // Somebody may have confirmed the clock meanwhile.
+        await database.Execute(
+            $"update trusted_time set at = {trusted} where at is null or at = {stored ?? now}",
+            cancellation
+        );
+        (_stored, _hasWarned) = ((trusted.Ms().Moment(), timestamp), trusted != now);
+        if (now < trusted)
         {
-            // An operator may have confirmed the clock meanwhile.
+            // What is stored in this hour will look older than it is once the clock is right again.
+            var hour = now.AddTicks(-(now.UtcTicks % TimeSpan.TicksPerHour));
             await database.Execute(
-                $"update trusted_time set at = {believed} where at is null or at = {stored ?? now}",
-                cancellation
-            );
-            _anchor = (believed.Ms().Moment(), timestamp);
-        }
-
-        if (reading.Trust != ClockTrust.Believed && now < reading.Expected)
-        {
-            await NoteMisdated(reading, cancellation);
-        }
-
-        Log(reading);
-        return _latest = reading;
-    }
-
-    private ClockReading Judge(DateTimeOffset stored, DateTimeOffset now, long timestamp)
-    {
-        var wasWatching = _anchor?.At == stored;
-        var since = wasWatching ? _anchor!.Value.Timestamp : timestamp;
-        _backSince = _anchor is null && now - stored > LongStop ? timestamp : _backSince;
-        _anchor = (stored, since);
-
-        // Some machines let even their monotonic clock jump, so only time that was watched counts.
-        var elapsed = clock.GetElapsedTime(since, timestamp);
-        var expected = stored + (elapsed > MaxGap ? TimeSpan.Zero : elapsed);
-        var gap = (now - expected).Duration();
-        _steppedAt = wasWatching && gap > ClockReading.Step ? _steppedAt ?? timestamp : null;
-        return gap > MaxGap ? new(now, expected, ClockTrust.Doubted)
-            : _steppedAt is { } stepped && clock.GetElapsedTime(stepped, timestamp) < SettlesWithin
-                ? new(now, expected, ClockTrust.Settling)
-            : new(now, expected, ClockTrust.Believed);
-    }
-
-    private async Task NoteMisdated(ClockReading reading, CancellationToken cancellation)
-    {
-        var (since, until) = (reading.Shown - SpanMargin, reading.Shown + SpanMargin);
-        Sql covering = $"since <= {reading.Shown} and until >= {reading.Shown}";
-        Sql isFresh = $"until >= {until - StoredEvery} and true_at >= {reading.Expected - SpanMargin}";
-        if (
-            await database.First<long>(
-                $"select count(*) from misdated_span where {covering} and {isFresh}",
-                cancellation
-            ) > 0
-        )
-        {
-            return;
-        }
-
-        Sql extend = $"""
-            update misdated_span set true_at = {reading.Expected}, until = case when until > {until} then until else {until} end
-            where {covering}
-            """;
-        if (await database.Execute(extend, cancellation) == 0)
-        {
-            await database.Execute(
-                $"insert into misdated_span (since, until, true_at) values ({since}, {until}, {reading.Expected}) on conflict do nothing",
+                $"""
+                insert into misdated_span (since, until, true_at) values ({hour - SpanMargin}, {hour.AddHours(1)
+                    + SpanMargin}, {trusted})
+                on conflict (since) do update set true_at = excluded.true_at
+                """,
                 cancellation
             );
         }
     }
 
-    private Task<DateTimeOffset?> Stored(CancellationToken cancellation) =>
+    private static Bilingual Describe(DateTimeOffset trusted, DateTimeOffset now)
+    {
+        var shown = now.ToOffset(HubCalendar.Usual.Offset).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
+        var days = (long)Math.Round((now - trusted).Duration().TotalDays);
+        var (zh, en) =
+            now > trusted
+                ? (
+                    $"Hub 停机了 {days} 天，或者时钟跳快了",
+                    $"The hub was off for {days} days, or the clock has jumped ahead"
+                )
+                : ($"时钟倒退了 {days} 天", $"The clock has gone back by {days} days");
+        return new(
+            $"{zh}：现在显示北京时间 {shown}。到期数据和旧备份暂不删除，其他工作照常进行。",
+            $"{en}: it says {shown} Beijing time. Expired data and old backups are kept for now. All other work goes on."
+        );
+    }
+
+    private bool IsJump(DateTimeOffset trusted, DateTimeOffset now) =>
+        MaxGap > TimeSpan.Zero && (now - trusted).Duration() > MaxGap;
+
+    private Task<DateTimeOffset?> Read(CancellationToken cancellation) =>
         database.First<DateTimeOffset?>($"select at from trusted_time", cancellation);
 
-    private void Log(ClockReading reading)
-    {
-        if (reading.Trust == (_latest?.Trust ?? ClockTrust.Believed))
-        {
-            return;
-        }
-
-        switch (reading.Trust)
-        {
-            case ClockTrust.Doubted:
-                Doubted(reading.Doubt!.En, Advice.En);
-                break;
-            case ClockTrust.Settling:
-                Stepped((reading.Shown - reading.Expected).TotalMinutes, SettlesWithin.TotalMinutes);
-                break;
-            default:
-                Believed();
-                break;
-        }
-    }
-
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Doubt} {Advice}")]
-    private partial void Doubted(string doubt, string advice);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "The clock was set by {Minutes:F0} minutes. Background jobs wait {Pause:F0} minutes in case it comes back"
-    )]
-    private partial void Stepped(double minutes, double pause);
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "The clock is believed again, and background jobs go on")]
-    private partial void Believed();
+    private partial void Jumped(string doubt, string advice);
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

@@ -4,6 +4,6 @@ namespace Grains.Core;
 [Section("Clock", Applies.OnServer)]
 public sealed class ClockOptions
 {
-    /// <summary>After a longer stop or jump, whatever cannot be undone waits for an operator. 0: any time is believed.</summary>
+    /// <summary>After a longer stop or jump, deletions wait for a confirmation. 0: any time is believed.</summary>
     public int MaxGapHours { get; set; } = 72;
 }

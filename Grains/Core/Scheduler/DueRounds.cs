@@ -16,11 +16,9 @@ public sealed class DueRounds : IDisposable
     private readonly CancellationTokenSource _stopping = new();
     private readonly JobRunner[] _runners;
     private readonly JobStore _store;
-    private readonly ClockGuard? _guard;
     private readonly TimeProvider _clock;
     private readonly ILogger _log;
     private readonly string _node;
-    private Task<ClockReading>? _reading;
     private Task _reporting = Task.CompletedTask;
     private (JobState, bool, long)[] _reported = [];
     private DateTimeOffset _reportedAt;
@@ -35,7 +33,6 @@ public sealed class DueRounds : IDisposable
         _clock = services.GetRequiredService<TimeProvider>();
         _log = logs.CreateLogger<DueRounds>();
         _node = node;
-        _guard = node.Length == 0 ? services.GetRequiredService<ClockGuard>() : null;
         _runners =
         [
             .. sources
@@ -51,15 +48,9 @@ public sealed class DueRounds : IDisposable
     public async Task Next(IGrainFactory grains, PartStates parts)
     {
         var stopping = _stopping.Token;
-        if (_guard is not null && _reading is null or { IsCompleted: true })
-        {
-            // The jobs that wait for it report its fault.
-            _reading = Task.Run(() => _guard.Observe(stopping), CancellationToken.None);
-        }
-
         foreach (var runner in _runners)
         {
-            if (runner.StartIfDue(grains, parts, _reading, stopping) is { IsCompleted: false } turn)
+            if (runner.StartIfDue(grains, parts, stopping) is { IsCompleted: false } turn)
             {
                 await Task.WhenAny(turn, Task.Delay(HeadStart, stopping));
             }
@@ -80,8 +71,7 @@ public sealed class DueRounds : IDisposable
 
     public void Dispose() => _stopping.Dispose();
 
-    internal Task Idle() =>
-        Task.WhenAll(_runners.Select(static it => it.Idle).Append(Task.WhenAny(_reading ?? Task.CompletedTask)));
+    internal Task Idle() => Task.WhenAll(_runners.Select(static it => it.Idle));
 
     /// <summary>Reports now what the next round would.</summary>
     internal async Task Flush()

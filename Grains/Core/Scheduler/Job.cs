@@ -33,12 +33,6 @@ public sealed record Job(string Id, string Zh, string En)
     /// <summary>It sends something out of the hub, so it waits while <see cref="RestoreHold"/> is on.</summary>
     public bool SendsOut { get; init; }
 
-    /// <summary>
-    /// It goes on while <see cref="ClockGuard"/> doubts the clock: a wrong date does no lasting harm, or it keeps a promise to
-    /// erase. Every other job waits.
-    /// </summary>
-    public bool RunsOnAnyClock { get; init; }
-
     /// <summary>It is neither logged nor shown, because a fault could reveal that a report exists (ADR 19).</summary>
     public bool IsConfidential { get; init; }
 }
@@ -68,5 +62,18 @@ public static class NodeJobs
         Every = TimeSpan.FromSeconds(10),
     };
 
-    public static IEnumerable<Job> All => [Search, Settings, Certificate, Clock, Metrics];
+    public static readonly Job LinkAddress = new("link-address", "更新消息里的链接地址", "Update the address in links")
+    {
+        Every = TimeSpan.FromSeconds(10),
+    };
+    public static readonly Job CodeFiles = new(
+        "code-files",
+        "删除过期的登录码文件",
+        "Delete files of expired first codes"
+    )
+    {
+        Every = TimeSpan.FromMinutes(1),
+    };
+
+    public static IEnumerable<Job> All => [Search, Settings, Certificate, Clock, Metrics, LinkAddress, CodeFiles];
 }

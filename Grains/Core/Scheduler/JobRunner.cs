@@ -27,13 +27,7 @@ internal sealed partial class JobRunner(IDueSource source, RestoreHold hold, Tim
     public Task Idle => Task.WhenAll(_turns.Keys.Select(static it => it.Ended));
 
     /// <summary>Starts a turn if one is due. The task ends when the job is free for the next.</summary>
-    /// <param name="reading">Null for a job of one process, which nothing holds.</param>
-    public Task StartIfDue(
-        IGrainFactory grains,
-        PartStates parts,
-        Task<ClockReading>? reading,
-        CancellationToken stopping
-    )
+    public Task StartIfDue(IGrainFactory grains, PartStates parts, CancellationToken stopping)
     {
         WatchForHang();
         var now = clock.Now();
@@ -44,7 +38,7 @@ internal sealed partial class JobRunner(IDueSource source, RestoreHold hold, Tim
 
         var turn = new JobTurn(this, clock.GetTimestamp(), stopping);
         _turns[turn] = true;
-        var waking = Task.Run(() => Wake(turn, grains, parts, reading, now, stopping), CancellationToken.None);
+        var waking = Task.Run(() => Wake(turn, grains, parts, now, stopping), CancellationToken.None);
         _ = Task.Run(() => Finish(turn, waking, stopping), CancellationToken.None);
         return _waking = waking;
     }
@@ -77,7 +71,6 @@ internal sealed partial class JobRunner(IDueSource source, RestoreHold hold, Tim
         JobTurn turn,
         IGrainFactory grains,
         PartStates parts,
-        Task<ClockReading>? reading,
         DateTimeOffset now,
         CancellationToken stopping
     )
@@ -90,10 +83,7 @@ internal sealed partial class JobRunner(IDueSource source, RestoreHold hold, Tim
             {
                 state = JobState.Off;
             }
-            else if (
-                (Job.SendsOut && await hold.IsOn())
-                || (!Job.RunsOnAnyClock && reading is not null && !(await reading).Covers(now))
-            )
+            else if (Job.SendsOut && await hold.IsOn())
             {
                 state = JobState.Held;
             }

@@ -28,7 +28,6 @@ public sealed class MeetingLogs(
         new("meeting-log-cleanup", "清除到期的生活会发言", "Erase expired logs of life meetings")
         {
             Every = TimeSpan.FromMinutes(1),
-            RunsOnAnyClock = true,
         };
 
     /// <summary>Null if a person who can see the meeting may also read its log.</summary>
@@ -49,9 +48,7 @@ public sealed class MeetingLogs(
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         // These go on the minute, as their members were promised; all others with the daily job.
-        // While the clock is doubted, the days count that the hub has seen pass.
-        var reading = await guard.Read(now, cancellation);
-        var certain = reading.Trust == ClockTrust.Believed ? now : reading.Expected;
+        var certain = await guard.TrustedTime(now, cancellation);
         var due = await database.Query<string>(
             $"select g.id from gathering g where g.log_erased_at is null and {LifeLogExpired(certain)} limit {ErasedAtOnce}",
             cancellation

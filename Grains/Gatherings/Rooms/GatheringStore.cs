@@ -280,15 +280,11 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             cancellation
         );
 
-    public Task<IReadOnlyList<string>> Pending(
-        DateTimeOffset now,
-        CancellationToken cancellation,
-        DateTimeOffset? endingAfter = null
-    ) =>
+    public Task<IReadOnlyList<string>> Pending(DateTimeOffset now, CancellationToken cancellation) =>
         database.Query<string>(
             $"""
             select id from gathering where state = 'Open'
-                or (state = 'Planned' and opens_at <= {now} and closes_at > {endingAfter ?? DateTimeOffset.UnixEpoch})
+                or (state = 'Planned' and opens_at <= {now})
             union
             select gathering from award_due where at < {now - DueGrace} and gathering >= {"g-"} and gathering < {"g."}
             """,

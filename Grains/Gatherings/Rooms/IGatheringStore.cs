@@ -54,10 +54,5 @@ public interface IGatheringStore
     /// <summary>
     /// Gatherings that need a tick: planned and due, open, or with awards due for more than ten seconds.
     /// </summary>
-    /// <param name="endingAfter">Leaves out the planned gatherings that were to close earlier.</param>
-    Task<IReadOnlyList<string>> Pending(
-        DateTimeOffset now,
-        CancellationToken cancellation,
-        DateTimeOffset? endingAfter = null
-    );
+    Task<IReadOnlyList<string>> Pending(DateTimeOffset now, CancellationToken cancellation);
 }

@@ -38,8 +38,7 @@ internal sealed class VoteStore(
 {
     private const int SweptAtOnce = 20;
 
-    public Job Job { get; } =
-        new("vote-cleanup", "清除无记名表决的投票痕迹", "Erase traces of secret votes") { RunsOnAnyClock = true };
+    public Job Job { get; } = new("vote-cleanup", "清除无记名表决的投票痕迹", "Erase traces of secret votes");
 
     public async Task<VoteRows> Load(string gathering)
     {

@@ -45,7 +45,6 @@ public sealed class Dispatcher(
         {
             Priority = DuePriority.RingsPhones,
             RetriesWithin = 2 * SetAside,
-            RunsOnAnyClock = true,
         };
 
     /// <summary>The next round goes on while providers take their time: one that hangs delays no other.</summary>

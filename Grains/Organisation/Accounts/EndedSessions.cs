@@ -16,8 +16,7 @@ public sealed class EndedSessions(HubDatabase database) : IFeature, IDueSource
 
     private static readonly Sql List = $"select id from ended_session limit {ListMost}";
 
-    public Job Job { get; } =
-        new("session-cleanup", "清理已退出的登录", "Clear ended sessions") { RunsOnAnyClock = true };
+    public Job Job { get; } = new("session-cleanup", "清理已退出的登录", "Clear ended sessions");
 
     /// <summary>Null if they are too many to list.</summary>
     public async Task<HashSet<string>?> Lately() =>

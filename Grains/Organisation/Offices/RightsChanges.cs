@@ -20,8 +20,7 @@ public sealed class RightsChanges(HubDatabase database) : IFeature, IDueSource
     private const int MaxRead = 1_000;
     private const long ByTheClock = 0;
 
-    public Job Job { get; } =
-        new("rights-cleanup", "清理权限变更通知", "Clear notices of changed rights") { RunsOnAnyClock = true };
+    public Job Job { get; } = new("rights-cleanup", "清理权限变更通知", "Clear notices of changed rights");
 
     /// <param name="cursor">Null at the first reading.</param>
     public async Task<ChangedRights> Since(RightsCursor? cursor, DateTimeOffset now)

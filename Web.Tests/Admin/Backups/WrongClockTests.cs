@@ -1,7 +1,6 @@
 using Grains.Admin;
 using Grains.Core;
 using Grains.Gatherings;
-using Microsoft.Extensions.DependencyInjection;
 using Silo.Commands;
 using Storage;
 using Web.Tests.Hosting;
@@ -20,7 +19,7 @@ public sealed class WrongClockTests : IDisposable
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_clock_four_years_ahead_erases_nothing_and_the_jobs_go_on_when_it_comes_back(bool fromTheStart)
+    public async Task A_clock_four_years_ahead_erases_nothing_and_deletions_go_on_when_it_comes_back(bool fromTheStart)
     {
         await using var hub = await _site.OpenAsync();
         var meeting = await hub.MeetAsync();
@@ -127,71 +126,42 @@ public sealed class WrongClockTests : IDisposable
         Assert.Empty(await hub.TroublesAsync<HeldDeletions>());
     }
 
-    [Theory]
-    [InlineData(4 * 365 * 24, false)]
-    [InlineData(-4 * 365 * 24, false)]
-    [InlineData(8, true)]
-    public async Task A_job_waits_for_a_clock_that_has_jumped_unless_it_says_that_it_need_not(int hours, bool settles)
+    [Fact]
+    public async Task After_nine_days_off_all_work_goes_on_and_only_deletions_wait()
     {
         await using var hub = await _site.OpenAsync();
-        Counter[] jobs = [new(new("bills", "", "")), new(new("erases", "", "") { RunsOnAnyClock = true })];
-        using var rounds = new DueRounds(hub.Get<IServiceProvider>(), jobs);
-
-        hub.Clock.Set(TimeSpan.FromHours(hours));
-        await rounds.RunAsync();
-        Assert.Equal([0, 1], jobs.Select(static it => it.Turns));
-
-        hub.Clock.Advance(TimeSpan.FromMinutes(10));
-        await rounds.RunAsync();
-        Assert.Equal([settles ? 1 : 0, 2], jobs.Select(static it => it.Turns));
-    }
-
-    [Theory]
-    [InlineData(2, true)]
-    [InlineData(4 * 365, false)]
-    public async Task A_start_with_the_clock_ahead_does_not_write_off_tomorrows_meeting_at_once(int days, bool settles)
-    {
-        await using var hub = await _site.OpenAsync();
-        var (meeting, tomorrow) = ((await hub.MeetAsync()).Gathering, hub.Clock.Now() + Site.Day);
-        await hub.Database.Execute(
-            $"update gathering set state = 'Planned', opens_at = {tomorrow}, closes_at = {tomorrow.AddHours(1)} where id = {meeting}"
-        );
+        await hub.KeepPicturesAsync(days: 2);
+        var (pictured, planned) = (await hub.MeetAsync(), (await hub.MeetAsync()).Gathering);
+        await hub.Database.Execute($"update gathering set state = 'Planned' where id = {planned}");
         await hub.RestartAsync();
-        hub.Clock.Set(days * Site.Day);
+        hub.Clock.Advance(9 * Site.Day);
+        var bills = new Counter(new("bills", "", ""));
+        using var rounds = new DueRounds(hub.Get<IServiceProvider>(), [hub.Get<ClockGuard>(), bills]);
 
-        Assert.False(await IsTickedAsync());
-        Assert.False(await IsTickedAsync());
-        hub.Clock.Advance(TimeSpan.FromMinutes(10));
-        Assert.Equal(settles, await IsTickedAsync());
+        await rounds.RunAsync();
+        await hub.WorkAsync();
 
-        // There are no grains here, so a call to one throws.
-        async Task<bool> IsTickedAsync()
-        {
-            var fault = await Record.ExceptionAsync(() =>
-                hub.Get<DueGatherings>().Wake(hub.Get<IGrainFactory>(), hub.Clock.Now(), default)
-            );
-            await hub.Get<ClockGuard>().Observe(default);
-            return fault?.Message == "No silo runs here.";
-        }
+        Assert.Equal(1, bills.Turns);
+        Assert.Single(hub.Zips());
+        await hub.HasAsync(pictured);
+        // There are no grains here, so the call that writes the meeting off as missed throws.
+        var fault = await Record.ExceptionAsync(() =>
+            hub.Get<DueGatherings>().Wake(hub.Get<IGrainFactory>(), hub.Clock.Now(), default)
+        );
+        Assert.Equal("No silo runs here.", fault?.Message);
     }
 
     [Fact]
-    public async Task Only_these_jobs_run_on_a_doubted_clock_and_the_promised_erasures_are_among_them()
+    public async Task After_a_jump_promised_erasures_count_the_time_that_the_hub_has_seen_pass()
     {
-        await using var hub = await StoredHub.OpenAsync();
+        await using var hub = await _site.OpenAsync();
+        var (guard, before) = (hub.Get<ClockGuard>(), hub.Clock.Now());
+        hub.Clock.Set(Site.Years);
 
-        Assert.Equal(
-            "alarms audit-export ballot-box-cleanup daily-backup gatherings meeting-log-cleanup messages offsite-watch "
-                + "rights-cleanup session-cleanup vote-cleanup webhooks",
-            string.Join(
-                ' ',
-                hub.Get<IServiceProvider>()
-                    .GetServices<IDueSource>()
-                    .Where(static it => it.Job.RunsOnAnyClock)
-                    .Select(static it => it.Job.Id)
-                    .Order(StringComparer.Ordinal)
-            )
-        );
+        await hub.WorkAsync();
+        await hub.WorkAsync(Site.Day);
+
+        Assert.Equal((before + Site.Day).Ms(), (await guard.TrustedTime(hub.Clock.Now())).Ms());
     }
 
     private sealed class Counter(Job job) : IDueSource

@@ -15,9 +15,7 @@ public sealed class JobRoutes : IRoutes
         system.MapGet(
             "/jobs",
             static async (JobBoard board, ClockGuard guard, TimeProvider clock, CancellationToken cancellation) =>
-                Answers.Ok(
-                    new JobsView(await board.Read(cancellation), (await guard.Read(clock.Now(), cancellation)).Doubt)
-                )
+                Answers.Ok(new JobsView(await board.Read(cancellation), await guard.Doubt(clock.Now(), cancellation)))
         );
         system.MapPost("/jobs/confirm-clock", static async (Operating by, ClockGuard guard) =>
         {
@@ -28,5 +26,5 @@ public sealed class JobRoutes : IRoutes
 }
 
 /// <summary>The background jobs, the worst first.</summary>
-/// <param name="ClockDoubt">Present while most jobs wait for an operator to confirm the clock.</param>
+/// <param name="ClockDoubt">Present while deletions wait for somebody to confirm the clock.</param>
 public sealed record JobsView(IReadOnlyList<JobLine> Jobs, Bilingual? ClockDoubt);

@@ -28,7 +28,6 @@ public sealed class PrintMaker(RecordPrints prints, MediaStore media, Spool spoo
             Every = TimeSpan.FromSeconds(5),
             IsHeavy = true,
             RetriesWithin = 2 * RecordPrints.RetryAfter,
-            RunsOnAnyClock = true,
         };
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>

@@ -35,7 +35,6 @@ public sealed class FilmMaker(
         {
             Every = UnfinishedWork.Beat,
             IsHeavy = true,
-            RunsOnAnyClock = true,
         };
 
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>

@@ -43,7 +43,6 @@ public sealed class HandbookPacker(
         {
             Every = UnfinishedWork.Beat,
             IsHeavy = true,
-            RunsOnAnyClock = true,
         };
 
     /// <summary>A zip takes no further handbook beyond this. With the largest one it still fits a PostgreSQL value.</summary>

@@ -46,7 +46,7 @@ async function confirmClock() {
       </FormSheet>
     </section>
     <section v-if="data" class="card stack">
-      <h2 v-if="troubled || !data.clockDoubt">
+      <h2>
         {{ troubled ? t('jobs.troubled', { n: troubled }) : t('jobs.allWell') }}
       </h2>
       <p v-if="troubled" class="quiet">{{ t('jobs.advice') }}</p>

@@ -16,9 +16,9 @@ const words: typeof zh = {
   minutes: 'every {n} min',
   clock: {
     title: "Check the server's time",
-    advice: "If that time is wrong, set the server's clock right, and the jobs go on by themselves.",
+    advice: "If that time is wrong, set the server's clock right, and deletions go on by themselves.",
     confirm: 'The time is right',
-    ask: 'The hub will delete, bill, close and remind by this time. That cannot be undone.',
+    ask: 'The hub will delete expired data and old backups by this time. That cannot be undone.',
   },
   states: {
     off: 'Off',
