@@ -160,7 +160,19 @@ public sealed class AuditExport(
     // Reopened for every page, so that logrotate can move the file.
     private static async Task Append(string path, TrailEntry[] entries)
     {
-        await using var file = new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.ReadWrite);
+        var options = new FileStreamOptions
+        {
+            Mode = FileMode.OpenOrCreate,
+            Access = FileAccess.ReadWrite,
+            Share = FileShare.ReadWrite,
+        };
+        if (!OperatingSystem.IsWindows())
+        {
+            // A collector reads it as a member of the hub's group.
+            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead;
+        }
+
+        await using var file = new FileStream(path, options);
         file.Position = Math.Max(0, file.Length - 1);
         // A crash may have left half a line.
         var torn = file.ReadByte() is not (-1 or '\n');

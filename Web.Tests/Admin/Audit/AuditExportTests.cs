@@ -45,6 +45,18 @@ public sealed class AuditExportTests(HubServer hub) : IClassFixture<HubServer>, 
     }
 
     [Fact]
+    public async Task A_new_file_is_closed_to_other_users()
+    {
+        Tools.RequireUnix();
+        var file = _folder["private.jsonl"];
+        await RecordAsync("roster.look");
+
+        await Export(new AuditOptions { File = file }).Round();
+
+        Assert.True(OperatingSystem.IsWindows() || !File.GetUnixFileMode(file).HasFlag(UnixFileMode.OtherRead));
+    }
+
+    [Fact]
     public async Task Syslog_gets_every_position_over_TLS_although_the_server_closed_first()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
