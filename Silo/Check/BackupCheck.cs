@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Grains.Admin;
 using Grains.Core;
+using Microsoft.Extensions.Options;
 using Silo.Commands;
 using Silo.Hosting;
 using Storage;
@@ -28,23 +29,7 @@ internal static class BackupCheck
             var plan = await BackupPlan.MakeAsync(options, database, storage, settings.Demo, hasOffsite, cancellation);
             return plan.State switch
             {
-                DailyState.Off when options.Daily is false || settings.Demo => Finding.Ok(
-                    Subject,
-                    new("系统不自动备份", "the hub makes none by itself")
-                ),
-                DailyState.Off => Finding.Warn(
-                    Subject,
-                    new("系统不自动备份", "the hub makes none by itself"),
-                    new(
-                        (
-                            storage.Postgres is null
-                                ? "请设置 Backups:Daily=true"
-                                : "请设置 Backups:Folder 和 Backups:Secret"
-                        ) + "；如果另有备份办法，请设置 Backups:Daily=false",
-                        (storage.Postgres is null ? "set Backups:Daily=true" : "set Backups:Folder and Backups:Secret")
-                            + ", or Backups:Daily=false if you make them another way"
-                    )
-                ),
+                DailyState.Off => Finding.Ok(Subject, new("系统不自动备份", "the hub makes none by itself")),
                 DailyState.Held => Finding.Warn(
                     Subject,
                     new("恢复的系统在确认之前不做备份", "a restored hub makes none until it is confirmed"),
@@ -52,11 +37,6 @@ internal static class BackupCheck
                         "如果这就是正式系统，请运行 hub restore confirm",
                         "if this is the real system: hub restore confirm"
                     )
-                ),
-                DailyState.Blocked => Finding.Fail(
-                    Subject,
-                    new("无法进行每日备份", "no daily backup can be made"),
-                    new(plan.Obstacle!.Zh, plan.Obstacle.En)
                 ),
                 _ => await OnAsync(plan, options, database, cancellation),
             };
@@ -148,8 +128,8 @@ internal static class BackupCheck
 
         var own = Path.Combine(database.Folder, BackupKey.FileName);
         var isMissing =
-            options.Secret.Length == 0
-            && !File.Exists(own)
+            !File.Exists(own)
+            && await new BackupKeys(database, Options.Create(options)).Current(cancellation) is null
             && await database.First<long>($"select count(*) from daily_backup_file", cancellation) > 0;
         return isMissing
                 ? Finding.Warn(

@@ -81,7 +81,7 @@ internal static class RecoveryCheck
             known is not null
             || hub is null
             || !offsite.Settings.IsOn
-            || new BackupKeys(database, Options.Create(options)).Current() is not { } key
+            || await new BackupKeys(database, Options.Create(options)).Active(cancellation) is not { Key: var key }
         )
         {
             return known;
@@ -138,10 +138,10 @@ internal static class RecoveryCheck
         {
             yield return Finding.Warn(
                 new("备份密钥", "backup key"),
-                new("还没有确认另存", "no copy of it has been confirmed"),
+                new("还没有确认另存，备份不会用它加密", "no copy of it has been confirmed, so it encrypts no backup"),
                 new(
-                    "请把它保存到这台服务器之外，再到“备份与升级”核对，或运行 hub backup-key-saved 副本文件",
-                    "keep one off this server, then confirm it in the console or with: hub backup-key-saved COPY"
+                    "请最高一级组织的书记在待办里保存；也可以自行另存，再到“备份与升级”核对，或运行 hub backup-key-saved 副本文件",
+                    "the top secretary saves it from her to-do list. Or keep a copy off this server, then confirm it in the console or with: hub backup-key-saved COPY"
                 )
             );
         }

@@ -137,13 +137,14 @@ internal static class BackupCommand
         }
 
         using var places = new BackupPlaces(server, options.Data, keyFile);
-        using var earlier = new BackupFolder(places.Folder, places.Spool);
-        var key = places.Key() ?? await OwnKeyAsync(options, output);
+        var (key, encrypts) = await KeyAsync(places.KeysOf(database), keyFile, output, cancellation);
+        using var earlier = new BackupFolder(places.Folder, places.Spool, key);
         using var bucket = new OpenBucket(database, SettingLayers.Of<BucketOptions>(server));
         var manifest = await Grains.Admin.Backup.WriteAsync(
             database,
             new BackupOrder(file, key)
             {
+                Encrypts = encrypts,
                 WithBucket = withBucket ? bucket.Objects : null,
                 BucketDays = bucket.Bucket.Options.BackupDays,
                 Earlier = earlier.Sources(),
@@ -152,6 +153,11 @@ internal static class BackupCommand
             cancellation
         );
         await output.WriteLineAsync($"wrote {file}, {Megabytes(new FileInfo(file).Length)}: {Contents(manifest)}");
+        await output.WriteLineAsync(
+            encrypts
+                ? "it is encrypted, and opens only with the saved key"
+                : "it is NOT encrypted, apart from its secrets, until the key is saved: in the top secretary's 待办, or with hub backup-key-saved COPY"
+        );
         await MissingAsync(manifest, output);
         if (manifest.MediaInBucket > 0)
         {
@@ -200,11 +206,13 @@ internal static class BackupCommand
         var key = places.Key();
         var bucket = SettingLayers.Of<BucketOptions>(server);
         RestoreReport report;
+        string mediaFolder;
         using (options.Postgres is null ? DataOptions.Hold(options.Data) : null)
         {
             using var backup = fromOffsite
                 ? await places.OpenOffsite().OpenAsync(file, cancellation)
-                : OpenBackup.At(file!, places.Spool);
+                : OpenBackup.At(file!, places.Spool, key);
+            mediaFolder = backup.MediaFolder;
             report = await Grains.Admin.Restore.RunAsync(
                 backup,
                 options,
@@ -275,7 +283,7 @@ internal static class BackupCommand
         );
         var where =
             report.Manifest.SharedMedia.Count > 0 && !fromOffsite
-                ? $"This daily backup takes its media from the folder media-{report.Manifest.Hub} beside it. "
+                ? $"This daily backup takes its media from the folder {mediaFolder} beside it. "
                 : "";
         var damage = new MediaDamage(database);
         var lacking = await MediaRepair.ReportAsync(
@@ -338,30 +346,34 @@ internal static class BackupCommand
         }
     }
 
-    private static async Task<BackupKey> OwnKeyAsync(StorageOptions options, TextWriter output)
+    /// <summary>Whoever names a key file has that key, so a hub that encrypts its backups encrypts with it too.</summary>
+    private static async Task<ActiveKey> KeyAsync(
+        BackupKeys keys,
+        string? keyFile,
+        TextWriter output,
+        CancellationToken cancellation
+    )
     {
-        var place = Path.Combine(DataOptions.Writable(options.Data), BackupKey.FileName);
-        if (!File.Exists(place))
+        if (keyFile is not null)
         {
-            BackupKey.New().Save(place);
+            return new ActiveKey(BackupKey.Read(keyFile), await keys.Active(cancellation) is { IsSaved: true });
+        }
+
+        if (await keys.Active(cancellation) is null && await keys.MakeIfMissing(cancellation))
+        {
+            var place = File.Exists(keys.Path) ? keys.Path : "in the database";
             await output.WriteLineAsync(
                 $"made the key {place}. Keep a copy of it, apart from the backups: without it their secrets are lost"
             );
-            if (options.Postgres is not null)
-            {
-                await output.WriteLineAsync(
-                    "WARNING: in a pod or container this folder may vanish, and the key with it. Copy the key out now, and from then on name it in HUB__Backups__Secret__FILE"
-                );
-            }
         }
 
-        return BackupKey.Read(place);
+        return await keys.Active(cancellation) ?? new ActiveKey(BackupKey.Read(keys.Path), IsSaved: false);
     }
 
     internal static Option<string?> KeyFile() =>
         new("--key-file")
         {
-            Description = "the key of the backup's secrets; default: Backups:Secret, or else hub.key in --data",
+            Description = "the backup key; default: Backups:Secret, or else the hub's own",
             HelpName = "FILE",
         };
 

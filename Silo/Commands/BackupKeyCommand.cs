@@ -17,7 +17,7 @@ internal static class BackupKeyCommand
             Description = "a new file that only you can read; without it the key is printed",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var command = new Command("backup-key", "make a key for the secrets in backups") { file };
+        var command = new Command("backup-key", "make a key for Backups:Secret") { file };
         command.SetAction(parsed =>
         {
             var key = BackupKey.New().Text();
@@ -45,7 +45,7 @@ internal static class BackupKeyCommand
         var copy = new Argument<string>("COPY") { Description = "your saved copy of the key" };
         var command = CommandServices.Create(
             "backup-key-saved",
-            "compare a saved copy with the hub's backup key, so that the hub stops asking for one",
+            "compare a saved copy with the hub's backup key, so that backups are encrypted with it",
             server,
             (parsed, services, cancellation) => SavedAsync(parsed.GetValue(copy)!, services, Console.Out, cancellation)
         );
@@ -84,7 +84,7 @@ internal static class BackupKeyCommand
         }
 
         await output.WriteLineAsync(
-            "the copy matches. Keep it off this server: off-site backups cannot be opened without it"
+            "the copy matches. Keep it off this server: from now on, backups cannot be opened without it"
         );
         return ExitCode.Done;
     }

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Grains.Admin;
 using Grains.Core;
 using Microsoft.Extensions.Options;
@@ -12,6 +13,8 @@ internal sealed class BackupPlaces(ServerSettings? server, string data, string? 
 {
     private readonly BackupOptions _options = SettingLayers.Of<BackupOptions>(server);
 
+    private BackupKey? _active;
+
     public Offsite Offsite { get; } =
         new(Options.Create(SettingLayers.Of<OffsiteOptions>(server)), ProcessClock.Current);
 
@@ -19,13 +22,27 @@ internal sealed class BackupPlaces(ServerSettings? server, string data, string? 
 
     public string Folder => BackupPlan.FolderOf(_options, data);
 
-    /// <summary>That of <c>--key-file</c>, or else of the settings, or else of the data folder.</summary>
+    /// <summary>That of <c>--key-file</c>, or else the hub's, or else that of the settings or the data folder.</summary>
     public BackupKey? Key()
     {
         var own = Path.Combine(data, BackupKey.FileName);
         return keyFile is not null
             ? BackupKey.Read(keyFile)
-            : _options.Key() ?? (File.Exists(own) ? BackupKey.Read(own) : null);
+            : _active ?? _options.Key() ?? (File.Exists(own) ? BackupKey.Read(own) : null);
+    }
+
+    /// <summary>Takes the key that the hub backs up with, if its database is still there.</summary>
+    public async Task AskHubForKeyAsync(StorageOptions storage, CancellationToken cancellation)
+    {
+        try
+        {
+            await using var database = HubDatabase.MayExist(storage) ? HubDatabase.Connect(storage) : null;
+            _active = database is null ? null : (await KeysOf(database).Active(cancellation))?.Key;
+        }
+        catch (Exception fault) when (fault is DbException or TimeoutException or DatabaseUnavailableException)
+        {
+            // The settings and the data folder are left.
+        }
     }
 
     public BackupKeys KeysOf(HubDatabase database) => new(database, Options.Create(_options));

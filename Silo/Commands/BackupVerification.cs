@@ -32,7 +32,7 @@ internal sealed class BackupVerification(BackupPlaces places, StorageOptions sto
             await ReadAsync(
                 places.Folder,
                 newest,
-                () => Task.FromResult(OpenBackup.At(newest, places.Spool)),
+                () => Task.FromResult(OpenBackup.At(newest, places.Spool, places.Key())),
                 cancellation
             );
         }
@@ -75,6 +75,11 @@ internal sealed class BackupVerification(BackupPlaces places, StorageOptions sto
                     ? $"ok    {name}: {DailyBackupCommand.Contents(backup.Manifest)}"
                     : $"FAIL  {name} lacks {lacking.Count} media file(s). Run hub media repair, then hub daily-backup run"
             );
+        }
+        catch (BackupException fault) when (fault.Fault == BackupFault.Key)
+        {
+            _isWhole = false;
+            await output.WriteLineAsync($"FAIL  {fault.Message}");
         }
         catch (BackupException)
         {

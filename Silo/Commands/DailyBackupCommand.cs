@@ -56,7 +56,7 @@ internal static class DailyBackupCommand
                     DailyState.Held => "a restored hub makes no daily backup until: hub restore confirm",
                     _ when isMade is null =>
                         "another process is making the daily backup. If it was killed, try again in 5 minutes",
-                    _ => $"{view.Obstacle?.En ?? view.Failure?.En} {view.Obstacle?.Zh ?? view.Failure?.Zh}",
+                    _ => $"{view.Failure?.En} {view.Failure?.Zh}",
                 }
             );
         }
@@ -157,11 +157,9 @@ internal static class DailyBackupCommand
                     DataOptions.Writable(parsed.GetValue(data)!),
                     parsed.GetValue(key)
                 );
-                return await action(
-                    places,
-                    DataOptions.Storage(parsed.GetValue(data)!, parsed.GetValue(database)),
-                    cancellation
-                );
+                var storage = DataOptions.Storage(parsed.GetValue(data)!, parsed.GetValue(database));
+                await places.AskHubForKeyAsync(storage, cancellation);
+                return await action(places, storage, cancellation);
             }
         );
         return command;

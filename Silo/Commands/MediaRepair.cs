@@ -76,16 +76,18 @@ internal sealed class MediaRepair(IServiceProvider services, TextWriter output)
     {
         var spool = new Spool(_database.Folder);
         var isFolder = Directory.Exists(from) && BackupFolder.ManifestOf(from) is null;
-        using var backup = from is null || isFolder ? null : OpenBackup.At(from, spool);
+        var key = (await services.GetRequiredService<BackupKeys>().Active(cancellation))?.Key;
+        using var backup = from is null || isFolder ? null : OpenBackup.At(from, spool, key);
         using var folder = new BackupFolder(
             from ?? BackupPlan.FolderOf(services.Settings<BackupOptions>(), _database.Folder),
-            spool
+            spool,
+            key
         );
         await FindAsync(downloads: false, cancellation);
         var left = await MendAsync(backup is null ? folder.Sources() : [backup.Media], cancellation);
         if (left.Count > 0 && from is null)
         {
-            left = await MendAsync(await OffsiteAsync(spool, cancellation), cancellation);
+            left = await MendAsync(await OffsiteAsync(key, spool, cancellation), cancellation);
         }
 
         if (givesUp && left.Exists(static it => !it.IsGivenUp))
@@ -142,7 +144,11 @@ internal sealed class MediaRepair(IServiceProvider services, TextWriter output)
         return await _damage.Uploads(cancellation);
     }
 
-    private async Task<IEnumerable<MediaSource>> OffsiteAsync(Spool spool, CancellationToken cancellation)
+    private async Task<IEnumerable<MediaSource>> OffsiteAsync(
+        BackupKey? key,
+        Spool spool,
+        CancellationToken cancellation
+    )
     {
         var offsite = services.GetRequiredService<Offsite>();
         if (!offsite.Settings.IsOn)
@@ -152,9 +158,9 @@ internal sealed class MediaRepair(IServiceProvider services, TextWriter output)
 
         try
         {
-            var key = services.GetRequiredService<BackupKeys>().Current()
-                ?? throw new BackupException(BackupFault.Key, "the backup key is missing");
-            return await offsite.Open(key, spool).SourcesAsync(cancellation);
+            return await offsite
+                .Open(key ?? throw new BackupException(BackupFault.Key, "the backup key is missing"), spool)
+                .SourcesAsync(cancellation);
         }
         catch (BackupException fault)
         {

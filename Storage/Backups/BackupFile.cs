@@ -7,7 +7,7 @@ using System.Text.Json.Serialization;
 namespace Storage.Backups;
 
 /// <summary>One table of a backup, or its media.</summary>
-/// <param name="Sha256">Of its entry in the file, unpacked.</param>
+/// <param name="Sha256">Of its entry in the file, unpacked but not decrypted, so that it can be checked without the key.</param>
 public sealed record BackupPart(string Name, string[] Columns, long Rows, string Sha256);
 
 /// <summary>What a backup holds.</summary>
@@ -31,7 +31,15 @@ public sealed record BackupManifest(
     public const int SelfContainedFormat = 1;
 
     /// <summary>It has <see cref="SharedMedia"/>, which a reader of format 1 would overlook.</summary>
-    public const int CurrentFormat = 2;
+    public const int SharedMediaFormat = 2;
+
+    /// <summary>Its tables and media are encrypted.</summary>
+    public const int EncryptedFormat = 3;
+
+    public const int CurrentFormat = EncryptedFormat;
+
+    [JsonIgnore]
+    public bool IsEncrypted => Format >= EncryptedFormat;
 
     /// <summary>Orders a hub's backups, whose dates may be wrong. 0 in those from before there was a counter.</summary>
     public long Number { get; init; }
@@ -86,7 +94,8 @@ public enum BackupFault
 
 /// <summary>
 /// A ZIP file with one entry for each table, one for all media, and a manifest with their counts and hashes. Values carry
-/// their type, so either product can read them. Everything is streamed.
+/// their type, so either product can read them. Everything is streamed. With a key, each entry but the manifest is
+/// compressed and then encrypted.
 /// </summary>
 internal sealed class BackupFile(ZipArchive? zip) : IDisposable
 {
@@ -111,6 +120,9 @@ internal sealed class BackupFile(ZipArchive? zip) : IDisposable
 
     /// <summary>The path or name under which it was opened.</summary>
     public string Name { get; private init; } = "";
+
+    /// <summary>Encrypts and decrypts the entries. Null for a backup that is not encrypted.</summary>
+    public BackupKey? Key { get; set; }
 
     /// <summary>0 where it has been unpacked.</summary>
     public long Bytes { get; private init; }
@@ -186,18 +198,22 @@ internal sealed class BackupFile(ZipArchive? zip) : IDisposable
         }
     }
 
-    /// <summary>Hashes every entry.</summary>
+    /// <summary>Hashes every entry. With a <see cref="Key"/>, it also decrypts them.</summary>
     /// <exception cref="BackupException">One has been changed.</exception>
     public void Verify(BackupManifest manifest)
     {
         try
         {
-            foreach (var part in manifest.Tables)
+            var tables = manifest.Tables.Select(static part => (TableEntry(part.Name), part.Sha256));
+            foreach (var (name, sha256) in tables.Append((manifest.Media.Name, manifest.Media.Sha256)))
             {
-                Check(TableEntry(part.Name), part.Sha256);
+                Check(name, sha256);
+                if (Key is not null)
+                {
+                    using var reader = Read(name);
+                    reader.BaseStream.CopyTo(Stream.Null);
+                }
             }
-
-            Check(manifest.Media.Name, manifest.Media.Sha256);
         }
         catch (Exception fault) when (Explain(Name, fault) is { } line)
         {
@@ -253,10 +269,12 @@ internal sealed class BackupFile(ZipArchive? zip) : IDisposable
     {
         using var hash = SHA256.Create();
         long rows;
+        var entry = zip!.CreateEntry(name, Key is null ? level : CompressionLevel.NoCompression);
+        await using (var stored = new CryptoStream(entry.Open(), hash, CryptoStreamMode.Write))
         await using (
             var writer = new BinaryWriter(
                 new BufferedStream(
-                    new CryptoStream(zip!.CreateEntry(name, level).Open(), hash, CryptoStreamMode.Write),
+                    Key is null ? stored : new DeflateStream(Key.Cipher.Encrypt(name, stored), level),
                     Buffer
                 )
             )
@@ -284,7 +302,13 @@ internal sealed class BackupFile(ZipArchive? zip) : IDisposable
         }
     }
 
-    public BinaryReader Read(string name) => new(new BufferedStream(Entry(name), Buffer));
+    public BinaryReader Read(string name)
+    {
+        var entry = Key is null
+            ? Entry(name)
+            : new DeflateStream(Key.Cipher.Decrypt(name, Entry(name)), CompressionMode.Decompress);
+        return new(new BufferedStream(entry, Buffer));
+    }
 
     public void Dispose() => zip?.Dispose();
 

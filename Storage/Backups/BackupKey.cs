@@ -6,7 +6,7 @@ namespace Storage.Backups;
 
 /// <summary>
 /// The key in <c>hub.key</c>. It seals the secrets in a backup (AES-256-GCM), each bound to its column, and
-/// encrypts off-site backups as a whole.
+/// encrypts whole backups.
 /// </summary>
 public sealed class BackupKey
 {

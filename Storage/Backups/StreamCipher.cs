@@ -8,7 +8,7 @@ namespace Storage.Backups;
 /// Encrypts a file in Tink's format AES-GCM-HKDF Streaming (SHA-256, 32-byte keys, 64 KiB segments), with the file's
 /// name as associated data. A file that was changed, cut short or put in another's place does not decrypt.
 /// </summary>
-internal sealed class StreamCipher(byte[] key)
+internal sealed partial class StreamCipher(byte[] key)
 {
     private const int SegmentBytes = 64 * 1024;
     private const int KeyBytes = 32;
@@ -19,15 +19,8 @@ internal sealed class StreamCipher(byte[] key)
     public static long PlainLength(long encrypted) =>
         encrypted - HeaderBytes - (TagBytes * ((encrypted + SegmentBytes - 1) / SegmentBytes));
 
-    /// <param name="source">At its start, and of a known length.</param>
     public Task EncryptAsync(string name, Stream source, Stream target, CancellationToken cancellation) =>
-        EncryptAsync(
-            [HeaderBytes, .. RandomNumberGenerator.GetBytes(HeaderBytes - 1)],
-            name,
-            source,
-            target,
-            cancellation
-        );
+        EncryptAsync(NewHeader(), name, source, target, cancellation);
 
     /// <param name="header">Its own length, a salt and the nonces' prefix. Never use one twice.</param>
     internal async Task EncryptAsync(
@@ -38,17 +31,8 @@ internal sealed class StreamCipher(byte[] key)
         CancellationToken cancellation
     )
     {
-        await target.WriteAsync(header, cancellation);
-        using var cipher = Cipher(name, header);
-        var (buffer, left) = (new byte[SegmentBytes], source.Length);
-        for (var index = 0; index == 0 || left > 0; index++)
-        {
-            var text = buffer.AsMemory(0, (int)Math.Min(left, Capacity(index)));
-            await source.ReadExactlyAsync(text, cancellation);
-            left -= text.Length;
-            cipher.Encrypt(Nonce(header, index, left == 0), text.Span, text.Span, buffer.AsSpan(text.Length, TagBytes));
-            await target.WriteAsync(buffer.AsMemory(0, text.Length + TagBytes), cancellation);
-        }
+        await using var encrypting = new EncryptingStream(Cipher(name, header), header, target);
+        await source.CopyToAsync(encrypting, cancellation);
     }
 
     /// <exception cref="InvalidDataException">The file is damaged, or belongs to another name or key.</exception>
@@ -56,35 +40,26 @@ internal sealed class StreamCipher(byte[] key)
     {
         var header = new byte[HeaderBytes];
         await source.ReadAtLeastAsync(header, HeaderBytes, throwOnEndOfStream: false, cancellation);
-        using var cipher = Cipher(name, header);
-        var (buffer, left) = (new byte[SegmentBytes], source.Length - HeaderBytes);
-        for (var index = 0; index == 0 || left > 0; index++)
-        {
-            if (left < TagBytes || header[0] != HeaderBytes)
-            {
-                throw new InvalidDataException($"{name} is cut short or not encrypted");
-            }
-
-            var text = buffer.AsMemory(0, (int)Math.Min(left - TagBytes, Capacity(index)));
-            await source.ReadExactlyAsync(buffer.AsMemory(0, text.Length + TagBytes), cancellation);
-            left -= text.Length + TagBytes;
-            try
-            {
-                cipher.Decrypt(
-                    Nonce(header, index, left == 0),
-                    text.Span,
-                    buffer.AsSpan(text.Length, TagBytes),
-                    text.Span
-                );
-            }
-            catch (AuthenticationTagMismatchException fault)
-            {
-                throw new InvalidDataException($"{name} has been changed", fault);
-            }
-
-            await target.WriteAsync(text, cancellation);
-        }
+        await using var decrypting = new DecryptingStream(Cipher(name, header), header, name, source, leaveOpen: true);
+        await decrypting.CopyToAsync(target, cancellation);
     }
+
+    /// <summary>A stream that encrypts what is written to it. Closing it writes the last segment, and leaves the target open.</summary>
+    public Stream Encrypt(string name, Stream target)
+    {
+        var header = NewHeader();
+        return new EncryptingStream(Cipher(name, header), header, target);
+    }
+
+    /// <summary>A stream that decrypts the source, and closes it. Reading it throws <see cref="InvalidDataException"/> at any damage.</summary>
+    public Stream Decrypt(string name, Stream source)
+    {
+        var header = new byte[HeaderBytes];
+        source.ReadAtLeast(header, HeaderBytes, throwOnEndOfStream: false);
+        return new DecryptingStream(Cipher(name, header), header, name, source, leaveOpen: false);
+    }
+
+    private static byte[] NewHeader() => [HeaderBytes, .. RandomNumberGenerator.GetBytes(HeaderBytes - 1)];
 
     private static int Capacity(int index) => SegmentBytes - TagBytes - (index == 0 ? HeaderBytes : 0);
 

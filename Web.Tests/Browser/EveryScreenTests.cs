@@ -30,6 +30,7 @@ public sealed class EveryScreenTests(DemoHub hub) : IClassFixture<DemoHub>
         "/org/dues-policy",
         "/org/pocket",
         "/org/leavers",
+        "/org/safekeeping",
         "/org/cards",
         "/org/unit-transfer",
         "/org/coverage",

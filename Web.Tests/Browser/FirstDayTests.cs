@@ -162,12 +162,23 @@ public sealed partial class FirstDayTests : IAsyncLifetime
     private async Task SignInAsync(Visitor secretary, string people)
     {
         await TypeAsync(secretary.At("first-password"), Password);
-        await LookAtSetupAsync(secretary, "setup-secretary");
+        await SaveKeyAsync(secretary);
         await PressAsync(secretary.At("setup-finish"));
         await Expect(secretary.At("address-local")).ToHaveCountAsync(new Uri(_origin).IsLoopback ? 1 : 0);
         await Expect(secretary.At("invite-turnout"))
             .ToContainTextAsync(secretary.Says($"1/{people}", $"1 of {people}"));
         await LookAtSetupAsync(secretary, "invite");
+    }
+
+    private async Task SaveKeyAsync(Visitor secretary)
+    {
+        var file = _folder[$"{Guid.NewGuid():N}.txt"];
+        var download = await secretary.Page.RunAndWaitForDownloadAsync(() => PressAsync(secretary.At("key-download")));
+        await download.SaveAsAsync(file);
+        await LookAtSetupAsync(secretary, "setup-secretary");
+        _clicks++;
+        await secretary.At("key-file").SetInputFilesAsync(file);
+        await secretary.At("key-saved").WaitForAsync();
     }
 
     private async Task InviteAndMeetAsync(

@@ -11,6 +11,9 @@ namespace Grains.Admin;
 /// <summary>A backup to write.</summary>
 public sealed record BackupOrder(string Path, BackupKey Key)
 {
+    /// <summary>All tables and media are encrypted. Otherwise only the secrets are, and the rest restores without the key.</summary>
+    public bool Encrypts { get; init; }
+
     /// <summary>The file is read back, and every hash in it checked, before it gets its name.</summary>
     public bool Verifies { get; init; }
 
@@ -67,13 +70,14 @@ public static class Backup
             {
                 using (var file = new BackupFile(new ZipArchive(stream, ZipArchiveMode.Create, leaveOpen: true)))
                 {
+                    file.Key = order.Encrypts ? order.Key : null;
                     (manifest, found) = await WriteAsync(database, file, order, clock, cancellation);
                 }
 
                 stream.Flush(flushToDisk: true);
             }
 
-            if (order.Verifies && await VerifyAsync(partial, cancellation) is null)
+            if (order.Verifies && await VerifyAsync(partial, cancellation, order.Key) is null)
             {
                 throw new BackupException(BackupFault.Damaged, $"the file {path} did not read back as it was written");
             }
@@ -130,7 +134,12 @@ public static class Backup
     }
 
     /// <summary>Reads a backup as a restore would before it writes. Null: it is missing or damaged.</summary>
-    internal static async Task<BackupManifest?> VerifyAsync(string path, CancellationToken cancellation)
+    /// <param name="key">Without it, an encrypted backup is only compared with its hashes.</param>
+    internal static async Task<BackupManifest?> VerifyAsync(
+        string path,
+        CancellationToken cancellation,
+        BackupKey? key = null
+    )
     {
         try
         {
@@ -144,6 +153,7 @@ public static class Backup
         BackupManifest Read()
         {
             using var file = BackupFile.Peek(path, out var manifest);
+            file.Key = manifest.IsEncrypted ? key : null;
             file.Verify(manifest);
             return manifest;
         }
@@ -223,7 +233,9 @@ public static class Backup
         Sql next = $"select coalesce(max(number), 0) + 1 from backup";
         var number = tables.Exists(static table => table.Name == "known_backup") ? await moment.Long(next) : 0;
         var manifest = new BackupManifest(
-            media.Shared.Count > 0 ? BackupManifest.CurrentFormat : BackupManifest.SelfContainedFormat,
+            order.Encrypts ? BackupManifest.EncryptedFormat
+                : media.Shared.Count > 0 ? BackupManifest.SharedMediaFormat
+                : BackupManifest.SelfContainedFormat,
             at,
             database.Product,
             step,

@@ -3,24 +3,14 @@ namespace Grains.Admin;
 /// <summary>What is wrong with the daily backups, and what to do.</summary>
 public sealed record BackupCause(string Zh, string En)
 {
-    internal static readonly BackupCause NoFolder = new(
-        "使用 PostgreSQL 时，请用 Backups:Folder 指定一个长期保存的目录。",
-        "On PostgreSQL, set Backups:Folder to a folder that lasts."
-    );
-
-    internal static readonly BackupCause NoKey = new(
-        "使用 PostgreSQL 时，数据目录可能随容器消失，所以备份密钥必须来自设置。请用 hub backup-key 生成密钥（或沿用已有的 hub.key），再设置 HUB__Backups__Secret__FILE。",
-        "On PostgreSQL the data folder may vanish with its container, so the key has to be a setting. Make one with hub backup-key, or take the hub.key that you have, and name its file in HUB__Backups__Secret__FILE."
-    );
-
     public static readonly BackupCause NoCopy = new(
         "数据库所在的磁盘之外，还没有经过核实的近期备份。如果还没有设置异地备份，请指定存储桶（Offsite:Endpoint）或第二块磁盘（Offsite:Folder）；设置后，复制成功时这条提醒会消失。",
         "No recent backup is known to lie off the database's disk. If you have not yet, name a bucket (Offsite:Endpoint) or a second disk (Offsite:Folder). This reminder ends once a copy has arrived there."
     );
 
     internal static readonly BackupCause KeyUnsaved = new(
-        "备份密钥还没有确认另存。请把它保存到这台服务器之外，再到“备份与升级”核对。",
-        "The backup key is not known to be saved. Keep a copy off this server, then confirm it under Backup and upgrade."
+        "备份密钥还没有确认另存，所以备份不会用它加密。书记可以在待办里保存；也可以自行另存，再到“备份与升级”核对。",
+        "The backup key is not known to be saved, so it encrypts no backup. The top secretary can save it from the to-do list. Or keep a copy off this server, then confirm it under Backup and upgrade."
     );
 
     internal static BackupCause NoRoom(string folder, long needed, long free, long reserve) =>

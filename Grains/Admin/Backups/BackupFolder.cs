@@ -4,7 +4,8 @@ using Storage.Backups;
 namespace Grains.Admin;
 
 /// <summary>Reads whatever backups a folder holds, under any name and from any hub.</summary>
-public sealed class BackupFolder(string folder, Spool spool) : IDisposable
+/// <param name="key">Backups that are encrypted with another key are passed over.</param>
+public sealed class BackupFolder(string folder, Spool spool, BackupKey? key) : IDisposable
 {
     private List<OpenBackup>? _selfContained;
 
@@ -13,17 +14,22 @@ public sealed class BackupFolder(string folder, Spool spool) : IDisposable
     {
         foreach (var pool in Directory.Exists(folder) ? Directory.GetDirectories(folder, $"{MediaPool.Prefix}*") : [])
         {
-            yield return new MediaPool(
-                new FolderStore(folder),
-                Path.GetFileName(pool)[MediaPool.Prefix.Length..]
-            ).Source;
+            switch (Path.GetFileName(pool)[MediaPool.Prefix.Length..].Split('-'))
+            {
+                case [var hub]:
+                    yield return MediaPool.In(folder, hub, null, spool).Source;
+                    break;
+                case [var hub, var keyId] when keyId == key?.Id:
+                    yield return MediaPool.In(folder, hub, key, spool).Source;
+                    break;
+            }
         }
 
         _selfContained ??=
         [
             .. FilesIn(folder)
-                .Where(static path => ManifestOf(path)?.Media.Rows > 0)
-                .Select(path => OpenBackup.At(path, spool)),
+                .Where(path => ManifestOf(path) is { Media.Rows: > 0 } it && (!it.IsEncrypted || it.Key == key?.Id))
+                .Select(path => OpenBackup.At(path, spool, key)),
         ];
         foreach (var backup in _selfContained)
         {

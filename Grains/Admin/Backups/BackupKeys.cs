@@ -4,7 +4,11 @@ using Storage.Backups;
 
 namespace Grains.Admin;
 
-/// <summary>The hub's backup key, and whether an operator has shown a copy of it.</summary>
+/// <summary>The key for the next backup.</summary>
+/// <param name="IsSaved">Somebody has shown a copy of it. Only then is the whole backup encrypted.</param>
+public sealed record ActiveKey(BackupKey Key, bool IsSaved);
+
+/// <summary>The hub's backup key, and whether somebody has shown a copy of it.</summary>
 public sealed class BackupKeys(HubDatabase database, IOptions<BackupOptions> settings) : IFeature
 {
     public static readonly Refusal NotAKey = new(
@@ -16,34 +20,60 @@ public sealed class BackupKeys(HubDatabase database, IOptions<BackupOptions> set
 
     public static readonly Refusal OtherKey = new(
         "backup.key-other",
-        "这不是本系统正在使用的备份密钥。请从服务器重新复制一份。",
-        "This is not the backup key that this hub uses. Copy it from the server again."
+        "这不是本系统正在使用的备份密钥。请重新保存一份。",
+        "This is not the backup key that this hub uses. Save a new copy of it."
     );
 
     public string Path => System.IO.Path.Combine(database.Folder, BackupKey.FileName);
 
-    /// <summary>Null where there is none, or its file cannot be read.</summary>
-    public BackupKey? Current()
+    private bool IsSqlite => database.Product == "sqlite";
+
+    /// <summary>The key that is to be saved: the setting's, or else the hub's own. Null where there is none.</summary>
+    public async Task<BackupKey?> Current(CancellationToken cancellation) =>
+        settings.Value.Key()
+        ?? (IsSqlite ? FromFile() ?? await Stored(cancellation) : await Stored(cancellation) ?? FromFile());
+
+    /// <summary>The saved key stays in use until its successor is saved too, so that a saved copy opens every encrypted backup.</summary>
+    public async Task<ActiveKey?> Active(CancellationToken cancellation)
     {
-        try
-        {
-            return settings.Value.Key() ?? (File.Exists(Path) ? BackupKey.Read(Path) : null);
-        }
-        catch (BackupException)
+        var (current, stored) = (await Current(cancellation), await Stored(cancellation));
+        // A backup of an older schema is for going back to the release that has it, which reads no encrypted one.
+        var savedId = await HasTable(cancellation) ? await SavedId(cancellation) : null;
+        return new[] { current, stored }.FirstOrDefault(key => key is not null && key.Id == savedId) is { } saved
+                ? new ActiveKey(saved, IsSaved: true)
+            : current is null ? null
+            : new ActiveKey(current, IsSaved: false);
+    }
+
+    public async Task<bool> IsSaved(CancellationToken cancellation) =>
+        await SavedId(cancellation) is { } saved && saved == (await Current(cancellation))?.Id;
+
+    /// <summary>Hands the key out to be saved, and audits that. Null once it has been saved: from then on nobody gets it.</summary>
+    public async Task<BackupKey?> HandOut(string by, DateTimeOffset now, CancellationToken cancellation)
+    {
+        await MakeIfMissing(cancellation);
+        if (await IsSaved(cancellation))
         {
             return null;
         }
+
+        var key = await Current(cancellation) ?? throw new BackupRefusedException(BackupCause.KeyFile(Path));
+        await database.WriteAudited(new(now, by, BackupActions.KeyHandedOut, "backup", key.Id), [], cancellation);
+        return key;
     }
 
     /// <summary>At the start, so that it can be saved at once. A key that was lost is not replaced here: it may be put back.</summary>
     public async Task MakeFirst(CancellationToken cancellation)
     {
         if (
-            await SavedId(cancellation) is null
-            && await database.First<long>($"select count(*) from backup", cancellation) == 0
+            await Current(cancellation) is not null
+            || (
+                await SavedId(cancellation) is null
+                && await database.First<long>($"select count(*) from backup", cancellation) == 0
+            )
         )
         {
-            MakeIfMissing();
+            await MakeIfMissing(cancellation);
         }
     }
 
@@ -60,7 +90,7 @@ public sealed class BackupKeys(HubDatabase database, IOptions<BackupOptions> set
             return NotAKey;
         }
 
-        if (copy.Id != Current()?.Id)
+        if (copy.Id != (await Current(cancellation))?.Id)
         {
             return OtherKey;
         }
@@ -68,7 +98,11 @@ public sealed class BackupKeys(HubDatabase database, IOptions<BackupOptions> set
         if (copy.Id != await SavedId(cancellation))
         {
             Sql note = $"update daily_backup set saved_key = {copy.Id}";
-            await database.WriteAudited(new(now, by, BackupActions.KeySaved, "backup", copy.Id), [note], cancellation);
+            await database.WriteAudited(
+                new(now, by, BackupActions.KeySaved, "backup", copy.Id),
+                [note, StoreIfSaved(copy)],
+                cancellation
+            );
         }
 
         return null;
@@ -77,15 +111,64 @@ public sealed class BackupKeys(HubDatabase database, IOptions<BackupOptions> set
     internal Task<string?> SavedId(CancellationToken cancellation) =>
         database.First<string>($"select saved_key from daily_backup", cancellation);
 
-    /// <summary>On SQLite only, where the data folder lasts as long as the database does.</summary>
-    internal bool MakeIfMissing()
+    internal static Sql StoreIfSaved(BackupKey key) =>
+        $"""
+            insert into backup_key (id, secret) select 1, {key.Text()} from daily_backup where saved_key = {key.Id}
+            on conflict (id) do update set secret = excluded.secret
+            """;
+
+    /// <summary>Gives the hub a key if it has none, and stores one that was saved before the database kept it.</summary>
+    /// <returns>Whether it has made a key.</returns>
+    public async Task<bool> MakeIfMissing(CancellationToken cancellation)
     {
-        if (database.Product != "sqlite" || settings.Value.Secret.Length > 0 || File.Exists(Path))
+        var current = await Current(cancellation);
+        var key = current ?? BackupKey.New();
+        if (!await HasTable(cancellation) || IsSqlite)
         {
-            return false;
+            // A file that holds no key is left alone: it may be a damaged copy of the only one.
+            if (current is null && File.Exists(Path))
+            {
+                return false;
+            }
+
+            if (current is null)
+            {
+                PrivateFiles.Create(database.Folder);
+                key.Save(Path);
+            }
+        }
+        else if (settings.Value.Secret.Length == 0)
+        {
+            await database.Execute(
+                $"insert into backup_key (id, secret) values (1, {key.Text()}) on conflict do nothing",
+                cancellation
+            );
         }
 
-        BackupKey.New().Save(Path);
-        return true;
+        if (await HasTable(cancellation))
+        {
+            await database.Execute(StoreIfSaved(key), cancellation);
+        }
+
+        return current is null;
+    }
+
+    private Task<bool> HasTable(CancellationToken cancellation) => database.HasTableAsync("backup_key", cancellation);
+
+    private async Task<BackupKey?> Stored(CancellationToken cancellation) =>
+        await HasTable(cancellation)
+            ? BackupKey.Parse(await database.First<string>($"select secret from backup_key", cancellation) ?? "")
+            : null;
+
+    private BackupKey? FromFile()
+    {
+        try
+        {
+            return File.Exists(Path) ? BackupKey.Read(Path) : null;
+        }
+        catch (BackupException)
+        {
+            return null;
+        }
     }
 }

@@ -6,10 +6,10 @@ namespace Grains.Admin;
 [Section("Backups", Applies.AtOnce)]
 public sealed class BackupOptions : IChannelSettings
 {
-    /// <summary>Null: on where <see cref="Folder"/> or an off-site place is set, and on a SQLite hub that began with daily backups.</summary>
+    /// <summary>Null: on, except in a demo that has neither a <see cref="Folder"/> nor an off-site place.</summary>
     public bool? Daily { get; set; }
 
-    /// <summary>Empty: <c>daily-backups</c> in the data folder, on SQLite only.</summary>
+    /// <summary>Empty: <c>daily-backups</c> in the data folder.</summary>
     [Applies(Applies.OnServer)]
     public string Folder { get; set; } = "";
 
@@ -32,7 +32,7 @@ public sealed class BackupOptions : IChannelSettings
     /// <summary>Operators keep a copy off the disk in a way that the hub cannot see, so it stops asking for one.</summary>
     public bool CopiedElsewhere { get; set; }
 
-    /// <summary>The key, as it stands in <c>hub.key</c>. Empty: that file, which daily backups use on SQLite only.</summary>
+    /// <summary>The key, as it stands in <c>hub.key</c>. Empty: the hub's own.</summary>
     [Applies(Applies.OnServer)]
     public string Secret { get; set; } = "";
 

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Options;
 using Storage;
 using Storage.Backups;
 
@@ -9,17 +10,13 @@ public enum DailyState
     Off,
     On,
 
-    /// <summary>They are asked for, but a setting is missing.</summary>
-    Blocked,
-
     /// <summary>A restored hub that is not confirmed may be a test copy, with the real hub's folder in its settings.</summary>
     Held,
 }
 
 /// <summary>What the settings and the database together say about daily backups. Making the plan changes nothing.</summary>
-/// <param name="Folder">Its full path; empty where none is known.</param>
-/// <param name="Obstacle">Why the state is <see cref="DailyState.Blocked"/>.</param>
-public sealed record BackupPlan(DailyState State, string Folder, BackupCause? Obstacle)
+/// <param name="Folder">Its full path.</param>
+public sealed record BackupPlan(DailyState State, string Folder)
 {
     private const string UsualFolder = "daily-backups";
     private const long Megabyte = 1 << 20;
@@ -37,24 +34,15 @@ public sealed record BackupPlan(DailyState State, string Folder, BackupCause? Ob
         CancellationToken cancellation
     )
     {
-        var (isNew, isHeld) = (database is null || await database.VersionAsync(cancellation) == 0, false);
-        if (database is not null && await database.HasTableAsync("daily_backup", cancellation))
-        {
-            isNew = await database.First<long>($"select by_default from daily_backup", cancellation) == 1;
-            isHeld = await new RestoreHold(database).IsOn();
-        }
-
+        var isHeld =
+            database is not null
+            && await database.HasTableAsync("daily_backup", cancellation)
+            && await new RestoreHold(database).IsOn();
         var wasSelfContained =
             database is not null
             && await database.HasTableAsync("backup_copy", cancellation)
             && await database.First<long>($"select self_contained from daily_backup", cancellation) == 1;
-        return Of(
-            options,
-            storage.Data,
-            storage.Postgres is null,
-            new(isNew && !isDemo, wasSelfContained, hasOffsite),
-            isHeld
-        );
+        return Of(options, storage.Data, new(isDemo, wasSelfContained, hasOffsite), isHeld);
     }
 
     /// <param name="database">Of any schema; null where there is none yet.</param>
@@ -92,7 +80,9 @@ public sealed record BackupPlan(DailyState State, string Folder, BackupCause? Ob
         CancellationToken cancellation
     )
     {
-        var bytes = await Backup.MaxBytesAsync(database, cancellation) - await PooledBytesAsync(database, cancellation);
+        var bytes =
+            await Backup.MaxBytesAsync(database, cancellation)
+            - await PooledBytesAsync(options, database, cancellation);
         var needed = (Math.Max(0, bytes) / Megabyte) + 1;
         var free = DiskSpace.Of(there)?.Free / Megabyte;
         return free < needed + options.FreeMegabytes
@@ -105,28 +95,24 @@ public sealed record BackupPlan(DailyState State, string Folder, BackupCause? Ob
             Path.GetFullPath(options.Folder.Length > 0 ? options.Folder : Path.Combine(data, UsualFolder))
         );
 
-    internal static BackupPlan Of(BackupOptions options, string data, bool isSqlite, Defaults defaults, bool isHeld)
+    internal static BackupPlan Of(BackupOptions options, string data, Defaults defaults, bool isHeld)
     {
-        var isNamed = options.Folder.Length > 0;
-        var folder = isNamed || isSqlite ? FolderOf(options, data) : "";
-        var obstacle =
-            isSqlite ? null
-            : !isNamed ? BackupCause.NoFolder
-            : options.Secret.Length == 0 ? BackupCause.NoKey
-            : null;
-        var plan =
-            !(options.Daily ?? (isNamed || defaults.HasOffsite || (isSqlite && defaults.IsNew)))
-                ? new BackupPlan(DailyState.Off, folder, null)
-            : isHeld ? new BackupPlan(DailyState.Held, folder, null)
-            : new BackupPlan(obstacle is null ? DailyState.On : DailyState.Blocked, folder, obstacle);
-        return plan with
+        var state =
+            !(options.Daily ?? (!defaults.IsDemo || options.Folder.Length > 0 || defaults.HasOffsite)) ? DailyState.Off
+            : isHeld ? DailyState.Held
+            : DailyState.On;
+        return new BackupPlan(state, FolderOf(options, data))
         {
             IsSelfContained = options.SelfContained ?? (defaults.WasSelfContained && !defaults.HasOffsite),
         };
     }
 
     /// <summary>The hub's own media that the next backup need not write again.</summary>
-    private async Task<long> PooledBytesAsync(HubDatabase database, CancellationToken cancellation)
+    private async Task<long> PooledBytesAsync(
+        BackupOptions options,
+        HubDatabase database,
+        CancellationToken cancellation
+    )
     {
         if (IsSelfContained || !Directory.Exists(Folder) || !await database.HasTableAsync("backup_copy", cancellation))
         {
@@ -134,10 +120,17 @@ public sealed record BackupPlan(DailyState State, string Folder, BackupCause? Ob
         }
 
         var hub = await database.First<string>($"select hub from daily_backup", cancellation);
-        var sizeOf = await new MediaPool(new FolderStore(Folder), hub ?? "").SizesAsync(cancellation);
+        var key = await new BackupKeys(database, Options.Create(options)).Active(cancellation);
+        var pool = MediaPool.In(
+            Folder,
+            hub ?? "",
+            key is { IsSaved: true } ? key.Key : null,
+            new Spool(database.Folder)
+        );
+        var sizeOf = await pool.SizesAsync(cancellation);
         return (await database.Query<string>(MediaAudit.Own, cancellation)).Sum(sizeOf) ?? 0;
     }
 
     /// <summary>What decides where the settings are silent.</summary>
-    internal sealed record Defaults(bool IsNew, bool WasSelfContained, bool HasOffsite);
+    internal sealed record Defaults(bool IsDemo, bool WasSelfContained, bool HasOffsite);
 }

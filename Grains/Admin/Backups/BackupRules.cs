@@ -26,6 +26,8 @@ internal static class BackupRules
         "orleans_cluster",
         "orleans_silo",
         "cluster_certificate",
+        // It would open the backup that holds it.
+        "backup_key",
         // The hub builds its search index again, and media have an entry of their own.
         "search_text",
         "search_place",
@@ -51,6 +53,7 @@ internal static class BackupRules
         "backup_copy",
         "backup_place",
         "deleted_media",
+        "link_address",
     ];
 
     /// <summary>

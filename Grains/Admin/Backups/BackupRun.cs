@@ -25,8 +25,7 @@ public sealed partial class BackupRun(
     /// <summary>Writes the backup into the folder, and rotates there.</summary>
     internal async Task Make(BackupPlan plan, string file, CancellationToken cancellation)
     {
-        var obstacle = plan.Obstacle
-            ?? await BackupPlan.UnmountedAsync(database, plan.Folder, cancellation)
+        var obstacle = await BackupPlan.UnmountedAsync(database, plan.Folder, cancellation)
             ?? await Backup.UnrestorableAsync(database, cancellation);
         if (obstacle is not null)
         {
@@ -40,7 +39,8 @@ public sealed partial class BackupRun(
 
         PrivateFiles.Create(plan.Folder);
         var (shelf, hub) = (new BackupShelf(database, plan.Folder), await own.HubId(cancellation));
-        var pool = new MediaPool(new FolderStore(plan.Folder), hub);
+        var (key, isSaved) = await Key(cancellation);
+        var pool = MediaPool.In(plan.Folder, hub, isSaved ? key : null, _spool);
         var sizeOf = await pool.SizesAsync(cancellation);
         var found = await shelf.Find(hub, cancellation);
         await shelf.Tidy(cancellation);
@@ -53,7 +53,7 @@ public sealed partial class BackupRun(
         var mayDelete = IsUndisputed(survey);
         if (mayDelete && await plan.RoomAsync(Options, database, plan.Folder, cancellation) is not null)
         {
-            await MakeRoom(shelf, pool, cancellation);
+            await MakeRoom(shelf, hub, pool, cancellation);
         }
 
         if (await plan.RoomAsync(Options, database, plan.Folder, cancellation) is { } noRoom)
@@ -61,14 +61,14 @@ public sealed partial class BackupRun(
             throw new BackupRefusedException(noRoom);
         }
 
-        var key = Key();
         await shelf.Begin(file, clock.Now(), cancellation);
         await PinObjects(cancellation);
         BackupManifest manifest;
-        using (var earlier = new BackupFolder(plan.Folder, _spool))
+        using (var earlier = new BackupFolder(plan.Folder, _spool, key))
         {
             var order = new BackupOrder(shelf.Place(file), key)
             {
+                Encrypts = isSaved,
                 Verifies = true,
                 Hub = hub,
                 Pool = plan.IsSelfContained ? null : pool,
@@ -92,7 +92,7 @@ public sealed partial class BackupRun(
             var (surplus, damaged) = await shelf.Rotation(Options.Keep, file, cancellation);
             damaged.ForEach(Spoilt);
             await gate.Pass(surplus, clock.Now());
-            await shelf.Sweep(pool, cancellation);
+            await shelf.Sweep(hub, pool, cancellation);
         }
 
         Made(file);
@@ -123,7 +123,7 @@ public sealed partial class BackupRun(
         var manifest = file is null ? null : await Backup.VerifyAsync(Path.Combine(plan.Folder, file), cancellation);
         return
             manifest is not null
-            && manifest.Key == keys.Current()?.Id
+            && manifest.Key == (await keys.Active(cancellation))?.Key.Id
             && (plan.IsSelfContained || manifest.Media.Rows == 0)
             ? file
             : null;
@@ -140,7 +140,7 @@ public sealed partial class BackupRun(
 
         var manifest = BackupFolder.ManifestOf(path)
             ?? throw new BackupRefusedException(BackupCause.Damaged(Path.GetDirectoryName(path)!));
-        var key = Key();
+        var (key, _) = await Key(cancellation);
         var backups = offsite.Open(key, _spool, Options.FreeMegabytes);
         var isDue = MediaSources.DailyShare(manifest.SharedMedia.Values.Sum(), clock.Now());
         var isTrusted =
@@ -186,7 +186,7 @@ public sealed partial class BackupRun(
     }
 
     /// <summary>Applies a lowered <see cref="BackupOptions.Keep"/> first, unless a repair may need the older files.</summary>
-    private async Task MakeRoom(BackupShelf shelf, MediaPool pool, CancellationToken cancellation)
+    private async Task MakeRoom(BackupShelf shelf, string hub, MediaPool pool, CancellationToken cancellation)
     {
         var damage = new MediaDamage(database);
         var (found, _) = await new MediaAudit(database, clock).CheckOwnAsync(long.MaxValue, cancellation);
@@ -196,7 +196,7 @@ public sealed partial class BackupRun(
             await gate.Pass((await shelf.Rotation(Options.Keep, verified: null, cancellation)).Surplus, clock.Now());
         }
 
-        await shelf.Sweep(pool, cancellation);
+        await shelf.Sweep(hub, pool, cancellation);
     }
 
     private bool IsUndisputed(PlaceSurvey survey)
@@ -243,14 +243,14 @@ public sealed partial class BackupRun(
         }
     }
 
-    private BackupKey Key()
+    private async Task<ActiveKey> Key(CancellationToken cancellation)
     {
-        if (keys.MakeIfMissing())
+        if (await keys.MakeIfMissing(cancellation))
         {
-            MadeKey(keys.Path);
+            MadeKey();
         }
 
-        return keys.Current() ?? throw new BackupRefusedException(BackupCause.KeyFile(keys.Path));
+        return await keys.Active(cancellation) ?? throw new BackupRefusedException(BackupCause.KeyFile(keys.Path));
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Made the daily backup {File}")]
@@ -279,7 +279,7 @@ public sealed partial class BackupRun(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Made the key {Path}. Keep a copy of it, apart from the backups: without it their secrets are lost"
+        Message = "Made a backup key. Backups are encrypted once a copy of it has been saved"
     )]
-    private partial void MadeKey(string path);
+    private partial void MadeKey();
 }

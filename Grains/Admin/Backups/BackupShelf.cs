@@ -152,16 +152,22 @@ internal sealed class BackupShelf(HubDatabase database, string folder)
         }
     }
 
-    /// <summary>Deletes the pool's media that neither the hub nor any backup in the folder needs, even a renamed one.</summary>
-    public async Task Sweep(MediaPool pool, CancellationToken cancellation)
+    /// <summary>
+    /// Deletes the media that neither the hub nor any backup in the folder needs, even a renamed one. A pool from before the
+    /// present key goes as a whole with its last backup.
+    /// </summary>
+    /// <param name="pool">The one that the hub writes to now.</param>
+    public async Task Sweep(string hub, MediaPool pool, CancellationToken cancellation)
     {
         var needed = (await database.Query<string>($"select distinct sha256 from media", cancellation)).ToHashSet();
+        HashSet<string> pools = [pool.Folder];
         var noted = await database.Query<(string, long)>($"select f.file, b.bytes {Noted}", cancellation);
         foreach (var path in BackupFolder.FilesIn(folder))
         {
             if (BackupFolder.ManifestOf(path) is { } manifest)
             {
                 needed.UnionWith(manifest.SharedMedia.Keys);
+                pools.Add(MediaPool.FolderOf(manifest));
             }
             else if (noted.Contains((Path.GetFileName(path), new FileInfo(path).Length)))
             {
@@ -171,6 +177,20 @@ internal sealed class BackupShelf(HubDatabase database, string folder)
         }
 
         await pool.KeepOnlyAsync(needed, cancellation);
+        var plain = new MediaPool(new FolderStore(folder), hub);
+        if (plain.Folder != pool.Folder)
+        {
+            await plain.KeepOnlyAsync(needed, cancellation);
+        }
+
+        foreach (
+            var unused in Directory
+                .GetDirectories(folder, $"{plain.Folder}*")
+                .Where(path => !pools.Contains(Path.GetFileName(path)))
+        )
+        {
+            Directory.Delete(unused, recursive: true);
+        }
     }
 
     // The rows may come from a restored file, so a name in them never leads out of the folder.

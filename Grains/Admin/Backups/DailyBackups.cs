@@ -7,9 +7,8 @@ using Storage.Backups;
 namespace Grains.Admin;
 
 /// <summary>The daily backups as operators see them.</summary>
-/// <param name="Folder">Empty where none is known.</param>
 /// <param name="NextAt">Absent unless they are on. In the past: it is being made, or waits for gatherings to calm down.</param>
-/// <param name="KeyIsSetting">The key is <c>Backups:Secret</c>, not <c>hub.key</c> in the data folder.</param>
+/// <param name="KeyIsSetting">The key is <c>Backups:Secret</c>, not the hub's own.</param>
 /// <param name="Failure">Absent once a later backup has succeeded.</param>
 /// <param name="SelfContained">Each file holds all media. Otherwise the files share them, in a folder beside them.</param>
 /// <param name="Offsite">Where encrypted copies go; absent where none is set.</param>
@@ -20,7 +19,6 @@ public sealed record DailyBackupView(
     int Keep,
     DateTimeOffset? NextAt,
     bool KeyIsSetting,
-    BackupCause? Obstacle,
     BackupFailure? Failure,
     bool SelfContained,
     string? Offsite,
@@ -140,7 +138,6 @@ public sealed partial class DailyBackups(
             Options.Keep,
             plan.State == DailyState.On ? await Next(row, clock.Now(), cancellation) : null,
             Options.Secret.Length > 0,
-            plan.Obstacle,
             plan.State == DailyState.On ? await LastFailure(database, cancellation) : null,
             plan.IsSelfContained,
             place,
@@ -176,7 +173,7 @@ public sealed partial class DailyBackups(
     public async Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation)
     {
         var view = await Read(cancellation);
-        return (view.Obstacle ?? (view.Failure is { } it ? new BackupCause(it.Zh, it.En) : null)) is { } cause
+        return view.Failure is { } cause
             ?
             [
                 new Trouble(
@@ -193,7 +190,7 @@ public sealed partial class DailyBackups(
         (
             await database.First<DailyRow>(
                 $"""
-                select by_default, self_contained, writing, case when failed_at is null then 0 else 1 end as has_failed, taken_until,
+                select self_contained, writing, case when failed_at is null then 0 else 1 end as has_failed, taken_until,
                     coalesce((select f.at {BackupShelf.Noted} {BackupShelf.NewestFirst} limit 1),
                         (select applied_at from schema_version where version = 1)) as since
                 from daily_backup
@@ -203,13 +200,7 @@ public sealed partial class DailyBackups(
         )!;
 
     private async Task<BackupPlan> Plan(DailyRow row) =>
-        BackupPlan.Of(
-            Options,
-            database.Folder,
-            database.Product == "sqlite",
-            new(row.ByDefault && !IsDemo, row.SelfContained, offsite.Value.IsOn),
-            await hold.IsOn()
-        );
+        BackupPlan.Of(Options, database.Folder, new(IsDemo, row.SelfContained, offsite.Value.IsOn), await hold.IsOn());
 
     /// <summary>The first set time after the last backup, so a day that was missed is due at once. So is one after a backup dated ahead.</summary>
     private DateTimeOffset NextNight(DailyRow row, DateTimeOffset now)
@@ -321,7 +312,6 @@ public sealed partial class DailyBackups(
     /// <param name="Since">The last daily backup or, before the first, the installation.</param>
     [method: ExplicitConstructor]
     private sealed record DailyRow(
-        bool ByDefault,
         bool SelfContained,
         string? Writing,
         bool HasFailed,

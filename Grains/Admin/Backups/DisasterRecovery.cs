@@ -40,7 +40,7 @@ public sealed class DisasterRecovery(HubDatabase database, IOptions<BackupOption
             $"{IfEn}{en}.",
             usable?.At,
             !settings.Value.CopiedElsewhere && !apart.Exists(it => now - it.At <= BackupQueries.Stale),
-            keys.Current() is { } key ? key.Id == saved : null
+            await keys.Current(cancellation) is { } key ? key.Id == saved : null
         );
     }
 

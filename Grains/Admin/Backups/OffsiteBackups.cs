@@ -31,7 +31,13 @@ public sealed class OffsiteBackups
     private readonly Spool _spool;
 
     internal OffsiteBackups(IBackupStore store, string place, BackupKey key, Spool spool) =>
-        (_raw, _store, _place, _key, _spool) = (store, new EncryptedStore(store, key, spool), place, key, spool);
+        (_raw, _store, _place, _key, _spool) = (
+            store,
+            new EncryptedStore(store, $"key-{key.Id}/", key, spool),
+            place,
+            key,
+            spool
+        );
 
     /// <summary>Newest first, by the counter in their manifests.</summary>
     /// <exception cref="BackupException">As <see cref="NamesAsync"/>.</exception>
@@ -156,7 +162,7 @@ public sealed class OffsiteBackups
         CancellationToken cancellation
     )
     {
-        using var local = OpenBackup.At(path, _spool);
+        using var local = OpenBackup.At(path, _spool, _key);
         var (manifest, lacking) = (local.Manifest, 0);
         var (pool, name) = (Pool(manifest.Hub!), $"{manifest.Hub}/{Path.GetFileName(path)}");
         var others = found.FindAll(it => it.Manifest.Id != manifest.Id);
@@ -266,6 +272,6 @@ public sealed class OffsiteBackups
 
     private async Task<OpenBackup?> TryOpenAsync(string name, CancellationToken cancellation) =>
         await _store.OpenAsync(FileName(name), cancellation) is { } zip
-            ? new OpenBackup(BackupFile.Peek(name, out var manifest, zip), manifest, Pool, _spool)
+            ? new OpenBackup(BackupFile.Peek(name, out var manifest, zip), manifest, Pool, _spool, _key)
             : null;
 }

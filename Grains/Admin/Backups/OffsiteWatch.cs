@@ -27,7 +27,11 @@ public sealed class OffsiteWatch(HubDatabase database, Offsite offsite, BackupKe
     /// <exception cref="BucketException">The bucket is away, so it is not known.</exception>
     public async Task<bool> IsGone(CancellationToken cancellation)
     {
-        if (await Promised(cancellation) is not { } copy || keys.Current() is not { } key || key.Id != copy.SealedBy)
+        if (
+            await Promised(cancellation) is not { } copy
+            || await keys.Active(cancellation) is not { Key: var key }
+            || key.Id != copy.SealedBy
+        )
         {
             return false;
         }

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Security.Cryptography;
 using Dapper;
+using Grains.Notifications;
 using Storage;
 using Storage.Audit;
 using Storage.Backups;
@@ -206,6 +207,11 @@ public sealed class Restore
         yield return idle;
 
         yield return ClockGuard.CatchUp(now, MaxAge);
+        yield return Webhooks.ReportLoss(_manifest.At, now);
+        if (_key is not null)
+        {
+            yield return BackupKeys.StoreIfSaved(_key);
+        }
 
         Sql unsent = InboxLines.SilenceAll;
         Sql hold = RestoreHold.Begin(now, _manifest.At, lost);

@@ -87,6 +87,7 @@ public static class BackupActions
     public const string Confirm = "backup.confirm";
     public const string GiveUp = "backup.abandon";
     public const string KeySaved = "backup.key";
+    public const string KeyHandedOut = "backup.key-out";
     public const string Repair = "backup.repair";
     public const string Restore = "backup.restore";
     public const string TakeOver = "backup.take-over";

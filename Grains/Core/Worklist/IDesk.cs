@@ -126,6 +126,10 @@ public enum MatterKind
     /// <summary>An officer who has left the company, and reads no private matters until somebody decides.</summary>
     PausedOfficer,
 
+    /// <summary>For the top secretary: the backup key to save, and deletions to release.</summary>
+    BackupKey,
+    Deletions,
+
     /// <summary>An open line of a 整改清单.</summary>
     Rectification,
 

@@ -231,7 +231,7 @@ public sealed class DailyBackupTests
     }
 
     [Fact]
-    public async Task Only_a_new_SQLite_hub_begins_by_itself_and_on_PostgreSQL_no_key_is_made()
+    public async Task Every_hub_but_the_demo_backs_up_with_no_setting()
     {
         await using var hub = await StoredHub.OpenAsync();
         var daily = hub.Get<DailyBackups>();
@@ -240,28 +240,17 @@ public sealed class DailyBackupTests
         Assert.False(await daily.RunIfDue());
         daily.IsDemo = false;
 
-        Assert.Equal(!TestDatabase.OnPostgres, await daily.RunIfDue());
+        Assert.True(await daily.RunIfDue());
 
-        if (TestDatabase.OnPostgres)
-        {
-            hub.Backups.Daily = true;
-            Assert.Equal(BackupCause.NoFolder, (await daily.Read()).Obstacle);
-            (hub.Backups.Daily, hub.Backups.Folder) = (null, hub.Folder["backups"]);
-            Assert.False(await daily.RunIfDue());
-            Assert.EndsWith(
-                BackupCause.NoKey.En,
-                Assert.Single(await daily.Troubles(hub.Clock.Now(), default)).En,
-                StringComparison.Ordinal
-            );
-            Assert.Matches("(?m)^FAIL +backups .*\n.*hub backup-key", await CheckAsync(hub));
-        }
-
+        var file = Assert.Single(Directory.GetFiles(Path.Combine(hub.Storage.Data, "daily-backups")));
+        var otherNode = await hub.AddNode().GetRequiredService<BackupKeys>().Current(default);
+        Assert.Equal(otherNode!.Id, BackupFolder.ManifestOf(file)!.Key);
         Assert.Equal(!TestDatabase.OnPostgres, File.Exists(Path.Combine(hub.Storage.Data, BackupKey.FileName)));
-        Assert.Equal(!TestDatabase.OnPostgres, Directory.Exists((await daily.Read()).Folder));
+        Assert.Matches("(?m)^ok +backups +daily at 02:00 into ", await CheckAsync(hub));
     }
 
     [Fact]
-    public async Task An_upgraded_hub_makes_none_until_it_is_told_to()
+    public async Task An_upgraded_hub_backs_up_unless_it_is_told_not_to()
     {
         await using var hub = await StoredHub.OpenAsync(fill: static async it =>
         {
@@ -270,17 +259,14 @@ public sealed class DailyBackupTests
         });
         hub.Clock.Advance(TimeSpan.FromDays(2));
 
-        Assert.False(await hub.Get<DailyBackups>().RunIfDue());
-        Assert.Matches("(?m)^warn +backups +the hub makes none", await CheckAsync(hub));
-
-        (hub.Backups.Folder, hub.Backups.Secret, hub.Backups.Daily) = (hub.Folder["backups"], Key, false);
+        hub.Backups.Daily = false;
         Assert.False(await hub.Get<DailyBackups>().RunIfDue());
         hub.Backups.Daily = null;
         Assert.True(await hub.Get<DailyBackups>().RunIfDue());
     }
 
     [Fact]
-    public async Task A_backup_by_hand_takes_the_key_of_the_settings_and_warns_where_it_makes_one_beside_PostgreSQL()
+    public async Task A_backup_by_hand_takes_the_key_of_the_settings_or_makes_one_that_lasts_as_long_as_the_database()
     {
         await using var hub = await StoredHub.OpenAsync();
         var (own, made) = (Path.Combine(hub.Storage.Data, BackupKey.FileName), hub.Folder["made.key"]);
@@ -292,8 +278,11 @@ public sealed class DailyBackupTests
         Assert.Equal(BackupKey.Read(made).Id, (await Backup.VerifyAsync(hub.Folder["1.zip"], default))!.Key);
 
         await BackupCommand.BackupAsync(hub.Folder["2.zip"], hub.Storage, null, hub.Said, default);
-        Assert.True(File.Exists(own));
-        Assert.Equal(TestDatabase.OnPostgres, hub.Said.ToString().Contains("may vanish", StringComparison.Ordinal));
+        Assert.Equal(!TestDatabase.OnPostgres, File.Exists(own));
+        Assert.Equal(
+            (await hub.Get<BackupKeys>().Current(default))!.Id,
+            BackupFolder.ManifestOf(hub.Folder["2.zip"])!.Key
+        );
         Assert.Throws<OptionsValidationException>(static () => SettingLayers.Of<BackupOptions>(WithKey("a password")));
     }
 

@@ -210,10 +210,16 @@ public sealed class OffsiteTests : IDisposable
 
         hub.Backups.Secret = BackupKey.New().Text();
         await hub.NightsAsync();
-        await SaysAsync("全部数据都可能丢失", "backup key unsaved");
+        // The saved key stays in use until the new one is saved too.
+        await SaysAsync(
+            $"会丢失 {hub.Clock.Now().ToOffset(TimeSpan.FromHours(8)):yyyy-MM-dd HH:mm} 之后的改动",
+            "backup key unsaved"
+        );
 
-        Assert.Single(await hub.TroublesAsync<BackupKeyWatch>());
         await keys.ConfirmSaved(hub.Backups.Key(), "hub", hub.Clock.Now(), default);
+        await SaysAsync("全部数据都可能丢失");
+        await hub.NightsAsync();
+        await SaysAsync("之后的改动");
         Assert.Empty(await hub.TroublesAsync<BackupKeyWatch>());
 
         Task<int> SaveAsync(string path)

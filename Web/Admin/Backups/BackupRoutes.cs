@@ -103,6 +103,9 @@ public sealed record BackupsView(
     BackupCause? Damage
 );
 
-/// <summary>Shows that a copy of the backup key exists.</summary>
-/// <param name="Secret">The content of that copy. It is compared with the hub's key, and not stored.</param>
-public sealed record BackupKeyCopy(string? Secret);
+/// <summary>A copy of the backup key.</summary>
+/// <param name="Secret">The content of the key file. A download has none once the key has been saved.</param>
+public sealed record BackupKeyCopy(string? Secret)
+{
+    public override string ToString() => nameof(BackupKeyCopy);
+}

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Storage;
 using Storage.Backups;
 
 namespace Grains.Admin;
@@ -9,10 +10,23 @@ internal sealed class MediaPool(IBackupStore store, string hub, BackupKey? key =
 {
     public const string Prefix = "media-";
 
+    /// <summary>The name of its folder.</summary>
+    public string Folder => Prefix + hub;
+
     public MediaSource Source => (sha256, cancellation) => store.OpenAsync(NameOf(sha256), cancellation);
 
     /// <summary>The hashes that <see cref="KeepAsync"/> had to write.</summary>
     public ConcurrentQueue<string> Written { get; } = new();
+
+    /// <summary>The pool beside a hub's daily backups. Encrypted backups have one for each key.</summary>
+    public static MediaPool In(string folder, string hub, BackupKey? key, Spool spool) =>
+        key is null
+            ? new(new FolderStore(folder), hub)
+            : new(new EncryptedStore(new FolderStore(folder), "", key, spool), $"{hub}-{key.Id}", key);
+
+    /// <summary>The name of the folder from which a daily backup takes its media.</summary>
+    public static string FolderOf(BackupManifest manifest) =>
+        manifest.IsEncrypted ? $"{Prefix}{manifest.Hub}-{manifest.Key}" : Prefix + manifest.Hub;
 
     /// <summary>Lists the pool once. The answer gives a medium's size there, or null.</summary>
     public async Task<Func<string, long?>> SizesAsync(CancellationToken cancellation)
@@ -55,11 +69,11 @@ internal sealed class MediaPool(IBackupStore store, string hub, BackupKey? key =
     }
 
     private ValueTask<Dictionary<string, long>> ListAsync(CancellationToken cancellation) =>
-        store.ListAsync($"{Prefix}{hub}/", cancellation).ToDictionaryAsync(StringComparer.Ordinal, cancellation);
+        store.ListAsync($"{Folder}/", cancellation).ToDictionaryAsync(StringComparer.Ordinal, cancellation);
 
     private string NameOf(string sha256)
     {
         var name = key?.Disguise(sha256) ?? sha256;
-        return $"{Prefix}{hub}/{name[..2]}/{name}";
+        return $"{Folder}/{name[..2]}/{name}";
     }
 }

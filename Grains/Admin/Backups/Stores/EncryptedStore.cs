@@ -3,20 +3,19 @@ using Storage.Backups;
 
 namespace Grains.Admin;
 
-/// <summary>Encrypts whatever goes into another store. Each key has its own folder there.</summary>
-internal sealed class EncryptedStore(IBackupStore store, BackupKey key, Spool spool) : IBackupStore
+/// <summary>Encrypts whatever goes into another store.</summary>
+/// <param name="root">Its folder in that store: empty, or ending with a slash.</param>
+internal sealed class EncryptedStore(IBackupStore store, string root, BackupKey key, Spool spool) : IBackupStore
 {
-    private readonly string _folder = $"key-{key.Id}/";
-
     public IAsyncEnumerable<(string Name, long Bytes)> ListAsync(string folder, CancellationToken cancellation) =>
         store
-            .ListAsync(_folder + folder, cancellation)
-            .Select(it => (it.Name[_folder.Length..], StreamCipher.PlainLength(it.Bytes)));
+            .ListAsync(root + folder, cancellation)
+            .Select(it => (it.Name[root.Length..], StreamCipher.PlainLength(it.Bytes)));
 
     /// <summary>A file that does not decrypt is as good as none.</summary>
     public async Task<Stream?> OpenAsync(string name, CancellationToken cancellation)
     {
-        await using var encrypted = await store.OpenAsync(_folder + name, cancellation);
+        await using var encrypted = await store.OpenAsync(root + name, cancellation);
         try
         {
             return encrypted is null
@@ -34,9 +33,9 @@ internal sealed class EncryptedStore(IBackupStore store, BackupKey key, Spool sp
         await using var encrypted = await spool.FillAsync(file =>
             key.Cipher.EncryptAsync(name, content, file, cancellation)
         );
-        await store.PutAsync(_folder + name, encrypted, cancellation);
+        await store.PutAsync(root + name, encrypted, cancellation);
     }
 
     public Task DeleteAsync(string name, CancellationToken cancellation) =>
-        store.DeleteAsync(_folder + name, cancellation);
+        store.DeleteAsync(root + name, cancellation);
 }

@@ -241,6 +241,12 @@ const settings: Page[] = [
         for: root,
       },
       {
+        to: '/org/safekeeping',
+        name: ['数据保管', 'Safekeeping'],
+        line: ['备份密钥，以及等待确认的删除', 'The backup key, and deletions that wait'],
+        for: root,
+      },
+      {
         to: '/org/texts',
         name: ['签署文本', 'Signed texts'],
         line: [

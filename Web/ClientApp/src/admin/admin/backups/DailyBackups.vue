@@ -12,7 +12,6 @@ const moment = (at: number) => `${date(at)} ${clock(at)}`
   <section class="card stack" data-testid="daily-backups">
     <h2>{{ t('backups.daily') }}</h2>
     <p :class="{ late: daily.state !== 'on' }">{{ t(`backups.states.${daily.state}`, { n: daily.keep }) }}</p>
-    <p v-if="daily.obstacle" class="path">{{ say(daily.obstacle) }}</p>
     <div v-if="daily.failure" data-testid="backup-failure">
       <p class="late">{{ t('backups.failed', { at: moment(daily.failure.at) }) }}</p>
       <p class="path">{{ say(daily.failure) }}</p>

@@ -26,8 +26,7 @@ const words: typeof zh = {
   daily: 'Daily backups',
   states: {
     on: 'On. Each backup is checked before an old one is deleted. Files kept: {n}.',
-    off: 'Off. Switch them on under Settings › Daily backups. On PostgreSQL, also set a folder and a key on the server.',
-    blocked: 'On, but a setting is missing, so none is made.',
+    off: 'Off. Switch them on under Settings › Daily backups.',
     held: 'Until this is confirmed as the real system, no backup is made or deleted.',
   },
   failed: 'The backup of {at} failed. It is tried again every hour.',
@@ -54,9 +53,9 @@ const words: typeof zh = {
   keyTitle: 'Backup key',
   keySaved: 'saved',
   keyUnsaved: 'not confirmed',
-  key: 'The key is hub.key in the data folder. Off-site backups cannot be opened without it. Keep a copy off this server, apart from the backups.',
+  key: 'The top secretary saves the key in the set-up or from the to-do list. On SQLite it is also hub.key in the data folder. Once a copy is checked, every backup is encrypted and opens only with it. Keep a copy off this server, apart from the backups.',
   keySetting:
-    'The key is the setting Backups:Secret. Off-site backups cannot be opened without it. Keep a copy off this server, apart from the backups.',
+    'The key is the setting Backups:Secret. Once a copy is checked, every backup is encrypted and opens only with it. Keep a copy off this server, apart from the backups.',
   keyCompare: 'Check your copy',
   compare: 'Check',
   keyPaste: 'Paste your saved copy of the key',

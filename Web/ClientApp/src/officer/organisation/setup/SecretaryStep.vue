@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
+import SaveBackupKey from '@/officer/admin/safekeeping/SaveBackupKey.vue'
 import FirstPassword from '@/public/organisation/join/FirstPassword.vue'
 import { useEntry } from '@/public/organisation/join/useEntry'
 import type { FirstCandidate, SetupOrganisation } from '@/shared/api/schema'
@@ -34,9 +35,13 @@ watch(
   { once: true },
 )
 const isMissing = ref(false)
+const isKeySaved = ref(false)
+const isKeyPutOff = ref(false)
+const isKeyMissing = ref(false)
 const { busy, refusal, submit, attach } = useForm(async () => {
   isMissing.value = !chosen.value
-  if (!chosen.value) return
+  isKeyMissing.value = !isKeySaved.value && !isKeyPutOff.value
+  if (!chosen.value || isKeyMissing.value) return
   await props.api.finish({ member: chosen.value.member, password: password.value, device })
   await enter(`/org/invite?setup=${chosen.value.hasPhone ? 'phone' : 'number'}`)
 })
@@ -91,6 +96,20 @@ const { busy, refusal, submit, attach } = useForm(async () => {
     </p>
     <FirstPassword v-model="password" />
     <p v-if="chosen?.hasPhone" class="small quiet">{{ $t('join.byPhone') }}</p>
+    <SaveBackupKey v-model="isKeySaved" :download="api.downloadKey" :confirm="api.confirmKey">
+      <label class="choice small">
+        <input v-model="isKeyPutOff" type="checkbox" data-testid="key-later" />
+        <span>{{ $t('safekeeping.key.later') }}</span>
+      </label>
+    </SaveBackupKey>
+    <p
+      v-if="isKeyMissing && !isKeySaved && !isKeyPutOff"
+      class="fault small"
+      role="alert"
+      data-testid="key-first"
+    >
+      {{ $t('safekeeping.key.first') }}
+    </p>
     <RefusalNote :refusal="refusal ?? fault" />
     <button class="button primary" :aria-busy="busy" data-testid="setup-finish">
       {{ $t('setup.secretary.submit') }}

@@ -5,6 +5,6 @@ export default [
     path: '/setup',
     name: 'setup',
     component: () => import('./Setup.vue'),
-    meta: { open: true, bare: true, words: ['invite', 'join', 'tables', 'https', 'secure'] },
+    meta: { open: true, bare: true, words: ['invite', 'join', 'tables', 'https', 'secure', 'safekeeping'] },
   },
 ] satisfies RouteRecordRaw[]

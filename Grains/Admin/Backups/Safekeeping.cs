@@ -1,0 +1,40 @@
+namespace Grains.Admin;
+
+/// <summary>What the hub's data needs from the top secretary.</summary>
+/// <param name="KeyIsSaved">Until it is, backups are not encrypted with the key.</param>
+/// <param name="ClockDoubt">Present while deletions wait, after a long stop or a jump of the clock.</param>
+/// <param name="Held">Amounts that are far above the usual, and are deleted only after a confirmation.</param>
+public sealed record SafekeepingView(bool KeyIsSaved, Bilingual? ClockDoubt, IReadOnlyList<HeldDeletion> Held);
+
+/// <summary>
+/// Brings the backup key and waiting deletions to the top secretary. Operators can see to both, but a new hub has none.
+/// </summary>
+public sealed class Safekeeping(BackupKeys keys, DailyBackups backups, ClockGuard guard, HeldDeletions deletions)
+    : IFeature,
+        IDesk
+{
+    public async Task<SafekeepingView> Read(DateTimeOffset now, CancellationToken cancellation) =>
+        new(await keys.IsSaved(cancellation), await guard.Doubt(now, cancellation), await deletions.Read(cancellation));
+
+    public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    {
+        if (Rights.AskPolicy(officer) is not null)
+        {
+            return [];
+        }
+
+        var view = await Read(now, cancellation);
+        var matters = new List<Matter>();
+        if (!view.KeyIsSaved && !backups.IsDemo)
+        {
+            matters.Add(new Matter(MatterKind.BackupKey, "key", Title: null, Since: null, Due: null));
+        }
+
+        if (view.ClockDoubt is not null || view.Held.Count > 0)
+        {
+            matters.Add(new Matter(MatterKind.Deletions, "deletions", Title: null, Since: null, Due: null));
+        }
+
+        return matters;
+    }
+}

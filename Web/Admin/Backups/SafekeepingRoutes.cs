@@ -1,0 +1,75 @@
+using Grains.Admin;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Storage.Backups;
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Admin;
+
+/// <summary>数据保管: the top secretary saves the backup key and releases deletions. The set-up saves the key in the same way.</summary>
+[Tags("Backups")]
+public sealed class SafekeepingRoutes : IRoutes
+{
+    /// <summary>What the audit calls whoever sets the hub up.</summary>
+    private const string SetupActor = "hub";
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        var setup = SetupRoutes.MapLinked(api);
+        setup.MapPost("/backup-key/download", static (BackupKeys keys, TimeProvider clock) =>
+            Download(SetupActor, keys, clock)
+        );
+        setup.MapPost("/backup-key/confirm", static (BackupKeyCopy copy, BackupKeys keys, TimeProvider clock) =>
+            Confirm(SetupActor, copy, keys, clock)
+        );
+
+        api.MapGet("/safekeeping", Read);
+        api.MapPost(
+            "/safekeeping/backup-key/download",
+            static async Task<Answer<BackupKeyCopy>> (Acting by, BackupKeys keys, TimeProvider clock) =>
+                Rights.AskPolicy(by) is { } refusal ? refusal : await Download(by.Actor.Member, keys, clock)
+        );
+        api.MapPost(
+            "/safekeeping/backup-key/confirm",
+            static async (BackupKeyCopy copy, Acting by, BackupKeys keys, TimeProvider clock) =>
+                Rights.AskPolicy(by) is { } refusal
+                    ? Answers.Done(refusal)
+                    : await Confirm(by.Actor.Member, copy, keys, clock)
+        );
+        api.MapPost("/safekeeping/clock", ConfirmClock);
+        api.MapPost("/safekeeping/deletions", Release);
+    }
+
+    private static async Task<Answer<SafekeepingView>> Read(
+        Acting by,
+        Safekeeping safekeeping,
+        TimeProvider clock,
+        CancellationToken cancellation
+    ) => Rights.AskPolicy(by) is { } refusal ? refusal : await safekeeping.Read(clock.Now(), cancellation);
+
+    private static async Task<Answer<BackupKeyCopy>> Download(string actor, BackupKeys keys, TimeProvider clock) =>
+        new BackupKeyCopy((await keys.HandOut(actor, clock.Now(), default))?.Text());
+
+    private static async Task<Answer> Confirm(string actor, BackupKeyCopy copy, BackupKeys keys, TimeProvider clock) =>
+        Answers.Done(await keys.ConfirmSaved(BackupKey.Parse(copy.Secret ?? ""), actor, clock.Now(), default));
+
+    private static async Task<Answer> ConfirmClock(Acting by, ClockGuard guard)
+    {
+        var refusal = Rights.AskPolicy(by);
+        if (refusal is null)
+        {
+            await guard.Confirm(by.Actor.Member);
+        }
+
+        return Answers.Done(refusal);
+    }
+
+    private static async Task<Answer> Release(
+        ConfirmRetention request,
+        Acting by,
+        IRetentionHolds holds,
+        TimeProvider clock
+    ) => Answers.Done(Rights.AskPolicy(by) ?? await holds.Confirm(by.Actor.Member, request, clock.Now()));
+}
