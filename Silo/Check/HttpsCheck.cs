@@ -57,11 +57,12 @@ internal static class HttpsCheck
     private static Finding Certificate(RunSettings settings, ServedCertificate? served, TimeProvider clock)
     {
         Bilingual subject = new("证书", "certificate"),
-            selfMade =
-                new(
+            selfMade = settings.PlainHttp
+                ? new(
                     "系统自签：同一端口同时提供 HTTP 和 HTTPS",
                     "self-made: the port answers both plain HTTP and HTTPS"
-                ),
+                )
+                : new("系统自签：其他机器会转到 HTTPS", "self-made: other machines are led to HTTPS"),
             advice =
                 new(
                     "浏览器会发出警告；请向公共机构申请证书（docs/operate/https.zh-CN.md）",

@@ -133,12 +133,40 @@ internal static class MachineCheck
                         "set Url to the address that people open, and Proxies to the proxy's"
                     )
                 )
-            : url is null
+            : settings.HasPlainProxy
+                ? Finding.Fail(
+                    subject,
+                    new($"密码会明文传送到 {url}", $"passwords reach {url} unencrypted"),
+                    new(
+                        "请为代理配置证书，并让 Url 以 https:// 开头；或设置 PlainHttp=true",
+                        "give the proxy a certificate and begin Url with https://, or set PlainHttp=true"
+                    )
+                )
+            : settings.PlainHttp && !speaksTls
                 ? Finding.Warn(
                     subject,
-                    new("消息里的链接会指向 127.0.0.1", "links in messages lead to 127.0.0.1"),
+                    new(
+                        "设置了 PlainHttp，密码和会议内容会明文传送",
+                        "PlainHttp is set, so passwords and meetings travel unencrypted"
+                    ),
+                    new("请去掉 PlainHttp", "remove PlainHttp")
+                )
+            : url is null && settings.Proxies.Count > 0
+                ? Finding.Warn(
+                    subject,
+                    new("经代理访问时无法登录", "behind a proxy nobody can sign in"),
                     new("请把 Url 设为大家访问的地址", "set Url to the address that people open")
                 )
+            : url is null
+                ? Finding.Ok(
+                    subject,
+                    new(
+                        "消息里的链接和二维码用同一个 HTTPS 地址",
+                        "links in messages lead to the same HTTPS address as QR codes"
+                    )
+                )
+            : url.Scheme == Uri.UriSchemeHttp && settings.RequiresHttps && !speaksTls
+                ? Finding.Ok(subject, new($"大家通过 {settings.Address} 访问", $"people open {settings.Address}"))
             : url.Scheme == Uri.UriSchemeHttp && hasUploadedCertificate
                 ? Finding.Warn(
                     subject,

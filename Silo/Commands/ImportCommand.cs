@@ -22,7 +22,7 @@ internal static class ImportCommand
         var codes = new Option<string?>("--codes")
         {
             Description =
-                "where the new members' first sign-in codes are written (mode 0600); default DIR/initial-codes-<time>.csv",
+                "where the new members' first sign-in codes are written (mode 0600); default DIR/initial-codes-<time>.csv, which the hub deletes when the codes end",
             HelpName = "FILE",
         };
         var region = new Option<int>("--region")

@@ -52,10 +52,14 @@ internal static class RunCommand
             "proxies whose word on a caller's address counts: addresses or networks, with commas",
             Networks
         );
+        var plainHttp = new Option<bool>("--plain-http")
+        {
+            Description = "serve other machines over plain HTTP too, where the network can read passwords and meetings",
+        };
         var certificate = Text(
             "--tls-certificate",
             null,
-            "PEM file with the hub's certificate and those that vouch for it: the hub then speaks HTTPS itself",
+            "PEM file with the hub's certificate and those that vouch for it, in place of a self-made one",
             "FILE"
         );
         var key = Text(
@@ -113,6 +117,7 @@ internal static class RunCommand
             listen,
             url,
             proxies,
+            plainHttp,
             certificate,
             key,
             metricsToken,
@@ -160,6 +165,7 @@ internal static class RunCommand
                         Quiet = parsed.GetValue(quiet),
                         Url = parsed.GetValue(url),
                         Proxies = parsed.GetValue(proxies) ?? [],
+                        PlainHttp = parsed.GetValue(plainHttp),
                         MetricsToken = parsed.GetValue(metricsToken),
                         Certificate = parsed.GetValue(certificate) is { Length: > 0 } file ? file : null,
                         Key = parsed.GetValue(key) is { Length: > 0 } keyFile ? keyFile : null,

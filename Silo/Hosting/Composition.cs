@@ -2,6 +2,7 @@ using Grains;
 using Grains.Core;
 using Grains.Gatherings;
 using Silo.Cluster;
+using Silo.Import;
 using Silo.Settings;
 using Storage;
 using Web.Admin;
@@ -37,6 +38,7 @@ internal static class Composition
             {
                 Url = settings.Url,
                 Proxies = settings.Proxies,
+                PlainHttp = settings.PlainHttp,
                 MetricsToken = settings.MetricsToken,
                 IsInCluster = settings.IsInCluster,
             }
@@ -60,6 +62,16 @@ internal static class Composition
             });
             NodeJob.Add(builder.Services, NodeJobs.Search, static (services, stopping) =>
                 services.GetRequiredService<SearchIndex>().Follow(stopping)
+            );
+        }
+
+        NodeJob.Add(builder.Services, NodeJobs.CodeFiles, (_, stopping) =>
+            ExpiredCodeFiles.DeleteAsync(database, settings.Clock, stopping)
+        );
+        if (settings.Url is null)
+        {
+            NodeJob.Add(builder.Services, NodeJobs.LinkAddress, static (services, stopping) =>
+                services.GetRequiredService<LinkAddress>().Refresh(stopping)
             );
         }
 

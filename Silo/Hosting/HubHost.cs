@@ -10,7 +10,6 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.Extensions.Logging.Console;
-using Microsoft.Extensions.Options;
 using Silo.Commands;
 using Silo.Settings;
 using Storage;
@@ -36,6 +35,14 @@ internal static class HubHost
     public static async Task<int> RunAsync(RunSettings settings, CancellationToken cancellation)
     {
         OrleansHost.Check(settings);
+        if (settings.HasPlainProxy)
+        {
+            throw new CommandException(
+                ExitCode.BadOption,
+                $"passwords would reach {settings.Url} unencrypted. Give the proxy a certificate and begin Url with https://, or set PlainHttp=true"
+            );
+        }
+
         var https = new HttpsHost(settings);
         var folder = DataOptions.Writable(settings.Data);
         var storage = DataOptions.Storage(folder, settings.Database);
@@ -95,19 +102,18 @@ internal static class HubHost
         if (settings.Url is null)
         {
             // Only now is a free port known.
-            app.Services.GetRequiredService<IOptions<InboxOptions>>().Value.Url = new UriBuilder(settings.Address)
-            {
-                Port = new Uri(address).Port,
-            }.Uri;
+            var links = app.Services.GetRequiredService<LinkAddress>();
+            links.Listening = new Uri(address);
+            await links.Refresh(cancellation);
         }
 
         await (meetings?.StartAsync(meeting!, app.Services, app.Lifetime.ApplicationStopping) ?? Task.CompletedTask);
         await settings.Output.WriteLineAsync($"listening on {address}");
         if (signIns.Count > 0)
         {
-            DemoSignIns.Show(signIns, Places(settings.Url ?? new Uri(address)), phones?.Urls.First(), settings.Output);
+            DemoSignIns.Show(signIns, Places(settings, address), phones?.Urls.First(), settings.Output);
         }
-        await SetupNotice.ShowAsync(app.Services, settings, Places(settings.Url ?? new Uri(address)));
+        await SetupNotice.ShowAsync(app.Services, settings, Places(settings, address));
         if (settings.Roles.HasFlag(Roles.Web))
         {
             var served = app.Services.GetRequiredService<OwnHttps>().Served;
@@ -218,11 +224,13 @@ internal static class HubHost
             .Services.GetRequiredService<IServer>()
             .Features.Get<IServerAddressesFeature>()!
             .Addresses.First()
-            .Replace("https:", $"{(settings.Certificate is null ? "http" : "https")}:", StringComparison.Ordinal);
+            .Replace("https:", $"{settings.Scheme}:", StringComparison.Ordinal);
 
     /// <summary>Where this machine's own browser finds the hub, then where others in its networks do.</summary>
-    private static List<string> Places(Uri listening) =>
-        listening.Host != IPAddress.Any.ToString()
+    private static List<string> Places(RunSettings settings, string address)
+    {
+        var listening = settings.Url is null ? new Uri(address) : settings.Address;
+        return listening.Host != IPAddress.Any.ToString()
             ? [listening.GetLeftPart(UriPartial.Authority)]
             :
             [
@@ -232,8 +240,13 @@ internal static class HubHost
                     .OrderBy(static network => network.NetworkInterfaceType != NetworkInterfaceType.Loopback)
                     .SelectMany(static network => network.GetIPProperties().UnicastAddresses)
                     .Where(static own => own.Address.AddressFamily == AddressFamily.InterNetwork)
-                    .Select(own => $"{listening.Scheme}://{own.Address}:{listening.Port}"),
+                    .Select(own => $"{SchemeAt(own.Address)}://{own.Address}:{listening.Port}"),
             ];
+
+        // The machine's own browser needs no certificate, and so is spared the warning of a self-made one.
+        string SchemeAt(IPAddress own) =>
+            IPAddress.IsLoopback(own) && settings.RequiresHttps ? Uri.UriSchemeHttp : listening.Scheme;
+    }
 
     // The web server starts last. By then the silo would have joined its cluster and begun work that it cannot finish.
     private static void CheckAddress(RunSettings settings)

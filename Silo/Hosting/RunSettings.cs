@@ -42,10 +42,23 @@ internal sealed record RunSettings(
     /// <summary>Where people open the hub, if it is not where it listens.</summary>
     public Uri? Url { get; init; }
 
-    /// <summary>
-    /// Where links from outside lead; without <see cref="Url"/> only this machine's own browser gets there.
-    /// </summary>
-    public Uri Address => Url ?? new UriBuilder(Certificate is not null ? "https" : "http", "127.0.0.1", Port).Uri;
+    /// <summary>Other machines may use plain HTTP.</summary>
+    public bool PlainHttp { get; init; }
+
+    /// <summary>Whether other machines reach the hub's own port, and have to use HTTPS there.</summary>
+    public bool RequiresHttps => UsesStoredCertificate && !PlainHttp && !IPAddress.IsLoopback(Listen);
+
+    /// <summary>The scheme with which people open the hub's own port.</summary>
+    public string Scheme => Certificate is not null || RequiresHttps ? Uri.UriSchemeHttps : Uri.UriSchemeHttp;
+
+    /// <summary>Where links from outside lead. Without <see cref="Url"/>, a running hub replaces it with the address of QR codes.</summary>
+    public Uri Address =>
+        Url is null ? new UriBuilder(Scheme, "127.0.0.1", Port).Uri
+        : RequiresHttps ? new UriBuilder(Uri.UriSchemeHttps, Url.Host, Url.Port).Uri
+        : Url;
+
+    /// <summary>A proxy would serve the hub over plain HTTP, although no setting allows that.</summary>
+    public bool HasPlainProxy => Proxies.Count > 0 && !PlainHttp && Url is { Scheme: "http", IsLoopback: false };
 
     /// <summary>Whose word on a caller's address counts.</summary>
     public IReadOnlyList<IPNetwork> Proxies { get; init; } = [];

@@ -56,12 +56,17 @@ internal sealed record SpeakingNotice(string En, string Zh, Bilingual? Advice)
                 )
             ),
             (null, false) when IPAddress.IsLoopback(settings.Listen) => new(
-                "only this machine can listen and speak; with --listen 0.0.0.0 others listen, and speak over HTTPS after a browser warning",
-                "只有本机能收听和发言；加上 --listen 0.0.0.0 后其他人也能收听，确认浏览器的警告后能发言。",
+                "only this machine can listen and speak; with --listen 0.0.0.0 others can too, over HTTPS after a browser warning",
+                "只有本机能收听和发言；加上 --listen 0.0.0.0 后，其他人确认浏览器的警告后也能通过 HTTPS 收听和发言。",
                 new(
-                    $"请设置 Listen；要免去发言前的警告，请{GetOne.Zh}",
-                    $"set Listen; to spare speakers the warning, {GetOne.En}"
+                    $"请设置 Listen；要免去警告，请{GetOne.Zh}",
+                    $"set Listen; to spare people the warning, {GetOne.En}"
                 )
+            ),
+            _ when settings.RequiresHttps => new(
+                "everybody can listen and speak over HTTPS, after a browser warning about the self-made certificate; 微信, 钉钉 and 飞书 may show nothing",
+                "所有人都能通过 HTTPS 收听和发言，但要先确认浏览器对自签证书的警告；在微信、钉钉、飞书里可能打不开，要改用手机浏览器。",
+                new($"要免去警告，请{GetOne.Zh}", $"to spare people the warning, {GetOne.En}")
             ),
             _ => new(
                 "everybody can listen; to speak, people go to HTTPS on the same port and accept a browser warning, outside 微信, 钉钉 and 飞书",

@@ -11,6 +11,11 @@ namespace Silo.Import;
 /// </summary>
 internal sealed class InitialCodes : IDisposable
 {
+    /// <summary>The name of a file in the data folder begins with this, and goes on with the local time of the import.</summary>
+    public const string Prefix = "initial-codes-";
+
+    public const string TimeFormat = "yyyyMMdd-HHmmss";
+
     /// <summary>Imports of one second into one folder that get a name.</summary>
     private const int SameSecondMost = 1_000;
 
@@ -33,10 +38,7 @@ internal sealed class InitialCodes : IDisposable
     /// </summary>
     public static InitialCodes CreateIn(string folder, DateTimeOffset now)
     {
-        var stem = System.IO.Path.Combine(
-            folder,
-            $"initial-codes-{now.ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture)}"
-        );
+        var stem = System.IO.Path.Combine(folder, Prefix + now.ToString(TimeFormat, CultureInfo.InvariantCulture));
         for (var nth = 1; ; nth++)
         {
             var path = nth == 1 ? $"{stem}.csv" : string.Create(CultureInfo.InvariantCulture, $"{stem}-{nth}.csv");

@@ -27,12 +27,12 @@ public sealed partial class FirstDayTests
         await secretary.TapAsync("summon-quick");
         await member.TapAsync("now-live-enter");
 
-        await secretary.TapAsync("speak-securely", "speak-securely-go", "microphone-open");
+        await secretary.TapAsync("microphone-open");
         await Ear.HearsSpeechAsync(member.Page);
-        Assert.False(await member.Page.EvaluateAsync<bool>("isSecureContext"));
+        Assert.StartsWith("https://", member.Page.Url, StringComparison.Ordinal);
         await member.ShootAsync("listening");
         await secretary.TapAsync("microphone-close");
-        await member.TapAsync("speak-securely", "speak-securely-go", "microphone-open");
+        await member.TapAsync("microphone-open");
         await Ear.HearsSpeechAsync(secretary.Page);
 
         await Expect(secretary.At("console-present")).ToContainTextAsync("2");
@@ -43,6 +43,6 @@ public sealed partial class FirstDayTests
         Assert.True(_faults.Count == 0, string.Join("\n", _faults));
 
         static string ByName(string address) =>
-            address.Replace("127.0.0.1", Chromium.PlainHost, StringComparison.Ordinal);
+            address.Replace("http://127.0.0.1", $"https://{Chromium.PlainHost}", StringComparison.Ordinal);
     }
 }

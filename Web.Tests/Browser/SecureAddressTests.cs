@@ -7,7 +7,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;
 
-/// <summary>A hub without a certificate, opened by a name that is no secure context.</summary>
+/// <summary>A hub without a certificate that allows plain HTTP, opened by a name that is no secure context.</summary>
 [Trait("Category", "Browser")]
 public sealed class SecureAddressTests : IAsyncLifetime
 {
@@ -16,7 +16,7 @@ public sealed class SecureAddressTests : IAsyncLifetime
 
     private StartedHub Hub { get; } = new();
 
-    public Task InitializeAsync() => Hub.StartAsync();
+    public Task InitializeAsync() => Hub.StartAsync(static it => it with { PlainHttp = true });
 
     public async Task DisposeAsync() => await Hub.DisposeAsync();
 

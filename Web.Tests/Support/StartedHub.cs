@@ -86,6 +86,7 @@ internal sealed class StartedHub : IAsyncDisposable
 
     private void Adjust(IServiceCollection services)
     {
+        Settings.Adjust?.Invoke(services);
         services.HoldJobClock();
         services.Configure<PasswordHasherOptions>(QuickHash.Use);
         services

@@ -27,9 +27,9 @@ public sealed class HttpsTests : IAsyncLifetime
     public async Task DisposeAsync() => await Hub.DisposeAsync();
 
     [Fact]
-    public async Task One_port_answers_both_schemes_with_a_certificate_that_is_kept()
+    public async Task With_plain_http_allowed_one_port_answers_both_schemes_with_a_certificate_that_is_kept()
     {
-        await Hub.StartAsync();
+        await Hub.StartAsync(static it => it with { PlainHttp = true });
         await Hub.AddTenantAsync();
         var caller = new NamedCaller(Hub);
         foreach (var origin in new[] { Hub.Plain, Hub.Secure })
@@ -139,7 +139,7 @@ public sealed class HttpsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_backup_brings_the_certificate_back_and_without_its_key_the_hub_answers_http()
+    public async Task A_backup_brings_the_certificate_back_and_without_its_key_the_hub_makes_its_own()
     {
         await Hub.StartAsync();
         var (own, file, key) = (_issuer.Issue(), Hub.Folder["backup.hub"], Hub.Folder["data/hub.key"]);
@@ -162,7 +162,7 @@ public sealed class HttpsTests : IAsyncLifetime
     [Fact]
     public async Task A_hub_whose_url_is_http_on_port_80_has_its_secure_address_on_that_port()
     {
-        await Hub.StartAsync(static it => it with { Url = new Uri("http://hub.test") });
+        await Hub.StartAsync(static it => it with { Url = new Uri("http://hub.test"), PlainHttp = true });
         var it = await OperatorAsync();
         var view = (await it.GetAsync("https://hub.test:80/api/https")).Json;
         Assert.Equal("http://hub.test", view.GetProperty("sharedOrigin").GetString());

@@ -21,13 +21,14 @@ public sealed class CertificateDesk(
     UploadedCertificates uploads,
     StoredCertificates stored,
     OwnHttps https,
+    OwnAddress address,
     WebSettings settings,
     TimeProvider clock
 ) : IFeature
 {
     public HttpsState State(HttpRequest request)
     {
-        var view = HttpsView.Of(request, https, clock);
+        var view = HttpsView.Of(request, https, address, clock);
         return https.ServedTo(request) is { } served
             ? new HttpsState(served.Source, CertificateFacts.Of(served.Context.Value), view)
             : new HttpsState(CertificateSource.Proxy, null, view);
@@ -62,7 +63,7 @@ public sealed class CertificateDesk(
         )
         {
             await stored.Follow();
-            // The last answer that this browser trusts lets it use HTTP again.
+            // The last answer that this browser trusts lets it accept another certificate again.
             context.Response.Headers.StrictTransportSecurity = "max-age=0";
         }
 

@@ -17,15 +17,25 @@ public sealed record PublicAddress(string Origin, bool IsLocal);
 /// </summary>
 public sealed class OwnAddress(WebSettings settings, OwnHttps https, IServer server) : IFeature
 {
-    public PublicAddress For(HttpRequest request) =>
-        Choose(
-            new Uri(https.SharedOrigin(request)),
-            settings.Url is null
-            && server.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() is { } own
-                ? new Uri(own)
-                : null,
-            InNetworks
-        );
+    private Uri? Listening =>
+        settings.Url is null && server.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() is { } own
+            ? new Uri(own)
+            : null;
+
+    public PublicAddress For(HttpRequest request) => For(new Uri(https.SharedOrigin(request)));
+
+    /// <summary>Others reach a hub that was opened at this address by the answer.</summary>
+    public PublicAddress For(Uri opened)
+    {
+        var address = Choose(opened, Listening, InNetworks);
+        var isReplaced = address.Origin != opened.GetLeftPart(UriPartial.Authority);
+        return isReplaced && https.Served is not null && !settings.PlainHttp
+            ? address with
+            {
+                Origin = $"https://{OwnHttps.HostUnder(Uri.UriSchemeHttps, new Uri(address.Origin).Host, opened.Port)}",
+            }
+            : address;
+    }
 
     /// <param name="opened">As configured, or else as the caller opened it.</param>
     /// <param name="listening">Null where the address is configured.</param>
@@ -41,7 +51,7 @@ public sealed class OwnAddress(WebSettings settings, OwnHttps https, IServer ser
             ? new PublicAddress($"{opened.Scheme}://{address}:{listening.Port}", IsLocal: false)
         : new PublicAddress(opened.GetLeftPart(UriPartial.Authority), IsLocal: true);
 
-    private static bool IsEveryAddress(Uri url) => url.Host is "0.0.0.0" or "[::]";
+    internal static bool IsEveryAddress(Uri url) => url.Host is "0.0.0.0" or "[::]";
 
     // A network with a gateway is the office's; the others belong to virtual machines. Nobody outside reaches a container's.
     internal static IEnumerable<IPAddress> InNetworks() =>

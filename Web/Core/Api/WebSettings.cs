@@ -23,6 +23,12 @@ public sealed class WebSettings
     public IReadOnlyList<IPNetwork> Proxies { get; set; } = [];
 
     /// <summary>
+    /// Other machines are served over plain HTTP too. Default false: they are led to HTTPS. Danger: the network can read
+    /// passwords, sessions and meetings.
+    /// </summary>
+    public bool PlainHttp { get; set; }
+
+    /// <summary>
     /// What a collector shows to read <c>/metrics</c> (as a bearer token). Default null: only operators read them.
     /// </summary>
     public string? MetricsToken { get; set; }

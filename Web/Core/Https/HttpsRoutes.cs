@@ -10,8 +10,11 @@ public enum WhoSpeaks
     /// <summary>There is no secure address.</summary>
     Nobody,
 
-    /// <summary>Whoever goes to the secure address and accepts the self-made certificate there.</summary>
+    /// <summary>Listeners use plain HTTP. Speakers go to the secure address and accept the self-made certificate there.</summary>
     AfterWarning,
+
+    /// <summary>Every browser warns of the self-made certificate first. After that, everybody can listen and speak.</summary>
+    EverybodyAfterWarning,
 
     /// <summary>The certificate has expired or its authority is unknown. A device that distrusts it warns listeners too.</summary>
     WhereTrusted,
@@ -22,13 +25,8 @@ public enum WhoSpeaks
 /// <param name="SharedOrigin">Where links for other people lead.</param>
 public sealed record HttpsView(WhoSpeaks Speakers, string? SecureOrigin, string SharedOrigin)
 {
-    public static HttpsView Of(HttpRequest request, OwnHttps https, TimeProvider clock) =>
-        new(
-            https.ServedTo(request)?.WhoSpeaks(clock.Now())
-                ?? (request.IsHttps ? WhoSpeaks.Everybody : WhoSpeaks.Nobody),
-            https.SecureOrigin(request),
-            https.SharedOrigin(request)
-        );
+    public static HttpsView Of(HttpRequest request, OwnHttps https, OwnAddress address, TimeProvider clock) =>
+        new(https.Speakers(request, clock.Now()), https.SecureOrigin(request), address.For(request).Origin);
 }
 
 /// <summary>Tells pages who can speak, and at which address.</summary>
@@ -36,8 +34,8 @@ public sealed record HttpsView(WhoSpeaks Speakers, string? SecureOrigin, string 
 public sealed class HttpsRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapGet("/https", static (HttpRequest request, OwnHttps https, TimeProvider clock) =>
-                Answers.Ok(HttpsView.Of(request, https, clock))
+        api.MapGet("/https", static (HttpRequest request, OwnHttps https, OwnAddress address, TimeProvider clock) =>
+                Answers.Ok(HttpsView.Of(request, https, address, clock))
             )
             .AllowAnonymous();
 }

@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
@@ -31,9 +32,42 @@ public sealed class OwnHttps(WebSettings settings) : IFeature
     public string? SecureOrigin(HttpRequest request) =>
         request.IsHttps || ServedTo(request) is not null ? Origin(request, Uri.UriSchemeHttps) : null;
 
-    /// <summary>Where links for other people lead: not to a certificate that their browsers would warn of.</summary>
+    /// <summary>Whether the request came from another machine, which may not use plain HTTP unless a setting says so.</summary>
+    public bool RequiresHttps(HttpRequest request) =>
+        !settings.PlainHttp
+        && request.HttpContext.Connection.LocalIpAddress is { } own
+        && !IPAddress.IsLoopback(own.IsIPv4MappedToIPv6 ? own.MapToIPv4() : own);
+
+    /// <summary>Whether a proxy that the settings name has passed the request on. That proxy decides on the scheme.</summary>
+    public bool IsFromProxy(HttpRequest request) =>
+        settings.Proxies.Count > 0
+        && (
+            // The middleware for forwarded headers leaves this one where it has replaced the caller's address.
+            request.Headers.ContainsKey("X-Original-For")
+            || (
+                request.HttpContext.Connection.RemoteIpAddress is { } caller
+                && settings.Proxies.Any(proxy => proxy.Contains(caller))
+            )
+        );
+
+    /// <summary>Where links for other people lead. With plain HTTP allowed, they avoid the warning of a self-made certificate.</summary>
     public string SharedOrigin(HttpRequest request) =>
-        Origin(request, IsSelfMade(request) ? settings.Url?.Scheme ?? Uri.UriSchemeHttp : request.Scheme);
+        Origin(
+            request,
+            !IsSelfMade(request) ? request.Scheme
+                : settings.PlainHttp ? settings.Url?.Scheme ?? Uri.UriSchemeHttp
+                : request.Host.Host is "localhost" or "127.0.0.1" or "[::1]" ? request.Scheme
+                : Uri.UriSchemeHttps
+        );
+
+    /// <summary>Whose browser will offer a microphone.</summary>
+    public WhoSpeaks Speakers(HttpRequest request, DateTimeOffset now) =>
+        ServedTo(request)?.WhoSpeaks(now) switch
+        {
+            null => request.IsHttps ? WhoSpeaks.Everybody : WhoSpeaks.Nobody,
+            WhoSpeaks.AfterWarning when !settings.PlainHttp => WhoSpeaks.EverybodyAfterWarning,
+            { } speakers => speakers,
+        };
 
     private static string Origin(HttpRequest request, string scheme) =>
         $"{scheme}://{(request.Host.HasValue ? HostUnder(scheme, request.Host.Host, PortOf(request)) : default)}";

@@ -4,8 +4,8 @@ using Microsoft.AspNetCore.Http.Extensions;
 namespace Web.Core;
 
 /// <summary>
-/// Settles at which address a request counts as made. Once the hub has been given a certificate, it leads plain HTTP to
-/// HTTPS, and tells browsers to stay there.
+/// Settles at which address a request counts as made. It leads other machines from plain HTTP to HTTPS. Once the hub has
+/// been given a certificate it leads everybody there, and tells browsers to stay.
 /// </summary>
 public sealed class SchemeGate(RequestDelegate next, WebSettings settings, OwnHttps https, TimeProvider clock)
 {
@@ -23,12 +23,10 @@ public sealed class SchemeGate(RequestDelegate next, WebSettings settings, OwnHt
     {
         var (request, served) = (context.Request, https.Served);
         var isEncrypted = OwnHttps.IsEncryptedHere(request);
-        if (served is { Source: not CertificateSource.SelfMade } && !isEncrypted && !StaysPlain(request))
+        var needsHttps = served is { Source: not CertificateSource.SelfMade } || https.RequiresHttps(request);
+        if (needsHttps && !isEncrypted && !StaysPlain(request))
         {
-            // Not for good, because a certificate can be withdrawn.
-            context.Response.Headers.CacheControl = "no-store";
-            context.Response.Redirect(SecureAddress(request, served), permanent: false, preserveMethod: true);
-            return Task.CompletedTask;
+            return LeadToHttps(context, served);
         }
 
         if (settings.Url is { } url)
@@ -47,23 +45,46 @@ public sealed class SchemeGate(RequestDelegate next, WebSettings settings, OwnHt
         return next(context);
     }
 
-    /// <summary>Probes and payment providers follow no redirect, and a proxy that has encrypted would be led in a circle.</summary>
+    private Task LeadToHttps(HttpContext context, ServedCertificate? served)
+    {
+        // Not for good, because a certificate can be withdrawn and plain HTTP can be allowed.
+        context.Response.Headers.CacheControl = "no-store";
+        if (served is null && settings.Url?.Scheme != Uri.UriSchemeHttps)
+        {
+            // Somebody has gone around the proxy, whose address is not known.
+            context.Response.StatusCode = StatusCodes.Status403Forbidden;
+            context.Response.ContentType = "text/plain; charset=utf-8";
+            return context.Response.WriteAsync(
+                "请通过代理的 HTTPS 地址访问。Open the hub at its proxy's HTTPS address."
+            );
+        }
+
+        context.Response.Redirect(SecureAddress(context.Request, served), permanent: false, preserveMethod: true);
+        return Task.CompletedTask;
+    }
+
+    /// <summary>
+    /// Probes and payment providers follow no redirect, and a proxy that has encrypted would be led in a circle. Behind a
+    /// proxy, a collector has to ask each node itself, and the node has no certificate.
+    /// </summary>
     private bool StaysPlain(HttpRequest request) =>
         request.Path.Value is "/health/live" or "/health/open" or "/health/ready"
         || (HttpMethods.IsPost(request.Method) && request.Path.StartsWithSegments(CallbackPaths.Payments))
+        || (https.Served is null && (https.IsFromProxy(request) || request.Path == "/metrics"))
         || request.IsHttps
         || (settings.Url?.Scheme == Uri.UriSchemeHttps && request.Headers["X-Forwarded-Proto"] == Uri.UriSchemeHttps);
 
     // An old QR code may name the machine's address, for which the certificate does not hold.
-    private string SecureAddress(HttpRequest request, ServedCertificate served)
+    private string SecureAddress(HttpRequest request, ServedCertificate? served)
     {
         var connection = request.HttpContext.Connection;
         var (asked, port) = request.Host.HasValue
             ? (new HostString(request.Host.ToUriComponent()).Host, OwnHttps.PortOf(request))
             : ($"{connection.LocalIpAddress}", connection.LocalPort);
-        var host = settings.Url is null
-            ? OwnHttps.HostUnder(Uri.UriSchemeHttps, served.Covers(asked) ? asked : served.Host ?? asked, port)
-            : _hosts.Secure;
+        var host =
+            settings.Url is null && served is not null
+                ? OwnHttps.HostUnder(Uri.UriSchemeHttps, served.Covers(asked) ? asked : served.Host ?? asked, port)
+                : _hosts.Secure;
         return UriHelper.BuildAbsolute(Uri.UriSchemeHttps, host, path: request.Path, query: request.QueryString);
     }
 

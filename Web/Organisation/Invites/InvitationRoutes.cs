@@ -31,11 +31,13 @@ public sealed class InvitationRoutes : IRoutes
         ClaimDesk claims,
         IPhoneReach reach,
         OwnAddress address,
+        LinkAddress links,
         TimeProvider clock,
         CancellationToken cancellation
     )
     {
         var (refusal, node) = await OpenAsync(door, id, by, cancellation);
+        await links.Learn(by, request, cancellation);
         return node is null
             ? refusal!
             : new JoiningView(

@@ -14,10 +14,8 @@ public static class OtherScheme
     /// <param name="signOut">The only path to which it is sent.</param>
     public static void Note(HttpContext context, string cookie, string token, string signOut, TimeSpan? life)
     {
-        if (
-            context.Request.IsHttps
-            && context.RequestServices.GetRequiredService<OwnHttps>().IsSelfMade(context.Request)
-        )
+        var https = context.RequestServices.GetRequiredService<OwnHttps>();
+        if (context.Request.IsHttps && https.IsSelfMade(context.Request) && !https.RequiresHttps(context.Request))
         {
             var options = SessionCookie.Options(context.Request, life);
             (options.Secure, options.Path) = (false, signOut);

@@ -6,6 +6,7 @@ import UploadSheet from './UploadSheet.vue'
 
 /** Who can speak with the certificate that the hub has, and the way to another. */
 defineProps<{ api: CertificateApi; state: HttpsState }>()
+const BROWSERS = ['chrome', 'safari', 'firefox']
 const isUploading = ref(false)
 </script>
 
@@ -13,6 +14,9 @@ const isUploading = ref(false)
   <section class="card stack">
     <h2>{{ $t('https.who') }}</h2>
     <p data-testid="who-speaks">{{ $t(`secure.who.${state.https.speakers}`) }}</p>
+    <ul v-if="state.https.speakers === 'everybodyAfterWarning'" class="small" data-testid="phone-warning">
+      <li v-for="browser in BROWSERS" :key="browser">{{ $t(`secure.browsers.${browser}`) }}</li>
+    </ul>
     <p class="small quiet">{{ $t(`https.sources.${state.source}`) }}</p>
     <slot />
     <p v-if="takesUpload(state)">

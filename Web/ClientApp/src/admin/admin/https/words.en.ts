@@ -5,7 +5,7 @@ export default {
   sources: {
     proxy: 'The hub is behind a proxy, which looks after the certificate.',
     selfMade:
-      'The hub uses a certificate that it made itself. With a public one, everybody can speak at once.',
+      'The hub uses a certificate that it made itself. To end the warning, ask IT to point a name at this server, get a certificate for it, such as from Alibaba Cloud or Tencent Cloud, and upload it on this page, opened by that name.',
     uploaded: 'The uploaded certificate is in use. Earlier HTTP links and QR codes lead to HTTPS.',
     files:
       'The certificate is set on the server, by Tls:Certificate. Replace its files; no restart is needed.',
@@ -38,5 +38,5 @@ export default {
   install: 'Use this certificate',
   withdraw: 'Withdraw the certificate',
   withdrawAsk:
-    "The hub deletes it and goes back to HTTP and its own certificate. People may have to sign in again, and browsers that were here lately can't open this name for up to a day. To renew it, replace it instead.",
+    "The hub deletes it and goes back to its own certificate. People may have to sign in again, and browsers that were here lately can't open this name for up to a day. To renew it, replace it instead.",
 } satisfies typeof zh

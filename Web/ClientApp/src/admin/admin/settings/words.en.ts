@@ -72,6 +72,7 @@ const words: typeof zh = {
     Listen: 'Address to serve on ⚠ 0.0.0.0 opens the hub to every network.',
     Url: 'Address that people open ⚠ If it is wrong, nobody can sign in. A new one ends all passkeys.',
     Proxies: 'Trusted proxies ⚠ These addresses can claim to be anybody, and so escape the limits.',
+    PlainHttp: 'Serve other machines over plain HTTP ⚠ The network can read passwords and meetings.',
     'Tls:Certificate': 'Certificate file (read again when it changes)',
     'Tls:Key': 'Key file (read again when it changes)',
     MetricsToken: 'Token for /metrics',
@@ -90,10 +91,9 @@ const words: typeof zh = {
     'Audit:File': 'File that gets the audit',
     'Audit:Syslog': 'Syslog server',
     'Audit:SyslogCa': 'CA file of the syslog server',
-    'Backups:Daily':
-      'Make a backup every day (not set: on with a folder, and on a new SQLite hub) ⚠ Without it, make your own.',
+    'Backups:Daily': 'Make a backup every day (not set: on, except in the demo) ⚠ Without it, make your own.',
     'Backups:Folder':
-      "Folder (on SQLite: daily-backups in the data folder) ⚠ A cluster's nodes should share it.",
+      "Folder (not set: daily-backups in the data folder) ⚠ A cluster's nodes should share it.",
     'Backups:At': 'Time of day, in China',
     'Backups:Keep': 'How many to keep ⚠ With a lower number, the next backup deletes the surplus.',
     'Backups:FreeMegabytes':
@@ -111,7 +111,8 @@ const words: typeof zh = {
     'Offsite:Secret': 'Access key secret, or SecretKey',
     'Offsite:PathStyle': "The bucket's name goes into the path (usual for your own server)",
     'Offsite:OwnDomain': 'The address is your own domain, bound to the bucket',
-    'Backups:Secret': 'Key, made by hub backup-key ⚠ Earlier backups still need the earlier key.',
+    'Backups:Secret':
+      'Key, made by hub backup-key ⚠ A new key is used once a copy is checked. Earlier backups still need the earlier key.',
     'Consultation:FirstReplyLimit': 'Time for a first reply ⚠ Past figures of late replies change with it.',
     'Contact:Accessibility': 'Accessibility contact (a name with phone or mail) ⚠ Anybody can read it.',
     'Contact:Security': 'Mail or web address for security reports ⚠ Anybody can read it.',
@@ -229,8 +230,7 @@ const words: typeof zh = {
     'Calendar:Holidays':
       'Public holidays ⚠ They add to those of 2026 and 2027, and to the statutory days of later years. Running deadlines move with them.',
     'Calendar:WorkedWeekends': 'Weekend days that are worked',
-    'Clock:MaxGapHours':
-      'Hours of a stop or a jump after which background jobs wait for a confirmation (0: never)',
+    'Clock:MaxGapHours': 'Hours of a stop or a jump after which deletions wait for a confirmation (0: never)',
     'Transfer:Holidays': 'Public holidays (the former setting, which still counts; use “Holidays” instead)',
     'Transfer:WorkedWeekends': 'Weekend days that are worked (the former setting, which still counts)',
     'Units:FullForBranch': "Full members needed for a branch ⚠ The Party's constitution says 3.",

@@ -12,7 +12,7 @@ const words: typeof zh = {
   url: 'Address',
   secret: 'The signing secret is shown only once. Keep it safe:',
   waiting: '{n} waiting',
-  paused: 'Kept failing; paused since {at}',
+  paused: 'Kept failing; paused since {at}. Its calls are made once you resume it',
   status: 'The other side answered {status}; only 2xx counts as received.',
   why: {
     unreachable: "It can't be reached. Check the address, its certificate and the firewall.",

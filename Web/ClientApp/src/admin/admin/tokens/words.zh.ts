@@ -9,7 +9,7 @@ export default {
   url: '接收地址',
   secret: '签名密钥只显示这一次，请存好：',
   waiting: '{n} 次待发',
-  paused: '连续失败，{at} 起暂停',
+  paused: '连续失败，{at} 起暂停。恢复后会补发',
   status: '对方返回 {status}，要返回 2xx 才算收到。',
   why: { unreachable: '连不上对方，请检查地址、证书和防火墙。', timeout: '对方 10 秒内没有应答。' },
   again: '{at} 再试。',

@@ -29,6 +29,8 @@ export default {
       'This hub has no secure address (HTTPS). Everybody can listen, but nobody can speak, except at the server itself. Ask IT to install a certificate on the proxy.',
     afterWarning:
       "Everybody can listen. To speak, people go to the secure address (HTTPS) and accept a browser warning. From WeChat, DingTalk or Feishu they change to the phone's browser.",
+    everybodyAfterWarning:
+      "People open the hub over HTTPS. The first time, a phone warns that the connection is not private; after accepting that, they can listen and speak. WeChat, DingTalk and Feishu may show nothing, so use the phone's browser.",
     whereTrusted:
       "Devices that trust this hub's HTTPS certificate can listen and speak. Others see a warning first, and WeChat, DingTalk and Feishu may show nothing.",
     everybody: 'Everybody can listen and speak.',
