@@ -23,6 +23,8 @@ public sealed partial class ClockGuard(
         "If that time is right, confirm it in the top secretary's to-do list or under Background jobs, or run hub clock confirm. Otherwise set the clock right."
     );
 
+    /// <summary>A clock that is set by less is only being corrected. One that is set by more may come back within as long.</summary>
+    private static readonly TimeSpan Step = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan SpanMargin = TimeSpan.FromMinutes(5);
 
     /// <summary>The time that this process stored last, and its monotonic timestamp at that moment.</summary>
@@ -47,18 +49,18 @@ public sealed partial class ClockGuard(
     /// the time counts that the hub has seen pass.
     /// </summary>
     public async Task<DateTimeOffset> TrustedTime(DateTimeOffset now, CancellationToken cancellation = default) =>
-        await Read(cancellation) is { } trusted && IsJump(trusted, now) ? trusted : now;
+        await Read(cancellation) is { } trusted && (IsJump(trusted, now) || WasJustSet(trusted, now)) ? trusted : now;
 
-    /// <summary>Why deletions wait, or null if they do not.</summary>
+    /// <summary>Why deletions wait for a confirmation, or null if they do not.</summary>
     public async Task<Bilingual?> Doubt(DateTimeOffset now, CancellationToken cancellation = default) =>
-        await TrustedTime(now, cancellation) is var trusted && trusted != now ? Describe(trusted, now) : null;
+        await Read(cancellation) is { } trusted && IsJump(trusted, now) ? Describe(trusted, now) : null;
 
     /// <summary>Accepts the clock's time, so that deletions go on. Returns false if they were not waiting.</summary>
     public async Task<bool> Confirm(string by, CancellationToken cancellation = default)
     {
         var now = clock.Now();
-        var trusted = await TrustedTime(now, cancellation);
-        return trusted != now
+        return await Read(cancellation) is { } trusted
+            && IsJump(trusted, now)
             && await database.WriteAsync(
                 async (connection, transaction) =>
                 {
@@ -92,7 +94,7 @@ public sealed partial class ClockGuard(
             return false;
         }
 
-        await database.Execute(CatchUp(now, MaxGap));
+        await database.Execute($"update trusted_time set at = {now} where at between {now - MaxGap} and {now - Step}");
         return true;
     }
 
@@ -101,33 +103,40 @@ public sealed partial class ClockGuard(
     {
         var stored = await Read(cancellation);
         var (now, timestamp) = (clock.Now(), clock.GetTimestamp());
-        var trusted = now;
-        if (stored is { } last && IsJump(last, now))
+        var trusted = stored ?? now;
+        if (IsJump(trusted, now))
         {
             // Some machines let even their monotonic clock jump.
-            var elapsed =
-                _stored is { } own && own.At == last ? clock.GetElapsedTime(own.Timestamp, timestamp) : default;
-            trusted = elapsed > MaxGap ? last : last + elapsed;
+            trusted += SinceStored(trusted) is { } elapsed && elapsed <= MaxGap ? elapsed : default;
             if (!_hasWarned)
             {
                 Jumped(Describe(trusted, now).En, Advice.En);
             }
         }
+        else if (!WasJustSet(trusted, now))
+        {
+            trusted = now;
+        }
 
-        // Somebody may have confirmed the clock meanwhile.
-        await database.Execute(
-            $"update trusted_time set at = {trusted} where at is null or at = {stored ?? now}",
-            cancellation
-        );
-        (_stored, _hasWarned) = ((trusted.Ms().Moment(), timestamp), trusted != now);
+        _hasWarned = IsJump(trusted, now);
+        if (_hasWarned || trusted == now)
+        {
+            // Somebody may have confirmed the clock meanwhile.
+            await database.Execute(
+                $"update trusted_time set at = {trusted} where at is null or at = {stored ?? now}",
+                cancellation
+            );
+            _stored = (trusted.Ms().Moment(), timestamp);
+        }
+
         if (now < trusted)
         {
             // What is stored in this hour will look older than it is once the clock is right again.
             var hour = now.AddTicks(-(now.UtcTicks % TimeSpan.TicksPerHour));
+            var (since, until) = (hour - SpanMargin, hour.AddHours(1) + SpanMargin);
             await database.Execute(
                 $"""
-                insert into misdated_span (since, until, true_at) values ({hour - SpanMargin}, {hour.AddHours(1)
-                    + SpanMargin}, {trusted})
+                insert into misdated_span (since, until, true_at) values ({since}, {until}, {trusted})
                 on conflict (since) do update set true_at = excluded.true_at
                 """,
                 cancellation
@@ -154,6 +163,16 @@ public sealed partial class ClockGuard(
 
     private bool IsJump(DateTimeOffset trusted, DateTimeOffset now) =>
         MaxGap > TimeSpan.Zero && (now - trusted).Duration() > MaxGap;
+
+    private bool WasJustSet(DateTimeOffset trusted, DateTimeOffset now) =>
+        MaxGap > TimeSpan.Zero
+        && SinceStored(trusted) is { } elapsed
+        && elapsed < Step
+        && (now - trusted - elapsed).Duration() > Step;
+
+    /// <summary>How long ago this process stored that time, or null if another did.</summary>
+    private TimeSpan? SinceStored(DateTimeOffset trusted) =>
+        _stored is { } own && own.At == trusted ? clock.GetElapsedTime(own.Timestamp) : null;
 
     private Task<DateTimeOffset?> Read(CancellationToken cancellation) =>
         database.First<DateTimeOffset?>($"select at from trusted_time", cancellation);

@@ -164,6 +164,19 @@ public sealed class WrongClockTests : IDisposable
         Assert.Equal((before + Site.Day).Ms(), (await guard.TrustedTime(hub.Clock.Now())).Ms());
     }
 
+    [Fact]
+    public async Task After_a_jump_of_hours_deletions_wait_ten_minutes_and_nobody_is_asked()
+    {
+        await using var hub = await _site.OpenAsync();
+        hub.Clock.Set(TimeSpan.FromHours(8));
+
+        Assert.Null(await hub.Get<RetentionJob>().RunIfDue());
+        Assert.Empty(await hub.TroublesAsync<ClockGuard>());
+
+        hub.Clock.Advance(TimeSpan.FromMinutes(10));
+        Assert.NotNull(await hub.Get<RetentionJob>().RunIfDue());
+    }
+
     private sealed class Counter(Job job) : IDueSource
     {
         public Job Job => job;
