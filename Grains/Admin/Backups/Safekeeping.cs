@@ -1,3 +1,6 @@
+using Grains.Organisation;
+using Storage;
+
 namespace Grains.Admin;
 
 /// <summary>What the hub's data needs from the top secretary.</summary>
@@ -9,12 +12,21 @@ public sealed record SafekeepingView(bool KeyIsSaved, Bilingual? ClockDoubt, IRe
 /// <summary>
 /// Brings the backup key and waiting deletions to the top secretary. Operators can see to both, but a new hub has none.
 /// </summary>
-public sealed class Safekeeping(BackupKeys keys, DailyBackups backups, ClockGuard guard, HeldDeletions deletions)
-    : IFeature,
-        IDesk
+public sealed class Safekeeping(
+    HubDatabase database,
+    BackupKeys keys,
+    DailyBackups backups,
+    ClockGuard guard,
+    HeldDeletions deletions
+) : IFeature, IDesk
 {
     public async Task<SafekeepingView> Read(DateTimeOffset now, CancellationToken cancellation) =>
         new(await keys.IsSaved(cancellation), await guard.Doubt(now, cancellation), await deletions.Read(cancellation));
+
+    /// <summary>The key opens every private text in a backup, so an account that an officer may have in hand does not get it.</summary>
+    public async Task<Refusal?> AskForKey(Actor actor) =>
+        Rights.AskPolicy(actor)
+        ?? (await IdentityLock.IsOn(database, actor.Member) ? AccountRefusals.Unconfirmed : null);
 
     public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {

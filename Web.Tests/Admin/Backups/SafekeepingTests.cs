@@ -1,5 +1,6 @@
 using Grains.Admin;
 using Grains.Core;
+using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 using Storage.Backups;
@@ -63,6 +64,31 @@ public sealed class SafekeepingTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Contains("deletions", await DeskAsync(secretary));
         (await secretary.PostAsync("/api/safekeeping/deletions", """{"kind":"backups","count":6}""")).Expect(NoContent);
         Assert.DoesNotContain("deletions", await DeskAsync(secretary));
+    }
+
+    [Fact]
+    public async Task An_account_that_an_officer_may_have_in_hand_gets_no_key()
+    {
+        using var secretary = await hub.CallAsync(Tenant.OfficerAbove);
+        await Database.WriteAsync(
+            async (_, transaction) =>
+            {
+                await IdentityLock.AfterNewCodes(
+                    Database,
+                    transaction,
+                    [Tenant.OfficerAbove.Id],
+                    Tenant.Officer.Id,
+                    hub.Clock.Now()
+                );
+                return true;
+            },
+            default
+        );
+
+        var answer = await secretary.PostAsync($"{Key}/download");
+
+        await Database.Execute($"delete from dues_request where member = {Tenant.OfficerAbove.Id}");
+        answer.Expect(Forbidden, AccountRefusals.Unconfirmed.Rule);
     }
 
     private static async Task<IEnumerable<string?>> DeskAsync(HubCaller caller) =>

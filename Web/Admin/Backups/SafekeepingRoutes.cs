@@ -26,18 +26,8 @@ public sealed class SafekeepingRoutes : IRoutes
         );
 
         api.MapGet("/safekeeping", Read);
-        api.MapPost(
-            "/safekeeping/backup-key/download",
-            static async Task<Answer<BackupKeyCopy>> (Acting by, BackupKeys keys, TimeProvider clock) =>
-                Rights.AskPolicy(by) is { } refusal ? refusal : await Download(by.Actor.Member, keys, clock)
-        );
-        api.MapPost(
-            "/safekeeping/backup-key/confirm",
-            static async (BackupKeyCopy copy, Acting by, BackupKeys keys, TimeProvider clock) =>
-                Rights.AskPolicy(by) is { } refusal
-                    ? Answers.Done(refusal)
-                    : await Confirm(by.Actor.Member, copy, keys, clock)
-        );
+        api.MapPost("/safekeeping/backup-key/download", DownloadAsSecretary);
+        api.MapPost("/safekeeping/backup-key/confirm", ConfirmAsSecretary);
         api.MapPost("/safekeeping/clock", ConfirmClock);
         api.MapPost("/safekeeping/deletions", Release);
     }
@@ -48,6 +38,21 @@ public sealed class SafekeepingRoutes : IRoutes
         TimeProvider clock,
         CancellationToken cancellation
     ) => Rights.AskPolicy(by) is { } refusal ? refusal : await safekeeping.Read(clock.Now(), cancellation);
+
+    private static async Task<Answer<BackupKeyCopy>> DownloadAsSecretary(
+        Acting by,
+        Safekeeping safekeeping,
+        BackupKeys keys,
+        TimeProvider clock
+    ) => await safekeeping.AskForKey(by) is { } refusal ? refusal : await Download(by.Actor.Member, keys, clock);
+
+    private static async Task<Answer> ConfirmAsSecretary(
+        BackupKeyCopy copy,
+        Acting by,
+        BackupKeys keys,
+        TimeProvider clock
+    ) =>
+        Rights.AskPolicy(by) is { } refusal ? Answers.Done(refusal) : await Confirm(by.Actor.Member, copy, keys, clock);
 
     private static async Task<Answer<BackupKeyCopy>> Download(string actor, BackupKeys keys, TimeProvider clock) =>
         new BackupKeyCopy((await keys.HandOut(actor, clock.Now(), default))?.Text());
