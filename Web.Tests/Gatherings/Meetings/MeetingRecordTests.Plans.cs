@@ -74,10 +74,10 @@ public sealed partial class MeetingRecordTests
         var id = await Call(ahead: Tomorrow);
         var first = await Event("");
         Assert.Equal(
-            ("会议", "二楼, 东厅", 0, $"/meeting/{id}"),
+            ("会议", null, 0, $"/meeting/{id}"),
             (first.Summary, first.Location, first.Sequence, first.Url!.AbsolutePath)
         );
-        Assert.DoesNotMatch("青石|夜班|闪聚", (await Get(Member, $"{id}/calendar.ics")).Text);
+        Assert.DoesNotMatch("青石|夜班|闪聚|东厅", (await Get(Member, $"{id}/calendar.ics")).Text);
 
         await Do(
             Secretary,
@@ -85,6 +85,7 @@ public sealed partial class MeetingRecordTests
             new { opensAt = new DateTimeOffset(first.Start!.AsUtc).AddHours(2).ToUnixTimeMilliseconds() }
         );
         var moved = await Event("?full=true");
+        Assert.Equal("二楼, 东厅", moved.Location);
         Assert.Equal(
             (first.Uid, 1, first.Start.AsUtc.AddHours(2), "青石支部 闪聚：夜班安全"),
             (moved.Uid, moved.Sequence, moved.Start!.AsUtc, moved.Summary)

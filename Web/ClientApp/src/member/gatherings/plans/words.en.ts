@@ -23,7 +23,7 @@ const words: typeof zh = {
     add: 'Add to calendar',
     update: 'Update calendar',
     full: 'Use the full title',
-    hint: 'Your employer may see your calendar, so by default the title is just “会议” (meeting).',
+    hint: 'Your employer may see your calendar, so by default it says just “会议” (meeting), without the place.',
   },
   proposal: {
     title: 'Proposed items',
