@@ -58,7 +58,7 @@ public sealed class EncryptedBackupTests
     {
         await using var hub = await OpenAsync();
         var keyFile = await SaveKeyAsync(hub);
-        File.Delete(hub.Get<BackupKeys>().Path);
+        File.Delete(Path.Combine(PrivateFiles.Create(hub.Storage.Data), BackupKey.FileName));
         hub.Backups.Secret = isReplaced ? BackupKey.New().Text() : "";
 
         await hub.NightsAsync();
