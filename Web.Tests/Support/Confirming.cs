@@ -8,6 +8,8 @@ namespace Web.Tests.Support;
 /// </summary>
 public static class Confirming
 {
+    public static bool IsAskedBy(string? rule) => rule is "edit.clash" or "record.doubts";
+
     public static async Task<Reply> PostConfirmedAsync(this HubCaller caller, string path, string json)
     {
         var reply = await caller.PostAsync(path, json);
@@ -17,7 +19,7 @@ public static class Confirming
     /// <summary>The body to send again, or null if the reply asks for no confirmation.</summary>
     public static async Task<string?> ConfirmedAsync(this HubCaller caller, string path, string json, Reply reply)
     {
-        if (reply is not { Status: System.Net.HttpStatusCode.Conflict, Rule: "edit.clash" or "record.doubts" })
+        if (reply.Status != System.Net.HttpStatusCode.Conflict || !IsAskedBy(reply.Rule))
         {
             return null;
         }

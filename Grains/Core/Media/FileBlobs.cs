@@ -109,7 +109,7 @@ internal sealed class FileBlobs(HubDatabase database) : IMediaBlobs
     /// <summary>Deletes the files whose last upload has been deleted. They stay while a backup runs.</summary>
     public async Task RemoveDeletedAsync(CancellationToken cancellation)
     {
-        Sql some = $"select sha256 from deleted_media limit {Asked}";
+        Sql some = $"select sha256 from deleted_media order by sha256 limit {Asked}";
         while (await database.First<string>(some, cancellation) is not null)
         {
             await using var alone = Lock(database.Folder, FileShare.None);
@@ -122,14 +122,14 @@ internal sealed class FileBlobs(HubDatabase database) : IMediaBlobs
             await database.WriteAsync(
                 async (_, transaction) =>
                 {
-                    string[] deleted = [.. await transaction.Query<string>(some)];
-                    var named = await transaction.Query<string>($"select sha256 from media where sha256 in {deleted}");
+                    var deleted = await transaction.Query<string>(some);
+                    var named = await transaction.Query<string>($"select sha256 from media where sha256 in ({some})");
                     foreach (var file in deleted.Except(named).Select(Place).Where(File.Exists))
                     {
                         File.Delete(file);
                     }
 
-                    return await transaction.Execute($"delete from deleted_media where sha256 in {deleted}");
+                    return await transaction.Execute($"delete from deleted_media where sha256 in ({some})");
                 },
                 cancellation
             );

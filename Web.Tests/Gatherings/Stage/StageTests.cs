@@ -55,9 +55,6 @@ public sealed partial class StageTests(HubServer hub) : IClassFixture<HubServer>
         (await Get(person, path)).Expect(HttpStatusCode.OK).Json.GetProperty(field);
 
     /// <summary>Posts, and expects success or else the given rule.</summary>
-    private async Task Do(Person person, string path, object body, string? refused = null)
-    {
-        var reply = await Send(person, HttpMethod.Post, path, HubCaller.Json(JsonSerializer.Serialize(body)));
-        Assert.Equal((refused, refused is null), (reply.Rule, reply.Status < HttpStatusCode.Ambiguous));
-    }
+    private Task<Reply> Do(Person person, string path, object body, string? refused = null) =>
+        hub.DoAsync(person, path.StartsWith('/') ? path : $"/api/gatherings/{path}", body, refused);
 }

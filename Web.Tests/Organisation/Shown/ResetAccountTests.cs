@@ -29,7 +29,8 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
     public async Task It_neither_enters_nor_reads_a_life_meeting_until_another_member_confirms_its_owner()
     {
         var id = await OpenAsync("organisationalLife");
-        await hub.SubmitAsync(id, new Enter(await hub.ActorAsync(_owner), "d-1"));
+        var owner = await hub.ActorAsync(_owner);
+        await hub.SubmitAsync(id, new Enter(owner, "d-1"), new Exit(owner, "d-1", Lost: false));
         using var holder = await ResetAsync(_owner);
 
         Assert.Equal(RightRefusals.ResetAccount, await TryAsync(id, _owner, static by => new Enter(by, "d-2")));
@@ -88,7 +89,7 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
             )
         );
         await ConductAsync(_secretary, new EnterCount("v-paper", new(new(3, 3, 3, 0), [new(3, 0, 0)], [])));
-        var confirm = new ConfirmCount("v-paper", (await room.Votes(chair))!.Entered!.Version);
+        var confirm = new ConfirmCount("v-paper", (await room.Votes(await hub.ActorAsync(_peer)))!.Entered!.Version);
         await ConductAsync(_owner, confirm, RightRefusals.ResetAccount);
         await ConfirmAsync(_peer, check);
         await ConductAsync(_owner, confirm);
@@ -113,7 +114,7 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
     [Fact]
     public async Task Its_issuer_cannot_confirm_it_from_another_account_that_they_have_reset_or_opened()
     {
-        var newcomer = await hub.AddMemberAsync(_secretary.Node);
+        var newcomer = await hub.AddMemberAsync(_secretary.Node, mustChange: true);
         var other = await hub.AddMemberAsync(_secretary.Node);
         using var holder = await ResetAsync(_owner);
         using var second = await ResetAsync(other);
@@ -137,9 +138,10 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
     [Fact]
     public async Task A_first_code_is_no_reset_so_a_new_branch_holds_its_first_meeting()
     {
-        using var holder = await RedeemAsync(_owner, await IssueAsync(_owner, _secretary));
+        var newcomer = await hub.AddMemberAsync(_secretary.Node, mustChange: true);
+        using var holder = await RedeemAsync(newcomer, await IssueAsync(newcomer, _secretary));
 
-        Assert.Null(await TryAsync(await OpenAsync("organisationalLife"), _owner, static by => new Enter(by, "d-1")));
+        Assert.Null(await TryAsync(await OpenAsync("organisationalLife"), newcomer, static by => new Enter(by, "d-1")));
     }
 
     [Fact]

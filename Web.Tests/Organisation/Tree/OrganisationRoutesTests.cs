@@ -25,7 +25,7 @@ public sealed class OrganisationRoutesTests(HubServer hub) : IClassFixture<HubSe
                 $"/api/org/nodes/{from}/merge",
                 body.Replace(to, Tenant.Branch, StringComparison.Ordinal)
             )
-        ).Expect(HttpStatusCode.Conflict, "request.conflict");
+        ).Expect(HttpStatusCode.Conflict, "request.changed");
         var history = (await officer.GetAsync($"/api/org/nodes/{to}/history"))
             .Expect(HttpStatusCode.OK)
             .Json.GetProperty("changes");

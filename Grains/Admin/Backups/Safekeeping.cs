@@ -1,0 +1,52 @@
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Admin;
+
+/// <summary>What the hub's data needs from the top secretary.</summary>
+/// <param name="KeyIsSaved">Until it is, backups are not encrypted with the key.</param>
+/// <param name="ClockDoubt">Present while deletions wait, after a long stop or a jump of the clock.</param>
+/// <param name="Held">Amounts that are far above the usual, and are deleted only after a confirmation.</param>
+public sealed record SafekeepingView(bool KeyIsSaved, Bilingual? ClockDoubt, IReadOnlyList<HeldDeletion> Held);
+
+/// <summary>
+/// Brings the backup key and waiting deletions to the top secretary. Operators can see to both, but a new hub has none.
+/// </summary>
+public sealed class Safekeeping(
+    HubDatabase database,
+    BackupKeys keys,
+    DailyBackups backups,
+    ClockGuard guard,
+    HeldDeletions deletions
+) : IFeature, IDesk
+{
+    public async Task<SafekeepingView> Read(DateTimeOffset now, CancellationToken cancellation) =>
+        new(await keys.IsSaved(cancellation), await guard.Doubt(now, cancellation), await deletions.Read(cancellation));
+
+    /// <summary>The key opens every private text in a backup, so an account that an officer may have in hand does not get it.</summary>
+    public async Task<Refusal?> AskForKey(Actor actor) =>
+        Rights.AskPolicy(actor)
+        ?? (await IdentityLock.IsOn(database, actor.Member) ? AccountRefusals.Unconfirmed : null);
+
+    public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    {
+        if (Rights.AskPolicy(officer) is not null)
+        {
+            return [];
+        }
+
+        var view = await Read(now, cancellation);
+        var matters = new List<Matter>();
+        if (!view.KeyIsSaved && !backups.IsDemo)
+        {
+            matters.Add(new Matter(MatterKind.BackupKey, "key", Title: null, Since: null, Due: null));
+        }
+
+        if (view.ClockDoubt is not null || view.Held.Count > 0)
+        {
+            matters.Add(new Matter(MatterKind.Deletions, "deletions", Title: null, Since: null, Due: null));
+        }
+
+        return matters;
+    }
+}
