@@ -33,11 +33,9 @@ internal static partial class CurrentContract
             .SelectMany(static file => RouteInText().Matches(JsonTerms.WithoutNames(File.ReadAllText(file))))
             .Select(static match => match.Value.TrimStart('…'))
             .ToHashSet();
-        return Read(
-            checkout,
-            (path, operation) =>
-                operation["security"]?.AsArray().Any(static it => it!["token"] is not null) == true
-                || named.Any(it => path.EndsWith(it, StringComparison.Ordinal))
+        return Read(checkout, (path, operation) =>
+            operation["security"]?.AsArray().Any(static it => it!["token"] is not null) == true
+            || named.Any(it => path.EndsWith(it, StringComparison.Ordinal))
         );
     }
 

@@ -24,7 +24,10 @@ internal sealed class Installation(string? postgres) : IDisposable
     /// <summary>Answers the exit code.</summary>
     public async Task<int> RunAsync(params string[] command)
     {
-        var start = new ProcessStartInfo("dotnet", [Repository.Hub, .. command, .. Place]) { RedirectStandardOutput = true };
+        var start = new ProcessStartInfo("dotnet", [Repository.Hub, .. command, .. Place])
+        {
+            RedirectStandardOutput = true,
+        };
         TestDate.PassOn(start);
         using var process = Process.Start(start)!;
         await process.StandardOutput.ReadToEndAsync();

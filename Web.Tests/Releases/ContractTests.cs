@@ -60,7 +60,14 @@ public sealed class ContractTests
     [InlineData("GET /api/me", "gives json.name", "object", true, "", "was string and is object")]
     [InlineData("GET /api/me", "gives json.name", "string", false, "", "may be absent")]
     [InlineData("POST /api/sign-in", "takes json.device", "string", true, "", "has become required")]
-    [InlineData("GET /api/gatherings/{}/rounds/{}", "gives json.stage", "string", true, "writing|judging|closed|published", "has lost empty")]
+    [InlineData(
+        "GET /api/gatherings/{}/rounds/{}",
+        "gives json.stage",
+        "string",
+        true,
+        "writing|judging|closed|published",
+        "has lost empty"
+    )]
     [InlineData("POST /api/sign-in", "takes json.more", "string", false, "", null)]
     [InlineData("method Extend", "takes 2", "number|string", true, "", null)]
     public void A_change_is_noticed_and_an_addition_is_allowed(

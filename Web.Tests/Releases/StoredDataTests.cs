@@ -127,10 +127,11 @@ public sealed partial class StoredDataTests
     private static partial Regex ChangedBySecondRelease();
 
     /// <summary>
-    /// The 生活会 of a whole branch has its right name, and the days for an objection end with the last of them.
+    /// The 生活会 of a whole branch has its right name, and the days for an objection end with the last of them. Opinions with
+    /// equal counts share their place.
     /// </summary>
     [GeneratedRegex(
-        """^0021.*\.type was "democraticLife" and is "organisationalLife"$|^0096.*\.disputeUntil was \d+ and is \d+99999$"""
+        """^0021.*\.type was "democraticLife" and is "organisationalLife"$|^0096.*\.disputeUntil was \d+ and is \d+99999$|^0171.*\.place was ([23] and is 1|[5-9] and is 4)$"""
     )]
     private static partial Regex Corrected();
 

@@ -26,7 +26,9 @@ public static class Calls
     {
         using var caller = await hub.CallAsync(by);
         var json = JsonSerializer.Serialize(body);
-        var reply = await (Confirming.IsAskedBy(refused) ? caller.PostAsync(path, json) : caller.PostConfirmedAsync(path, json));
+        var reply = await (
+            Confirming.IsAskedBy(refused) ? caller.PostAsync(path, json) : caller.PostConfirmedAsync(path, json)
+        );
         Assert.Equal((refused, refused is null), (reply.Rule, reply.Status < HttpStatusCode.Ambiguous));
         return reply;
     }

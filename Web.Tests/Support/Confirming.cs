@@ -13,7 +13,9 @@ public static class Confirming
     public static async Task<Reply> PostConfirmedAsync(this HubCaller caller, string path, string json)
     {
         var reply = await caller.PostAsync(path, json);
-        return await caller.ConfirmedAsync(path, json, reply) is { } again ? await caller.PostAsync(path, again) : reply;
+        return await caller.ConfirmedAsync(path, json, reply) is { } again
+            ? await caller.PostAsync(path, again)
+            : reply;
     }
 
     /// <summary>The body to send again, or null if the reply asks for no confirmation.</summary>
@@ -30,9 +32,14 @@ public static class Confirming
             return null;
         }
 
-        request[field] = field == "was"
-            ? JsonNode.Parse(reply.Bytes)!["stored"]?.DeepClone()
-            : new JsonArray([.. (await caller.GetAsync(path)).Json.Each("doubts", "key").Select(static it => JsonValue.Create(it))]);
+        request[field] =
+            field == "was"
+                ? JsonNode.Parse(reply.Bytes)!["stored"]?.DeepClone()
+                : new JsonArray([
+                    .. (await caller.GetAsync(path))
+                        .Json.Each("doubts", "key")
+                        .Select(static it => JsonValue.Create(it)),
+                ]);
         return request.ToJsonString();
     }
 }

@@ -1,6 +1,7 @@
 using Grains.Cases;
 using Grains.Core;
 using Grains.Services;
+using Grains.Tests.Support;
 
 namespace Grains.Tests.Cases;
 
@@ -221,7 +222,13 @@ public abstract partial class CaseSuite
 
         Assert.Null(await agencies.Link(_above, body.Agency, NewId, body.Id, CaseCaller.SecretOf(first)));
         Assert.Null(
-            await agencies.SetContact(_above, body.Agency, new SetAgencyContact(NewId, body.Id, "继任者", "", false))
+            await Confirming.EditAsync(was =>
+                agencies.SetContact(
+                    _above,
+                    body.Agency,
+                    new SetAgencyContact(NewId, body.Id, "继任者", "", false, Was: was)
+                )
+            )
         );
         Assert.Null(await links.Find(first));
     }

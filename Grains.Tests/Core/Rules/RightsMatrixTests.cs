@@ -238,6 +238,7 @@ public sealed class RightsMatrixTests
         .. Of("Personnel", typeof(AskExclusion), typeof(NameIntroducers)),
         .. Of("Personnel; to consent, the level above", typeof(DecideExclusion)),
         .. Of("Personnel at the approving committee", typeof(RecordReview)),
+        .. Of("the root's secretary, and no unconfirmed account", "Safekeeping.AskForKey"),
         .. Of("the root's secretary", typeof(SetMeetingPolicy), typeof(SwitchPart)),
         .. Of("may call that kind, by another post than Operations", typeof(EnterLate)),
         .. Of("may chair the meeting", "IGatheringGrain.ChairDesk"),

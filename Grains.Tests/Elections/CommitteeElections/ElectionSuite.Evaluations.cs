@@ -1,6 +1,7 @@
 using Grains.Core;
 using Grains.Elections;
 using Grains.Organisation;
+using Grains.Tests.Support;
 
 namespace Grains.Tests.Elections;
 
@@ -206,7 +207,9 @@ public abstract partial class ElectionSuite
         static int[][] Rows(int[] row) => [.. Enumerable.Repeat(row, 6)];
 
         Task<Refusal?> ReviseAsync(Actor by, int member) =>
-            revisions.Revise(by, _id, new(Request, _members[member].Member, Grade.Qualified, "录错了"));
+            Confirming.EditAsync(was =>
+                revisions.Revise(by, _id, new(Request, _members[member].Member, Grade.Qualified, "录错了", Was: was))
+            );
 
         Task<Refusal?> RecountAsync(int[] row) =>
             revisions.Recount(Secretary, _id, new(Request, 6, Rows(row), "漏了一张"));
@@ -235,7 +238,9 @@ public abstract partial class ElectionSuite
     }
 
     private Task<Refusal?> GradeAsync(Actor by, int member, Grade grade) =>
-        Evaluations.Set(by, _id, new SetGrade(Request, _members[member].Member, grade, "支委会研究"));
+        Confirming.EditAsync(was =>
+            Evaluations.Set(by, _id, new SetGrade(Request, _members[member].Member, grade, "支委会研究", Was: was))
+        );
 
     private async Task<EvaluationView> EvaluationAsync(Actor by) => (await Get<EvaluationQueries>().Read(by, _id))!;
 }

@@ -1,5 +1,6 @@
 using Grains.Core;
 using Grains.Elections;
+using Grains.Tests.Support;
 
 namespace Grains.Tests.Elections;
 
@@ -112,17 +113,20 @@ public abstract partial class ElectionSuite
     }
 
     private Task<Refusal?> SheetAsync(Actor by, bool rest, params (int Member, SheetLine Line)[] lines) =>
-        Get<GradeSheets>()
-            .Save(
-                by,
-                _id,
-                new GradeSheet(
-                    Request,
-                    lines.ToDictionary(it => _members[it.Member].Member, static it => it.Line),
-                    rest,
-                    "支委会研究"
+        Confirming.EditAsync(was =>
+            Get<GradeSheets>()
+                .Save(
+                    by,
+                    _id,
+                    new GradeSheet(
+                        Request,
+                        lines.ToDictionary(it => _members[it.Member].Member, static it => it.Line),
+                        rest,
+                        "支委会研究",
+                        was
+                    )
                 )
-            );
+        );
 
     /// <summary>The first letter of each member's grade.</summary>
     private async Task<string> GradesAsync() =>

@@ -118,7 +118,8 @@ public sealed class ProceedingsTests
     public void An_open_agenda_only_grows_and_its_gists_are_for_the_recorder()
     {
         Open(Lesson, inside: 4);
-        Assert.Equal("agenda.fixed", Try(new SetAgenda(Secretary, [new("讨论"), new("授课")])));
+        var was = Edits.Was(new { Items = Lesson.OfferedAgenda() });
+        Assert.Equal("agenda.fixed", Try(new SetAgenda(Secretary, [new("讨论"), new("授课")], was)));
         Assert.Equal(
             "agenda.form",
             Try(new SetAgenda(Secretary, [.. Lesson.OfferedAgenda(), .. Enumerable.Repeat(new AgendaItem("再议"), 19)]))
@@ -126,7 +127,7 @@ public sealed class ProceedingsTests
         Assert.Equal("agenda.item", Try(new GoToItem(Secretary, 3)));
         Assert.False(RosterScope.Records(_room.Charter, _room.Proceedings, Member));
         Do(
-            new SetAgenda(Secretary, [.. Lesson.OfferedAgenda(), new("分工")]),
+            new SetAgenda(Secretary, [.. Lesson.OfferedAgenda(), new("分工")], was),
             new GoToItem(Secretary, 3),
             new Decide(Secretary, "c", "周五交")
         );

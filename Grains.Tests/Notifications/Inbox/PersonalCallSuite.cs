@@ -232,7 +232,19 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Empty(await WaitsOfAsync());
         Assert.Equal(GatheringRefusals.HasOpened, await MoveAsync(_people.Officer));
 
-        async Task<Refusal?> MoveAsync(Actor by) => (await room.Submit("n", [new Reschedule(by, opensAt)]))[0].Refusal;
+        async Task<Refusal?> MoveAsync(Actor by) =>
+            (
+                await room.Submit(
+                    "n",
+                    [
+                        new Reschedule(
+                            by,
+                            opensAt,
+                            Was: Edits.Was(new { OpensAt = charter.OpensAt.ToUnixTimeMilliseconds() })
+                        ),
+                    ]
+                )
+            )[0].Refusal;
 
         async Task<IEnumerable<Waiting>> WaitsOfAsync() =>
             (

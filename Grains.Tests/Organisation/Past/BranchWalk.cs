@@ -135,7 +135,7 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
     {
         var person = await Person();
         var category = person.Category == Category.Full ? Category.Probationary : Category.Full;
-        return (await _room.Roster.Edit(Above, person.Member, RosterRoom.Edit(category: category))).Refusal;
+        return (await _room.EditAsync(Above, person.Member, RosterRoom.Edit(category: category))).Refusal;
     }
 
     private async Task<Refusal?> Regroup()
@@ -262,7 +262,12 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
 
         async Task<Refusal?> Send() =>
             (
-                await Dues.Get<MinutesService>().Sign(Above, meeting, new SignMinutes(1, "", null, null, null, null))
+                await Dues.Get<MinutesService>()
+                    .Sign(
+                        Above,
+                        meeting,
+                        new SignMinutes(1, "", null, null, Seen: await Dues.Get<RecordCheck>().SeenAsync(meeting, null))
+                    )
             ).Refusal;
     }
 

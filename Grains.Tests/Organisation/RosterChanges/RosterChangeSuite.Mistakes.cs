@@ -84,10 +84,10 @@ public abstract partial class RosterChangeSuite
         ];
         await _room.ImportAsync(RosterPlan.Empty with { Members = people });
         var (typo, activist) = (await Dues.ActorAsync(people[0].Id), await Dues.ActorAsync(people[1].Id));
-        Assert.Equal(AtOnce, Outcome(await Roster.Edit(Above, typo.Member, Edit(category: Category.Full))));
+        Assert.Equal(AtOnce, Outcome(await _room.EditAsync(Above, typo.Member, Edit(category: Category.Full))));
         hub.Clock.Advance(TimeSpan.FromDays(31));
 
-        Assert.Equal(Waits, Outcome(await Roster.Edit(Above, activist.Member, Edit(category: Category.Full))));
+        Assert.Equal(Waits, Outcome(await _room.EditAsync(Above, activist.Member, Edit(category: Category.Full))));
 
         Assert.Equal(RosterChangeRefusals.Confirmer, await _room.DecideAsync(Above, activist));
         Assert.Equal(Category.Activist, (await Dues.ActorAsync(activist.Member)).Category);
@@ -166,7 +166,7 @@ public abstract partial class RosterChangeSuite
                 Updates = [Rename(renamed, "甲错"), Rename(edited, "乙错")],
             }
         );
-        Outcome(await Roster.Edit(Secretary, edited.Member, Edit("乙对")));
+        Outcome(await _room.EditAsync(Secretary, edited.Member, Edit("乙对")));
         await _room.SignInAsync(await Dues.ActorAsync(added[1].Id));
         await _room.SignInAsync(await Dues.ActorAsync(added[2].Id));
         var imports = Dues.Get<ImportUndo>();
@@ -240,12 +240,12 @@ public abstract partial class RosterChangeSuite
                 var outcome = await (
                     random.Next(6) switch
                     {
-                        0 => Roster.Edit(
+                        0 => _room.EditAsync(
                             Above,
                             member.Member,
                             Edit(category: random.Next(2) == 0 ? Category.Activist : Category.Probationary)
                         ),
-                        1 => Roster.Edit(Above, member.Member, Edit() with { Relation = Relation.Pocket }),
+                        1 => _room.EditAsync(Above, member.Member, Edit() with { Relation = Relation.Pocket }),
                         2 => Roster.Group(Above, new(NewId(), [member.Member], group)),
                         3 => _room.EndAsync(Above, member, (EndReason)random.Next(3)),
                         4 => _room.RemoveAsync(Above, member),

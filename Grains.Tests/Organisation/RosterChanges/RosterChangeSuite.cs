@@ -40,10 +40,10 @@ public abstract partial class RosterChangeSuite(GrainsOverStorage hub) : IAsyncL
     {
         var member = await _room.MemberAsync(name: "何永君");
         var phone = NewPhone();
-        Assert.Equal(AtOnce, Outcome(await Roster.Edit(Secretary, member.Member, Edit(name: " 何永军 "))));
+        Assert.Equal(AtOnce, Outcome(await _room.EditAsync(Secretary, member.Member, Edit(name: " 何永军 "))));
         var first = await _room.LastAsync(member);
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
-        Assert.Equal(new(2, 0), Outcome(await Roster.Edit(Secretary, member.Member, Edit("何勇军", phone))));
+        Assert.Equal(new(2, 0), Outcome(await _room.EditAsync(Secretary, member.Member, Edit("何勇军", phone))));
 
         var undone = await Dues.Get<RosterDecisions>().Undo(Secretary, first.Id, new(NewId(), null));
 
@@ -61,7 +61,7 @@ public abstract partial class RosterChangeSuite(GrainsOverStorage hub) : IAsyncL
     {
         var (member, other) = (await _room.MemberAsync(), await _room.MemberAsync());
         var taken = NewPhone();
-        Outcome(await Roster.Edit(Secretary, other.Member, Edit(phone: taken)));
+        Outcome(await _room.EditAsync(Secretary, other.Member, Edit(phone: taken)));
 
         foreach (
             var (edit, refusal) in new[]
@@ -76,7 +76,7 @@ public abstract partial class RosterChangeSuite(GrainsOverStorage hub) : IAsyncL
             }
         )
         {
-            Assert.Equal(refusal, (await Roster.Edit(Secretary, member.Member, edit)).Refusal);
+            Assert.Equal(refusal, (await _room.EditAsync(Secretary, member.Member, edit)).Refusal);
         }
 
         Assert.Equal(member.Name, (await _room.ProfileAsync(member)).Name);
@@ -94,7 +94,7 @@ public abstract partial class RosterChangeSuite(GrainsOverStorage hub) : IAsyncL
         );
         await _room.SignInAsync(member);
 
-        Assert.Equal(Waits, Outcome(await Roster.Edit(Above, member.Member, Edit(phone: phone))));
+        Assert.Equal(Waits, Outcome(await _room.EditAsync(Above, member.Member, Edit(phone: phone))));
         Assert.Equal(RosterChangeRefusals.Confirmer, await _room.DecideAsync(Above, member));
         Assert.Null((await _room.ProfileAsync(member)).Phone);
 
@@ -112,7 +112,7 @@ public abstract partial class RosterChangeSuite(GrainsOverStorage hub) : IAsyncL
 
         Assert.Equal(
             Waits,
-            Outcome(await Roster.Edit(Secretary, member.Member, Edit(category: Category.Probationary)))
+            Outcome(await _room.EditAsync(Secretary, member.Member, Edit(category: Category.Probationary)))
         );
         Assert.Equal(
             [MatterKind.Roster],

@@ -52,6 +52,22 @@ internal sealed class RosterRoom(GrainsOverStorage hub)
 
     public async Task<Profile> ProfileAsync(Actor member) => (await Dues.Get<MemberQueries>().Profile(member.Member))!;
 
+    /// <summary>Edits as an officer does who has just opened the member's file.</summary>
+    public async Task<CommandOutcome> EditAsync(Actor by, string member, EditMember edit)
+    {
+        var file = await Dues.Get<MemberQueries>().Profile(member);
+        var read = edit with
+        {
+            Name = edit.Name is null ? null : file?.Name,
+            Phone = edit.Phone is null ? null : file?.Phone,
+            Joined = edit.Joined is null ? null : $"{file?.JoinedOn:O}",
+            Category = edit.Category is null ? null : file?.Category,
+            Relation = edit.Relation is null ? null : file?.Relation,
+            Department = null,
+        };
+        return await Roster.Edit(by, member, edit with { Was = Edits.Was(read) });
+    }
+
     public Task<CommandOutcome> EndAsync(Actor by, Actor member, EndReason why = EndReason.Resigned) =>
         Roster.End(by, new(NewId(), [member.Member], why, Today, "本人申请"));
 

@@ -105,8 +105,10 @@ public abstract class RestoringSuite(GrainsOverStorage hub) : IAsyncLifetime
         await _tree.FoundAsync(node, "算法党支部");
         Assert.Equal(TreeRefusals.KindUnfit, await CorrectAsync(NodeKind.Branch));
 
-        async Task<Refusal?> CorrectAsync(NodeKind kind) =>
-            (await Get<NodeKinds>().Correct(_tree.Officer, node, new(Request, kind))).Refusal;
+        Task<Refusal?> CorrectAsync(NodeKind kind) =>
+            Confirming.EditAsync(async was =>
+                (await Get<NodeKinds>().Correct(_tree.Officer, node, new(Request, kind, was))).Refusal
+            );
     }
 
     [Fact]

@@ -82,13 +82,22 @@ internal sealed class TreeScene(GrainsOverStorage hub)
         {
             FoundNode { Enterprise: not null } c => enterprises.Found(by, c),
             FoundNode c => tree.Found(by, c),
-            RenameNode c => tree.Rename(by, on, c),
+            RenameNode c => Confirming.EditAsync(
+                was => tree.Rename(by, on, c with { Was = was }),
+                static it => it.Refusal
+            ),
             MoveNode c => tree.Move(by, on, c),
             MergeNode c => tree.Merge(by, on, c),
             DissolveNode c => tree.Dissolve(by, on, c),
-            SetSector c => tree.Sector(by, on, c),
+            SetSector c => Confirming.EditAsync(
+                was => tree.Sector(by, on, c with { Was = was }),
+                static it => it.Refusal
+            ),
             RegisterEnterprise c => enterprises.Register(by, c),
-            AmendEnterprise c => enterprises.Amend(by, on, c),
+            AmendEnterprise c => Confirming.EditAsync(
+                was => enterprises.Amend(by, on, c with { Was = was }),
+                static it => it.Refusal
+            ),
             CoverEnterprise c => enterprises.Cover(by, on, c),
             DeclareMember c => enterprises.Declare(by, on, c),
             GrantSeat c => enterprises.Seat(by, on, c),

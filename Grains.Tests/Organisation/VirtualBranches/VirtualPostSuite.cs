@@ -350,7 +350,12 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
             OpenJoining: true,
             MemberSummons: false
         );
-        Assert.Equal("changed", (await _world.Grain(id).Submit(await _world.ActorAsync(founder), change)).Result);
+        var by = await _world.ActorAsync(founder);
+        var changed = await Confirming.EditAsync(
+            was => _world.Grain(id).Submit(by, change with { Was = was }),
+            static it => it.Refusal
+        );
+        Assert.Equal("changed", changed.Result);
         Assert.Equal(RightRefusals.VirtualSummon, Rights.AskSummon(await _world.ActorAsync(member), $"/{id}/"));
         Assert.Null(Rights.AskSummon(await _world.ActorAsync(founder), $"/{id}/"));
         Assert.Equal("新名", (await _world.RowAsync(id)).Name);

@@ -2,6 +2,7 @@ using Grains.Core;
 using Grains.Organisation;
 using Grains.Services;
 using Grains.Tests.Notifications;
+using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Grains.Tests.Services;
@@ -59,9 +60,11 @@ public abstract partial class ActivitySuite
         Assert.Equal(Rulebook.NotFound, await amendments.Correct(_a, id, correct));
         Assert.Equal(
             ProjectRefusals.PlacesTaken,
-            await amendments.Correct(_organiser, id, correct with { Places = 0 })
+            await Confirming.EditAsync(was =>
+                amendments.Correct(_organiser, id, correct with { Places = 0, Was = was })
+            )
         );
-        Assert.Null(await amendments.Correct(_organiser, id, correct));
+        Assert.Null(await Confirming.EditAsync(was => amendments.Correct(_organiser, id, correct with { Was = was })));
         var view = await ProjectAsync(id);
         Assert.Equal(("骑手驿站", 5), (view.Brief.Title, view.Places));
         Assert.Contains(view.Amendments, static it => it.Was == "爱心驿站\n1");

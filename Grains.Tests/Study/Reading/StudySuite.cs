@@ -184,11 +184,11 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             _scene.Editor(_scene.Branch),
             (await hub.Services.GetRequiredService<IOrganisationStore>().Node(_scene.Branch.Id, default))!
         );
-        Assert.Null(await Study.Policy(editor, node, new SetReviewers(StudyScene.Request(), 2)));
+        Assert.Null(await SetReviewersAsync(editor, node, 2));
         var id = await _scene.PublishAsync(_scene.Branch, "两人审核");
         Assert.Contains(await WaitsAsync(_scene.Editor(_scene.Beijing)), it => it.Id == id);
 
-        Assert.Null(await Study.Policy(editor, node, new SetReviewers(StudyScene.Request(), 1)));
+        Assert.Null(await SetReviewersAsync(editor, node, 1));
         Assert.Null(await Study.Release(editor, id, new StepItem(StudyScene.Request(), 1)));
         Assert.Equal(["两人审核"], await _scene.TitlesAsync(editor));
     }
@@ -360,15 +360,9 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var secretary = _scene.Editor(_scene.Branch);
         var (branch, company) = (Row(_scene.Branch), Row(_scene.Company));
-        Assert.Equal(
-            StudyRefusals.Policy,
-            await Study.Policy(secretary, branch, new SetReviewers(StudyScene.Request(), 4))
-        );
-        Assert.Equal(
-            StudyRefusals.Policy,
-            await Study.Policy(_scene.Editor(_scene.Company), company, new SetReviewers(StudyScene.Request(), 0))
-        );
-        Assert.Null(await Study.Policy(secretary, branch, new SetReviewers(StudyScene.Request(), 2)));
+        Assert.Equal(StudyRefusals.Policy, await SetReviewersAsync(secretary, branch, 4));
+        Assert.Equal(StudyRefusals.Policy, await SetReviewersAsync(_scene.Editor(_scene.Company), company, 0));
+        Assert.Null(await SetReviewersAsync(secretary, branch, 2));
         var (id, refusal) = await _scene.TryPublishAsync(_scene.Branch, StudyScene.Text("要两个人"));
         Assert.Null(refusal);
         var reader = await _scene.MemberAsync(_scene.Branch);
@@ -377,7 +371,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await Study.Release(_scene.Editor(_scene.Beijing), id, new StepItem(StudyScene.Request(), 1)));
         Assert.Equal(["要两个人"], await _scene.TitlesAsync(reader));
 
-        Assert.Null(await Study.Policy(secretary, branch, new SetReviewers(StudyScene.Request(), 0)));
+        Assert.Null(await SetReviewersAsync(secretary, branch, 0));
         var own = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("自己发布"));
         Assert.Null(await Study.Release(_scene.Writer(_scene.Branch), own, new StepItem(StudyScene.Request(), 1)));
     }
@@ -485,7 +479,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal("夜般工作室", (await Readers.Item(reader, item))!.StudioName);
         var correct = new CorrectStudio(StudyScene.Request(), "夜班工作室", null);
         Assert.Equal(Rulebook.NotFound, await amendments.Correct(_scene.Writer(_scene.Village), used, correct));
-        Assert.Null(await amendments.Correct(writer, used, correct));
+        Assert.Null(await Confirming.EditAsync(was => amendments.Correct(writer, used, correct with { Was = was })));
         Assert.Equal("夜班工作室", (await Readers.Item(reader, item))!.StudioName);
 
         Assert.Equal(
@@ -809,13 +803,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task Two_reviewers_who_approve_at_once_release_the_item()
     {
-        Assert.Null(
-            await Study.Policy(
-                _scene.Editor(_scene.Branch),
-                Row(_scene.Branch),
-                new SetReviewers(StudyScene.Request(), 2)
-            )
-        );
+        Assert.Null(await SetReviewersAsync(_scene.Editor(_scene.Branch), Row(_scene.Branch), 2));
         var id = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("两人审核"));
         Assert.Null(await Study.Submit(_scene.Writer(_scene.Branch), id, new StepItem(StudyScene.Request(), 1)));
         await Task.WhenAll(
@@ -830,7 +818,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task A_correction_needs_a_reason_even_without_a_reviewer()
     {
         var (id, editor) = (await _scene.PublishAsync(_scene.Branch, "初稿"), _scene.Editor(_scene.Branch));
-        Assert.Null(await Study.Policy(editor, Row(_scene.Branch), new SetReviewers(StudyScene.Request(), 0)));
+        Assert.Null(await SetReviewersAsync(editor, Row(_scene.Branch), 0));
         Assert.Null((await Study.Save(editor, id, StudyScene.Text("二稿", revision: 1))).Refusal);
         Assert.Equal(StudyRefusals.Reason, await Study.Release(editor, id, new StepItem(StudyScene.Request(), 2)));
     }
@@ -877,4 +865,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private async Task<Matter[]> WaitsAsync(Actor officer) =>
         [.. await ((IDesk)hub.Services.GetRequiredService<StudyApprovals>()).Waits(officer, hub.Clock.Now(), default)];
+
+    private Task<Refusal?> SetReviewersAsync(Actor by, NodeRow node, int reviewers) =>
+        Confirming.EditAsync(was => Study.Policy(by, node, new SetReviewers(StudyScene.Request(), reviewers, was)));
 }

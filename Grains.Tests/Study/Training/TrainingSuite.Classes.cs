@@ -113,8 +113,13 @@ public abstract partial class TrainingSuite
         Assert.Null(
             await enrolments.Remove(Organiser, id, new RemoveParticipant(NewId, before.Participants[7].Member))
         );
-        Assert.Equal(TrainingRefusals.Places, await enrolments.SetPlaces(Organiser, id, new SetClassPlaces(NewId, 9)));
-        Assert.Null(await enrolments.SetPlaces(Organiser, id, new SetClassPlaces(NewId, 12)));
+        Assert.Equal(
+            TrainingRefusals.Places,
+            await enrolments.SetPlaces(Organiser, id, new SetClassPlaces(NewId, 9, Edits.Was(new { Places = 10 })))
+        );
+        Assert.Null(
+            await enrolments.SetPlaces(Organiser, id, new SetClassPlaces(NewId, 12, Edits.Was(new { Places = 10 })))
+        );
 
         var after = (await Get<ClassQueries>().Desk(Organiser, id))!;
         var (movedUp, next) = (people[before.Waiting[9].Member], people[before.Waiting[10].Member]);

@@ -1,6 +1,7 @@
 using Grains.Core;
 using Grains.Organisation;
 using Grains.Supervision;
+using Grains.Tests.Support;
 
 namespace Grains.Tests.Supervision;
 
@@ -130,7 +131,9 @@ public abstract partial class AssessmentSuite
         Assert.Equal(TaskRefusals.IssuerOnly, await amendments.Correct(_secretary, it.Id, correct));
         Assert.Null(
             await amendments.Correct(_above, it.Id, correct)
-                ?? await amendments.Rename(_above, book, new RenameTaskBook(NewId, "新任务书"))
+                ?? await Confirming.EditAsync(was =>
+                    amendments.Rename(_above, book, new RenameTaskBook(NewId, "新任务书", was))
+                )
         );
         Assert.Equal("新任务书", (await Get<TaskQueries>().Read(_above, book))!.Book.Title);
         Assert.True(await OnlyAsync() is { Title: "建活动室", Amendments: [{ Was: "组织 · 阵地 · 建活动市" }] });

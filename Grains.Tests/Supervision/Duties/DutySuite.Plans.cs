@@ -181,7 +181,12 @@ public abstract partial class DutySuite
                 new RepeatMeeting(People.Request(), Recurrence.Monthly, 3, new WeekdayRule(3, 5), WorkingDays: true)
             )
         );
-        Assert.Null(await plans.Submit(first.Id, new Reschedule(year.Secretary, first.OpensAt, Topic: "走访慰问")));
+        Assert.Null(
+            await plans.Submit(
+                first.Id,
+                new Reschedule(year.Secretary, first.OpensAt, Was: Edits.Was(new { first.Topic }), Topic: "走访慰问")
+            )
+        );
 
         Assert.Equal(
             [

@@ -142,7 +142,9 @@ public abstract partial class DutySuite
             await Task.WhenAll(year.Members.Append(year.Above).Select(NoteFor))
         );
         Assert.Equal(Rulebook.NotFound, await notes.Correct(year.Above, id, new(People.Request(), "改")));
-        Assert.Null(await notes.Correct(year.Secretary, id, new(People.Request(), "")));
+        Assert.Null(
+            await notes.Correct(year.Secretary, id, new(People.Request(), "", Edits.Was(new { Note = "家里有困难" })))
+        );
         Assert.Equal("", await NoteFor(year.Members[1]));
 
         Task<Refusal?> Talk(Actor other, DateOnly day, string? note = null) =>

@@ -140,12 +140,22 @@ internal sealed class YearScene(GrainsOverStorage hub)
     )
     {
         var latest = (await Get<MinutesService>().Versions(gathering))[0];
+        var meeting = (await Get<GatheringQueries>().One(gathering))!;
+        var seen = await Get<RecordCheck>().SeenAsync(meeting, latest.SignedAt is null ? null : latest);
         return (
             await Get<MinutesService>()
                 .Sign(
                     by ?? Secretary,
-                    (await Get<GatheringQueries>().One(gathering))!,
-                    new SignMinutes(latest.Version, "", latest.SignedAt is null ? null : "记错了", null, duties, type)
+                    meeting,
+                    new SignMinutes(
+                        latest.Version,
+                        "",
+                        latest.SignedAt is null ? null : "记错了",
+                        null,
+                        duties,
+                        type,
+                        Seen: seen
+                    )
                 )
         ).Refusal;
     }

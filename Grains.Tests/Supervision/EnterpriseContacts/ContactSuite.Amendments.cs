@@ -55,6 +55,10 @@ public abstract partial class ContactSuite
         Assert.Equal(["", "75"], (await Seen.Own(link))!.Amendments.Select(static it => it.Was).Order());
 
         Task<Refusal?> CorrectAsync(Actor by) =>
-            amendments.CorrectScore(by, _selection, new CorrectTestScore(Request, id, 57, "抄反了"));
+            amendments.CorrectScore(
+                by,
+                _selection,
+                new CorrectTestScore(Request, id, 57, "抄反了", Edits.Was(new { Score = 75 }))
+            );
     }
 }

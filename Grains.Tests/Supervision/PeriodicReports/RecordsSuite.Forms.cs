@@ -99,7 +99,14 @@ public abstract partial class RecordsSuite
         );
 
         Task<Refusal?> CorrectAsync(Actor by, string answer) =>
-            reports.Correct(by, form, _people.Branch.Id, new CorrectAnswer(People.Request(), 0, answer, "选错了"));
+            Confirming.EditAsync(was =>
+                reports.Correct(
+                    by,
+                    form,
+                    _people.Branch.Id,
+                    new CorrectAnswer(People.Request(), 0, answer, "选错了", Was: was)
+                )
+            );
     }
 
     [Fact]

@@ -44,6 +44,10 @@ public sealed class NamesInTextAttribute(string? member = null) : Attribute
     public string? Member => member;
 }
 
+/// <summary>Marks a list of the ids of people whom the same answer names. An id is emptied where the name is.</summary>
+[AttributeUsage(AttributeTargets.Property)]
+public sealed class IdsOfNamedAttribute : Attribute;
+
 /// <summary>Marks a part of an answer whose people spoke under their names. Whoever was in the room sees those.</summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class SaidInRoomAttribute : Attribute;

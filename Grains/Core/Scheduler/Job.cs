@@ -80,5 +80,6 @@ public static class NodeJobs
         Every = TimeSpan.FromMinutes(1),
     };
 
-    public static IEnumerable<Job> All => [Search, Purge, Settings, Certificate, Clock, Metrics, LinkAddress, CodeFiles];
+    public static IEnumerable<Job> All =>
+        [Search, Purge, Settings, Certificate, Clock, Metrics, LinkAddress, CodeFiles];
 }

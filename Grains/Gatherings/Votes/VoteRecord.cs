@@ -89,7 +89,7 @@ public sealed record VoteRecord(
     public Scrutineer[] Scrutineers { get; init; } = [];
 
     /// <summary>The scrutineers who have confirmed the paper count; null until a count is entered.</summary>
-    [Id(16)]
+    [Id(16), IdsOfNamed]
     public string[]? Confirmed { get; init; }
 
     [Id(17)]

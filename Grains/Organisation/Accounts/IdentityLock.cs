@@ -102,7 +102,7 @@ internal static class IdentityLock
     public static async Task<bool> IsOn(HubDatabase database, string member) =>
         await database.First<string>($"select id from dues_request where member = {member} and {Locks}") is not null;
 
-    /// <summary>Whether the account has had no unconfirmed code since that moment.</summary>
+    /// <summary>Whether the account has had no unconfirmed <c>code</c> since that moment.</summary>
     public static Sql IsInSameHands(string member, Sql since) =>
         $"not exists (select 1 from dues_request code where code.member = {member} and {Locks} and code.at > {since})";
 

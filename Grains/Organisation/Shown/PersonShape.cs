@@ -27,6 +27,7 @@ public sealed class PersonShape
         var properties = PropertiesOf(type);
         Names = [.. Marked<NameOfAttribute>().Select(it => NameSlotOf(it.Property, it.Mark))];
         Texts = [.. Marked<NamesInTextAttribute>().Select(it => new TextSlot(it.Property, Find(it.Mark.Member)))];
+        IdLists = [.. Marked<IdsOfNamedAttribute>().Select(static it => it.Property)];
         PrivateTexts =
         [
             .. Marked<PrivateTextAttribute>()
@@ -55,6 +56,8 @@ public sealed class PersonShape
     internal NameSlot[] Names { get; }
 
     internal TextSlot[] Texts { get; }
+
+    internal PropertyInfo[] IdLists { get; }
 
     internal PrivateSlot[] PrivateTexts { get; }
 

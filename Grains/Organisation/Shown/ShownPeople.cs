@@ -82,6 +82,14 @@ public sealed class ShownPeople(HubDatabase database, NameRule rule, NamesInText
                 record.Set(slot.Text, slot.Reworded(record.Original, covered));
             }
 
+            foreach (var list in record.Shape.IdLists)
+            {
+                if (list.GetValue(record.Original) is string[] ids)
+                {
+                    record.Set(list, Array.ConvertAll(ids, id => withheld.Contains(new Listed(id)) ? "" : id));
+                }
+            }
+
             foreach (var slot in record.Shape.Names)
             {
                 if (slot.In(record.Original) is { } person && withheld.Contains(person))

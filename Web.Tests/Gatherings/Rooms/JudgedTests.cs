@@ -112,7 +112,9 @@ public sealed class JudgedTests(HubServer hub) : IClassFixture<HubServer>
             new Close(await hub.ActorAsync(Tenant.Officer))
         );
         using var officer = await hub.SignInAsync(Tenant.Officer);
-        (await officer.PostConfirmedAsync($"/api/gatherings/{id}/minutes", """{"version":1}""")).Expect(HttpStatusCode.OK);
+        (await officer.PostConfirmedAsync($"/api/gatherings/{id}/minutes", """{"version":1}""")).Expect(
+            HttpStatusCode.OK
+        );
 
         using var member = await hub.SignInAsync(Tenant.Member);
         var read = (await member.GetAsync($"/api/gatherings/{id}/minutes")).Expect(HttpStatusCode.OK).Text;

@@ -16,7 +16,11 @@ public sealed partial class StageTests
     {
         var (id, chair) = (await Open(type, Member), await hub.ActorAsync(Chair));
         AgendaItem[] agenda = [.. (await ProceedingsOf(id)).Agenda, new("学习基层组织选举工作条例")];
-        await hub.SubmitAsync(id, new SetAgenda(chair, agenda, Edits.Was(new { items = agenda[..^1] })), new SetRecording(chair, On: true));
+        await hub.SubmitAsync(
+            id,
+            new SetAgenda(chair, agenda, Edits.Was(new { items = agenda[..^1] })),
+            new SetRecording(chair, On: true)
+        );
 
         await hub.SubmitAsync(id, new GoToItem(chair, agenda.Length));
         Assert.Equal(pauses ? true : null, (await ProceedingsOf(id)).RecordingPaused);

@@ -140,7 +140,11 @@ public sealed class RoomTurnTests(FaultyHub hub) : IClassFixture<FaultyHub>
     public async Task A_meeting_that_was_moved_counts_down_to_its_new_end()
     {
         var room = await hub.PlanAsync();
-        await hub.DoAsync(Tenant.Officer, $"/api/gatherings/{room}/time", new { opensAt = hub.Clock.GetUtcNow().AddMinutes(5).ToUnixTimeMilliseconds() });
+        await hub.DoAsync(
+            Tenant.Officer,
+            $"/api/gatherings/{room}/time",
+            new { opensAt = hub.Clock.GetUtcNow().AddMinutes(5).ToUnixTimeMilliseconds() }
+        );
         hub.Clock.Advance(TimeSpan.FromMinutes(6));
         await hub.GrainFactory.GetGrain<IGatheringGrain>(room).Tick();
 

@@ -77,7 +77,9 @@ public sealed class KeptColumnTests(HubServer hub) : IClassFixture<HubServer>
         (await SendAsync(column, "籍贯", "newHeading", "职称")).Expect(HttpStatusCode.Conflict, "columns.taken");
         (await SendAsync(column, "籍贯", "newHeading", "出生地")).Expect(HttpStatusCode.NoContent);
         (await SendAsync(column, "职称", "newHeading", "")).Expect(HttpStatusCode.NoContent);
-        (await SendAsync($"/api/members/{two.Id}/columns", "出生地", "text", "", was: "山西")).Expect(HttpStatusCode.NoContent);
+        (await SendAsync($"/api/members/{two.Id}/columns", "出生地", "text", "", was: "山西")).Expect(
+            HttpStatusCode.NoContent
+        );
 
         Assert.Equal(["出生地 河北"], await ValuesAsync(officer, one.Id));
         Assert.Empty(await ValuesAsync(officer, two.Id));

@@ -61,12 +61,12 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
         var hider = await hub.AddMemberAsync(Tenant.Elsewhere);
         await hub
             .Services.GetRequiredService<HubDatabase>()
-            .Execute($"update member set department = 'Archive' where id = {hider.Id}");
+            .Execute($"update member set name = '赵雪', department = 'Archive' where id = {hider.Id}");
         using var officer = await hub.SignInAsync(Tenant.OfficerAbove);
         string[] files =
         [
-            $"组织路径,姓名,编号,部门\n集团党委/第二支部,{hider.Name},{hider.Number},一车间\n",
-            $"组织路径,姓名,手机号\n集团党委/第二支部,{hider.Name},13700000077\n",
+            $"组织路径,姓名,登记号码,部门\n集团党委/第二支部,赵雪,{hider.Number},一车间\n",
+            $"组织路径,姓名,手机号\n集团党委/第二支部,赵雪,13700000077\n",
         ];
         Assert.Contains("Archive", await PreviewAsync(files[0]), StringComparison.Ordinal);
 

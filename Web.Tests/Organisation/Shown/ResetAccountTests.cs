@@ -29,8 +29,7 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
     public async Task It_neither_enters_nor_reads_a_life_meeting_until_another_member_confirms_its_owner()
     {
         var id = await OpenAsync("organisationalLife");
-        var owner = await hub.ActorAsync(_owner);
-        await hub.SubmitAsync(id, new Enter(owner, "d-1"), new Exit(owner, "d-1", Lost: false));
+        await hub.SubmitAsync(id, new Enter(await hub.ActorAsync(_owner), "d-1"));
         using var holder = await ResetAsync(_owner);
 
         Assert.Equal(RightRefusals.ResetAccount, await TryAsync(id, _owner, static by => new Enter(by, "d-2")));

@@ -34,7 +34,9 @@ public sealed class VirtualNewsTests(HubServer hub) : IClassFixture<HubServer>
             await hub.GrainFactory.GetGrain<IBranchGrain>(id).Report("w-test", [person.Id]);
         }
 
-        (await secretary.PostConfirmedAsync($"/api/virtual-branches/{id}/{command}", Virtuals.Body())).Expect(HttpStatusCode.OK);
+        (await secretary.PostConfirmedAsync($"/api/virtual-branches/{id}/{command}", Virtuals.Body())).Expect(
+            HttpStatusCode.OK
+        );
 
         await HearAsync();
 

@@ -121,8 +121,7 @@ internal sealed class InventedYear
         foreach (var (nth, it) in People.Index().Skip(1))
         {
             var joined = it.Joined ?? new DateOnly(_year - 25 + nth, 1, 1).AddMonths(_seed);
-            var who =
-                $"{it.Name},{joined:O},{it.Confirmed ?? joined.AddYears(1):O}";
+            var who = $"{it.Name},{joined:O},{it.Confirmed ?? joined.AddYears(1):O}";
             var (post, former) = it.PostEnded is { } ended
                 ? ("", $"支部书记（{_year - 3}.05.06-{ended:yyyy.MM.dd}）")
                 : (it.Post, "");
