@@ -19,7 +19,8 @@ public sealed class ReplayTests(HubServer server) : IClassFixture<HubServer>
         var first = await speaker.PostAsync("c-1", "原话");
         var other = await speaker.PostAsync("c-1", "改过的话");
 
-        Assert.Equal(Seq(first), Seq(other));
+        Assert.Equal("request.changed", other.GetProperty("refusal").GetProperty("rule").GetString());
+        Assert.Equal(Seq(first), Seq(await speaker.PostAsync("c-1", "原话")));
         Assert.Equal(["原话"], await TextsAsync(gathering));
     }
 

@@ -148,12 +148,12 @@ public sealed class RetentionClockTests
         Assert.NotNull(
             await services
                 .GetRequiredService<RetentionPolicies>()
-                .Set(by, new SetRetention(DataKind.Attendance, 364, "太短"))
+                .Set(by, new SetRetention(DataKind.Attendance, 364, "太短", Edits.Was(new { Days = 365 })))
         );
         Assert.Null(
             await services
                 .GetRequiredService<RetentionPolicies>()
-                .Set(by, new SetRetention(DataKind.Sessions, 7, "信息安全制度"))
+                .Set(by, new SetRetention(DataKind.Sessions, 7, "信息安全制度", Edits.Was(new { Days = 30 })))
         );
         Assert.Equal(1, (await job.Read()).Kinds[0].Due);
     }

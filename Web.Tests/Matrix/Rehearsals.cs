@@ -354,6 +354,7 @@ public static class Rehearsals
                     """{"requestId":"r-settings00000000000000","edits":[{"key":"Mail:Host","value":"a","seen":0}]}""",
                 "POST /api/admin/settings/undo" => """{"requestId":"r-settings00000000000000","save":0}""",
                 "POST /api/admin/webhooks" => """{"url":"http://example.cn/hub"}""",
+                "POST /api/owner-checks/{id}" => $$"""{"requestId":"{{Moves.Request()}}","confirmed":true}""",
                 "POST /api/me/phone/forget" => """{"channel":"mail"}""",
                 "POST /api/me/phone/push" =>
                     $$"""{"endpoint":"https://push.example.cn/x","p256dh":"BGsX0fLhLEJH-Lzm5WOkQPJ3A32BLeszoPShOUXYmMKWT-NC4v4af5uO5-tKfA-eFivOM1drMV7Oy7ZAaDe_UfU","auth":"{{new string('A', 22)}}"}""",

@@ -21,15 +21,22 @@ public static class Confirming
     /// <summary>The body to send again, or null if the reply asks for no confirmation.</summary>
     public static async Task<string?> ConfirmedAsync(this HubCaller caller, string path, string json, Reply reply)
     {
-        if (reply.Status != System.Net.HttpStatusCode.Conflict || !IsAskedBy(reply.Rule))
+        var request = IsAskedBy(reply) ? JsonNode.Parse(json)!.AsObject() : null;
+        return request is not null && await caller.ConfirmAsync(path, request, reply) ? request.ToJsonString() : null;
+    }
+
+    /// <summary>Adds to the request what the reply asks for. False if it asks for nothing, or the request has it already.</summary>
+    public static async Task<bool> ConfirmAsync(this HubCaller caller, string path, JsonObject request, Reply reply)
+    {
+        if (!IsAskedBy(reply))
         {
-            return null;
+            return false;
         }
 
-        var (request, field) = (JsonNode.Parse(json)!, reply.Rule == "edit.clash" ? "was" : "seen");
+        var field = reply.Rule == "edit.clash" ? "was" : "seen";
         if (request[field] is not null)
         {
-            return null;
+            return false;
         }
 
         request[field] =
@@ -40,6 +47,9 @@ public static class Confirming
                         .Json.Each("doubts", "key")
                         .Select(static it => JsonValue.Create(it)),
                 ]);
-        return request.ToJsonString();
+        return request[field] is not null;
     }
+
+    private static bool IsAskedBy(Reply reply) =>
+        reply.Status == System.Net.HttpStatusCode.Conflict && IsAskedBy(reply.Rule);
 }

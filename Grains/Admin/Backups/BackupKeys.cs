@@ -13,8 +13,8 @@ public sealed class BackupKeys(HubDatabase database, IOptions<BackupOptions> set
 {
     public static readonly Refusal NotAKey = new(
         "backup.key-shape",
-        "这不是备份密钥。请粘贴密钥文件的全部内容：44 个字符，以 = 结尾。",
-        "This is not a backup key. Paste the whole content of the key file: 44 characters, ending with =.",
+        "这不是备份密钥。密钥文件的全部内容是 44 个字符，以 = 结尾。",
+        "This is not a backup key. The whole content of the key file is 44 characters, ending with =.",
         400
     );
 

@@ -18,8 +18,8 @@ public static class RightRefusals
 
     public static readonly Refusal ResetAccount = new(
         "account.reset",
-        "这个账号用登录码重置过。请主持人或本支部另一位党员确认是你本人，之后才能参加生活会、投票和监票。在会场里或 我 › 设置 › 登录与安全 可以请人确认。",
-        "This account was reset with a sign-in code. It enters a life meeting, votes and confirms a count once the chair or another member of your branch has confirmed that it's you. Ask in the room, or under Me › Settings › Sign-in and security.",
+        "这个账号用登录码重置过。请本支部另一位党员（发码的干部除外）确认是你本人，之后才能参加生活会、投票和监票。在会场里或 我 › 设置 › 登录与安全 可以请人确认。",
+        "This account was reset with a sign-in code. It enters a life meeting, votes and confirms a count once another member of your branch has confirmed that it's you. Whoever gave out the code can't. Ask in the room, or under Me › Settings › Sign-in and security.",
         403
     );
 

@@ -121,7 +121,7 @@ public sealed class MeetingLogs(
         $"({IsLife} and exists (select 1 from minutes m where m.gathering = g.id and m.signed_at <= {now - LifeLogKept}))";
 
     // The rows stay without their content, because a log has no gaps. The new fence stops a room that still has the text in memory.
-    private Changes Erase(string id, DateTimeOffset now)
+    private static Changes Erase(string id, DateTimeOffset now)
     {
         var changes = new Changes()
             .Audit(MinutesActions.EraseLog, id)

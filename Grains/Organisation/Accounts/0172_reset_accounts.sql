@@ -2,8 +2,9 @@
 alter table dues_request add column is_reset bigint not null default 0;
 -- The officer who gave the code out. `barred` is somebody else where that officer's own account was locked.
 alter table dues_request add column issued_by ctext;
--- Who has confirmed the owner for meetings and ballots.
+-- Who has confirmed the owner for meetings and ballots, and when.
 alter table dues_request add column witness ctext;
+alter table dues_request add column witnessed_at bigint;
 create index dues_request_reset on dues_request (state) where is_reset = 1;
 
 -- An account counts as used if it had a visit before the code, or if its first code had ended by then.

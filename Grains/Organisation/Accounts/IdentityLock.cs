@@ -111,7 +111,8 @@ internal static class IdentityLock
         database.First<AccountDoubt>(
             $"""
             select r.at as since, case when r.state = 'Refused' or {IsReset} then 1 else 0 end as is_reset,
-                case when r.note = '' then 0 else 1 end as has_asked
+                case when r.note = '' then 0 else 1 end as has_asked,
+                case when r.state = 'Pending' and r.witness is not null then 1 else 0 end as has_witness
             from dues_request r join member m on m.id = r.member left join credential c on c.member = r.member
             where r.member = {member} and {Locks} order by r.at desc limit 1
             """

@@ -21,6 +21,7 @@ public sealed class OwnerChecks(
     HubDatabase database,
     IOrganisationStore organisation,
     NameRule names,
+    IGrainFactory grains,
     TimeProvider clock
 ) : IFeature
 {
@@ -69,15 +70,10 @@ public sealed class OwnerChecks(
 
     /// <summary>The people who have signed in and could confirm this member now.</summary>
     public Task<IReadOnlyList<string>> Confirmers(string member) =>
-        database.Query<string>(
-            $"""
-            select w.id from {Checks} cross join member w
-            where r.member = {member} and {IsWaiting} and w.id in (
-                select p.id from member p where p.node in ({PartsOfBranch})
-                union select o.member from office o join node a on a.id = o.node where {IsAbove})
-                and {SignedIn.Ever($"w.id")} and {MayConfirm($"w")}
-            """
-        );
+        PeopleNear(member, $"{IsWaiting} and {MayConfirm($"w")}");
+
+    /// <summary>The holder of an account has used its code. If that was a reset, the open pages around them show it.</summary>
+    public async Task Announce(string member) => (await Notify(member)).Notify(grains);
 
     public Task<Refusal?> Confirm(Actor actor, string id, ConfirmOwner request) =>
         commands.Run(actor.Member, request.RequestId, $"owner-check {id}", async now =>
@@ -105,26 +101,43 @@ public sealed class OwnerChecks(
                 return AccountRefusals.OtherWitness;
             }
 
-            var endsLock = isConfirmed && await MayEndLock(actor, owner);
+            DateTimeOffset? witnessedAt = isConfirmed ? now : null;
+            var decidedAt = isConfirmed && await MayEndLock(actor, owner) ? witnessedAt : null;
             return new Changes()
                 .Must(
                     $"""
-                    update dues_request set witness = {(isConfirmed ? actor.Member : null)},
-                        state = {(endsLock ? "Granted" : "Pending")}, decided_at = {(
-                        endsLock ? now : (DateTimeOffset?)null
-                    )}
+                    update dues_request set witness = {(
+                        isConfirmed ? actor.Member : null
+                    )}, witnessed_at = {witnessedAt},
+                        state = {(decidedAt is null ? "Pending" : "Granted")}, decided_at = {decidedAt}
                     where id = {id} and state in ('Pending', 'Granted')
                         and coalesce(witness, '') = {(isConfirmed ? "" : actor.Member)}
                     """
                 )
                 .Audit(isConfirmed ? AccountActions.ConfirmOwner : AccountActions.UnconfirmOwner, owner.Member)
                 .Tell(owner.Member, NoticeKinds.Me, owner.Member)
-                .Then(Notify(await Confirmers(owner.Member), owner.Member))
+                .Then(await Notify(owner.Member))
                 .TellDesk(owner.Branch.Id);
         });
 
-    internal static Changes Notify(IEnumerable<string> readers, string member) =>
-        new Changes().TellEach([.. readers.Select(it => new MemberNotice(it, new Notice(Notice, member)))]);
+    /// <summary>Tells everybody whose list may hold this member's account, the code's issuer included.</summary>
+    internal async Task<Changes> Notify(string member) =>
+        new Changes().TellEach([
+            .. from reader in await PeopleNear(member, $"r.is_reset = 1 and (r.state = 'Pending' or {CanBeUndone})")
+            select new MemberNotice(reader, new Notice(Notice, member)),
+        ]);
+
+    /// <summary>Those <c>w</c> who have signed in, of the member's branch and the officers above it.</summary>
+    private Task<IReadOnlyList<string>> PeopleNear(string member, Sql condition) =>
+        database.Query<string>(
+            $"""
+            select distinct w.id from {Checks} cross join member w
+            where r.member = {member} and w.id in (
+                select p.id from member p where p.node in ({PartsOfBranch})
+                union select o.member from office o join node a on a.id = o.node where {IsAbove})
+                and {SignedIn.Ever($"w.id")} and {condition}
+            """
+        );
 
     private async Task<bool> MayEndLock(Actor actor, Actor owner) =>
         actor.TrustedOffices.Any(it =>
@@ -139,10 +152,11 @@ public sealed class OwnerChecks(
     private static Sql PartsOfBranch =>
         $"select part.id from node part where part.id = b.id or (part.parent = b.id and part.kind = 'Group')";
 
+    private Sql CanBeUndone => $"r.witnessed_at > {clock.Now() - UndoWithin}";
+
     private Sql IsConfirmedBy(string member) =>
         $"""
-            (r.witness = {member} and coalesce(r.decided_at, {clock.Now()}) > {clock.Now() - UndoWithin}
-                and r.at > {clock.Now() - AccountLimits.FirstCodeLife}
+            (r.witness = {member} and {CanBeUndone}
                 and not exists (select 1 from dues_request later
                     where later.member = r.member and later.kind = 'Identity' and later.at > r.at))
             """;

@@ -7,8 +7,9 @@ namespace Grains.Organisation;
 /// <param name="Since">When the code was issued.</param>
 /// <param name="IsReset">The code replaced an earlier way in, or the confirmation was refused.</param>
 /// <param name="HasAsked">The holder has asked to be confirmed.</param>
+/// <param name="HasWitness">Another member has confirmed the owner (<see cref="OwnerChecks"/>).</param>
 [method: ExplicitConstructor]
-public sealed record AccountDoubt(DateTimeOffset Since, bool IsReset, bool HasAsked);
+public sealed record AccountDoubt(DateTimeOffset Since, bool IsReset, bool HasAsked, bool HasWitness);
 
 public sealed record AskConfirmation(string? RequestId);
 
@@ -26,8 +27,7 @@ public sealed class UnconfirmedAccounts(CommandRunner commands, HubDatabase data
     /// <summary>Puts the account on the officers' desks. A first code is not there by itself unless the branch keeps dues.</summary>
     public Task<Refusal?> Ask(Actor by, AskConfirmation request) =>
         commands.Run(by.Member, request.RequestId, "ask-confirmation", async _ =>
-            OwnerChecks
-                .Notify(await checks.Confirmers(by.Member), by.Member)
+            (await checks.Notify(by.Member))
                 .May($"update dues_request set note = {Note} where member = {by.Member} and {IdentityLock.Locks}")
                 .TellDesk(by.Branch.Id)
         );

@@ -151,8 +151,8 @@ public sealed class EnterpriseService(
                     Region = enterprise.Region,
                     Industry = enterprise.Industry,
                     Staff = enterprise.Staff,
-                    Kind = enterprise.Kind,
-                    Large = enterprise.Large,
+                    Kind = asked.Kind is null ? null : enterprise.Kind,
+                    Large = asked.Large is null ? null : enterprise.Large,
                 };
                 var clash = Edits.Merge(asked, stored, out var edit);
                 var fields = FieldsOf(edit);

@@ -18,7 +18,8 @@ public sealed record Profile(
     DateOnly? JoinedOn,
     string Locale,
     string Node,
-    string Path
+    string Path,
+    bool AwaitsConfirmation = false
 )
 {
     /// <summary>From the root to the member's node.</summary>
@@ -63,7 +64,8 @@ public sealed class MemberQueries(HubDatabase database, TreeQueries tree) : IFea
         {
             var reading = database.First<Profile>(
                 $"""
-                select m.id, m.number, m.name, m.category, m.relation, m.phone, m.joined_on, m.locale, m.node, n.path
+                select m.id, m.number, m.name, m.category, m.relation, m.phone, m.joined_on, m.locale, m.node, n.path,
+                    case when {IdentityLock.AwaitsConfirmation($"m.id")} then 1 else 0 end as awaits_confirmation
                 from member m join node n on n.id = m.node where m.id = {member}
                 """,
                 cancellation

@@ -55,7 +55,7 @@ public sealed class NameRule(HubDatabase database) : IFeature
 
     // Whoever reset an officer's account may be the one from whom a member hides.
     private async Task<bool> IsInDoubt(Actor by) =>
-        by.Offices.Length > 0 && await IdentityLock.Find(database, by.Member) is { IsReset: true };
+        by.Offices.Length > 0 && await IdentityLock.Find(database, by.Member) is { IsReset: true, HasWitness: false };
 
     private async Task<Dictionary<string, Person>> Read(string[] ids)
     {

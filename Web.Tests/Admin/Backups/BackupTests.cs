@@ -113,6 +113,7 @@ public sealed class BackupTests(BackupTests.Source source) : IClassFixture<Backu
             $"select secret from webhook where paused_at is not null union select secret from hall union select secret from training_class union select totp_secret from operator"
         );
         Assert.Equal([32, 32, 32, 32], secrets.Select(static it => Convert.FromHexString(it).Length));
+        Assert.Equal(["events.missed"], await database.Query<string>($"select kind from webhook_call"));
         Assert.Equal(
             0,
             await database.First<long>(

@@ -163,6 +163,7 @@ internal sealed class PrivateStory(HubServer hub, Dictionary<string, string> peo
                 member = Secretary,
                 line.due,
                 reason = "换人负责",
+                was = new { line.member },
             }
         );
         await MeetAsync("lesson", "同意");

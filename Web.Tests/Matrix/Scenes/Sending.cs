@@ -28,9 +28,9 @@ internal sealed class Sending(Setting setting, Operation operation, JsonObject v
         using var request = setting.Request(operation.Method, Address(), Content(), forged: !setting.IsHolder(caller));
         var cookies = (caller.Token, caller.Device, caller.Guest, caller.Operator);
         var reply = await caller.SendAsync(request);
-        if (Confirms && raw is null && await caller.ConfirmedAsync(Address(), Body(), reply) is { } confirmed)
+        if (Confirms && await caller.ConfirmAsync(Address(), values, reply))
         {
-            reply = await caller.PostAsync(Address(), confirmed);
+            reply = await caller.PostAsync(Address(), Body());
         }
 
         if (!setting.IsHolder(caller))

@@ -38,6 +38,7 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
             await TryAsync(id, _owner, static by => new Post(by, "c-1", "我说两句", null, null))
         );
         (await holder.GetAsync($"/api/gatherings/{id}/log")).Expect(HttpStatusCode.Forbidden);
+        Assert.True((await holder.GetAsync("/api/me")).Json.GetProperty("awaitsConfirmation").GetBoolean());
         Assert.Empty(await ChecksAsync(_peer));
 
         var check = await AskAsync(holder, _peer);
@@ -132,6 +133,46 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
 
         await ConfirmAsync(Tenant.OffRoster, check, refused: Rulebook.NotFound.Rule);
         Assert.True((await hub.ActorAsync(_owner)).AwaitsConfirmation);
+    }
+
+    [Fact]
+    public async Task A_confirmation_can_be_taken_back_for_a_day()
+    {
+        using var holder = await ResetAsync(_owner);
+        var check = await AskAsync(holder, _peer);
+        await ConfirmAsync(_peer, check);
+        Assert.Single(await ChecksAsync(_peer));
+
+        hub.Clock.Advance(TimeSpan.FromDays(1));
+
+        Assert.Empty(await ChecksAsync(_peer));
+        await ConfirmAsync(_peer, check, confirmed: false, refused: Rulebook.NotFound.Rule);
+    }
+
+    [Fact]
+    public async Task A_reset_secretary_sees_a_hidden_name_again_once_a_member_has_confirmed_her()
+    {
+        await hub.DoAsync(
+            _owner,
+            "/api/me/privacy",
+            new
+            {
+                requestId = Moves.Request(),
+                audience = "nobody",
+                conflicts = Array.Empty<string>(),
+            }
+        );
+        using var holder = await ResetAsync(_secretary, Tenant.OfficerAbove);
+        var roster = $"/api/nodes/{_secretary.Node}/members";
+        Assert.DoesNotContain(
+            _owner.Name,
+            (await holder.GetAsync(roster)).Expect(HttpStatusCode.OK).Text,
+            StringComparison.Ordinal
+        );
+
+        await ConfirmAsync(_peer, await AskAsync(holder, _peer));
+
+        Assert.Contains(_owner.Name, (await holder.GetAsync(roster)).Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -169,7 +169,7 @@ public sealed partial class RestoredAnswerTests(ITestOutputHelper output) : IAsy
                 meeting = (await secretary.GetAsync(batch)).Json.GetProperty("meetings")[0].GetProperty("id");
             }
 
-            (await secretary.PostAsync($"/api/gatherings/{meeting}/minutes", """{"version":1}""")).Expect(
+            (await secretary.PostConfirmedAsync($"/api/gatherings/{meeting}/minutes", """{"version":1}""")).Expect(
                 HttpStatusCode.OK
             );
         }

@@ -18,6 +18,9 @@ public sealed class SafekeepingRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         var setup = SetupRoutes.MapLinked(api);
+        setup.MapGet("/backup-key", static async (BackupKeys keys, CancellationToken cancellation) =>
+            Answers.Ok(new BackupKeyState(await keys.IsSaved(cancellation)))
+        );
         setup.MapPost("/backup-key/download", static (BackupKeys keys, TimeProvider clock) =>
             Download(SetupActor, keys, clock)
         );
@@ -78,3 +81,5 @@ public sealed class SafekeepingRoutes : IRoutes
         TimeProvider clock
     ) => Answers.Done(Rights.AskPolicy(by) ?? await holds.Confirm(by.Actor.Member, request, clock.Now()));
 }
+
+public sealed record BackupKeyState(bool IsSaved);

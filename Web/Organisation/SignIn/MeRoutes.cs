@@ -182,7 +182,7 @@ public sealed class MeReader(
             Off = (await states).Off,
             Branch = me.Line.LastOrDefault(static step => step.Kind != NodeKind.Group)?.Id ?? me.Node,
             Paused = actor is { IsPaused: true } ? true : null,
-            AwaitsConfirmation = actor is { AwaitsConfirmation: true } ? true : null,
+            AwaitsConfirmation = me.AwaitsConfirmation ? true : null,
         };
     }
 }

@@ -25,6 +25,7 @@ public sealed class PasswordRoutes : IRoutes
         SignInThrottle throttle,
         SessionEnds ends,
         SignInDesk desk,
+        OwnerChecks checks,
         CancellationToken cancellation
     )
     {
@@ -67,6 +68,7 @@ public sealed class PasswordRoutes : IRoutes
             return Answers.Refused(refusal);
         }
 
+        await checks.Announce(member);
         KnownDevice.Write(context, chosen);
         return Answers.Done(null);
     }

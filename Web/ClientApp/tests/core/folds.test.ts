@@ -2,9 +2,9 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { guardFolds, settleFolds } from '@/shared/forms/folds'
 import { useLocale } from '@/shared/i18n'
 
-function formWith(attribute: string) {
-  document.body.innerHTML = `<form><details ${attribute}><summary>更多</summary><input name="who"></details></form>`
-  const form = document.querySelector('form')!
+function formWith(attribute: string, tag = 'form') {
+  document.body.innerHTML = `<${tag}><details ${attribute}><summary>更多</summary><input name="who"></details></${tag}>`
+  const form = document.querySelector<HTMLFormElement>(tag)!
   const section = form.querySelector('details')!
   const field = form.querySelector('input')!
   return {
@@ -38,6 +38,16 @@ describe('a section that folds', () => {
 
     toggle(true)
     expect(sent()).toBe('王芳')
+  })
+
+  it('does so without a form around it too', () => {
+    const { section, toggle, type } = formWith('data-optional', 'div')
+    toggle(true)
+    type('理由')
+
+    toggle(false)
+
+    expect(section.querySelector('input')!.value).toBe('')
   })
 
   it('stays open, and says why, until its change is sent', () => {

@@ -17,7 +17,7 @@ export const zh = {
       named: '{name}提了一条建议：{detail}',
     },
     promise: {
-      named: '会上的承诺等你落实：{detail}',
+      named: '会上的承诺还待落实：{detail}',
     },
     service: {
       named: '{name}请组织帮忙办事：{detail}',
@@ -42,7 +42,7 @@ export const en: typeof zh = {
       named: '{name} has made a suggestion: {detail}',
     },
     promise: {
-      named: 'A meeting’s promise is waiting for you: {detail}',
+      named: 'A meeting’s promise is still open: {detail}',
     },
     service: {
       named: '{name} asks for help with an agency: {detail}',

@@ -58,6 +58,7 @@ watch(reconnects, () => props.retry && isOutage(props.refusal) && emit('retry'))
   gap: 8px;
   padding: 28px 16px;
   text-align: center;
+  text-wrap: balance;
 }
 .title {
   font-weight: 600;

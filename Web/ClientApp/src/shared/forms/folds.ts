@@ -13,10 +13,15 @@ const NOTE = 'fold-note'
 const blank = (field: Field): Value => (typeof valueOf(field) === 'boolean' ? false : '')
 const isChanged = (field: Field) => touched.has(field) && valueOf(field) !== atStart.get(field)
 
+const isOptional = (section: Element) => section.hasAttribute('data-optional')
+
 /** A form inside the section is folded away with its own button. */
+const isSentFromOutside = (field: Field, section: Element) =>
+  field.form ? field.form.contains(section) : isOptional(section)
+
 const fieldsIn = (section: Element): Field[] =>
   [...section.querySelectorAll<Field>('input, textarea, select')].filter(
-    (it) => it.form?.contains(section) && it.type !== 'file',
+    (it) => isSentFromOutside(it, section) && it.type !== 'file',
   )
 
 /** Opens the sections around a field that needs the person's attention. */
@@ -39,9 +44,10 @@ function onOpen(section: HTMLDetailsElement): void {
 }
 
 function onClose(section: HTMLDetailsElement): void {
+  if (putAside.has(section)) return
   const fields = fieldsIn(section)
   section.querySelector(`.${NOTE}`)?.remove()
-  if (section.hasAttribute('data-optional')) {
+  if (isOptional(section)) {
     putAside.set(
       section,
       fields.map((it) => [it, valueOf(it)]),
@@ -59,7 +65,7 @@ function onClose(section: HTMLDetailsElement): void {
 
 function onInput(field: Field): void {
   const section = field.closest('details')
-  if (!section || putAside.has(section) || !field.form?.contains(section)) return
+  if (!section || putAside.has(section) || !isSentFromOutside(field, section)) return
   if (!atStart.has(field)) atStart.set(field, blank(field))
   touched.add(field)
   // A draft fills in closed sections too.

@@ -14,6 +14,7 @@ import { useAppeal } from './useAppeal'
 const props = defineProps<{ item: AppealableDecision }>()
 const { decision } = props.item
 const { text, forget } = useKeptText(`appeal.${decision.key}`)
+const hasDraft = text.value !== ''
 const { readership, fault, preview, file } = useAppeal(
   () => ({
     decision: decision.key,
@@ -32,7 +33,7 @@ if (!props.item.case && !props.item.readership) void preview()
     <DecisionText :decision="decision" :body-name="item.bodyName" />
     <RouterLink v-if="item.case" class="link" :to="casePath(item.case)">{{ $t('appeals.filed') }}</RouterLink>
     <template v-else>
-      <details v-if="item.readership" class="fold" data-optional>
+      <details v-if="item.readership" class="fold" :open="hasDraft" data-optional>
         <summary>{{ $t('appeals.addGrounds') }}</summary>
         <Field
           v-model="text"

@@ -8,11 +8,13 @@ import Steps from '@/member/elections/Steps.vue'
 import SubjectPage from '@/member/elections/SubjectPage.vue'
 import { namesOf } from '@/member/elections/step'
 import { useWatched } from '@/member/elections/useWatched'
+import { AwaitingConfirmation } from '@/member/organisation/account/ownerCards'
 import { get, post } from '@/shared/api/http'
 import type { GiveReason, Grade, Proceed } from '@/shared/api/schema'
 import AppealLink from '@/shared/pages/AppealLink.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { nameOf } from '@/shared/pages/people'
+import { useSession } from '@/shared/stores/session'
 import EarlierGrades from './EarlierGrades.vue'
 import EvaluationFiles from './EvaluationFiles.vue'
 import GradeList from './GradeList.vue'
@@ -43,6 +45,7 @@ async function cancel() {
   await post('/api/evaluations/{id}/cancel', {}, { id })
   await router.replace(askedYear.value ? `/org/elections?node=${node}&year=${askedYear.value}` : '/elections')
 }
+const session = useSession()
 </script>
 
 <template>
@@ -60,6 +63,7 @@ async function cancel() {
       data-testid="back-to-year-end"
       >{{ t('evaluations.back') }}</RouterLink
     >
+    <AwaitingConfirmation v-if="session.me?.awaitsConfirmation" />
     <section class="card main stack" data-testid="evaluation" :data-stage="stage">
       <Steps
         :steps="STAGES.slice(0, 4).map((it) => t(`evaluations.stage.${it}`))"

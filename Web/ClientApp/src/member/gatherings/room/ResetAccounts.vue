@@ -1,17 +1,11 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, onUnmounted, ref, watch } from 'vue'
-import { withWords } from '@/shared/i18n'
+import { computed, onUnmounted, ref, watch } from 'vue'
+import { AwaitingConfirmation, OwnerChecks } from '@/member/organisation/account/ownerCards'
 import { useLive } from '@/shared/stores/live'
 import { useSession } from '@/shared/stores/session'
 import type { RoomView } from './useRoom'
 
 /** Gets a reset account confirmed during a meeting. A crowd loads none of this until somebody asks. */
-const Awaiting = defineAsyncComponent(() =>
-  withWords(['account'], import('@/member/organisation/account/AwaitingConfirmation.vue')),
-)
-const Checks = defineAsyncComponent(() =>
-  withWords(['account'], import('@/member/organisation/account/OwnerChecks.vue')),
-)
 const LIFE_MEETINGS = ['organisationalLife', 'democraticLife']
 const MAX_SMALL_MEETING = 200
 
@@ -24,14 +18,20 @@ const mayBeNeeded = computed(() => {
   const isFormal = holdsVotes.value || LIFE_MEETINGS.includes(brief.value?.type ?? '')
   return seat.value?.officer || (isFormal && (counts.value?.expected ?? 0) <= MAX_SMALL_MEETING)
 })
-onUnmounted(useLive().connection.on('notice', ({ kind }) => (isAsked.value ||= kind === 'owner-checks')))
+onUnmounted(
+  useLive().connection.on('notice', ({ kind, id }) => {
+    if (kind !== 'owner-checks') return
+    if (id === session.me?.member) void session.load()
+    else isAsked.value = true
+  }),
+)
 watch(isAwaiting, () => props.room.session.join(true))
 </script>
 
 <template>
   <div class="reset">
-    <Awaiting v-if="isAwaiting" />
-    <Checks v-else-if="room.isOpen.value && (isAsked || mayBeNeeded)" />
+    <AwaitingConfirmation v-if="isAwaiting" />
+    <OwnerChecks v-else-if="room.isOpen.value && (isAsked || mayBeNeeded)" in-room />
   </div>
 </template>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { shallowRef } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import { post } from '@/shared/api/http'
 import type { OwnerCheck } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
@@ -11,11 +11,20 @@ import { nameOf } from '@/shared/pages/people'
 import { useGet } from '@/shared/reading/useGet'
 
 /** Other members' reset accounts, whose owners the reader can confirm. Shows nothing where there are none. */
+const props = defineProps<{
+  /** A room offers to take back only what was confirmed in it. */
+  inRoom?: boolean
+}>()
 const { t } = useFormat()
-const { data: checks, load } = useGet('/api/owner-checks')
+const { data, load } = useGet('/api/owner-checks')
+const answered = ref(new Set<string>())
+const checks = computed(() =>
+  data.value?.filter((it) => !props.inRoom || !it.isConfirmed || answered.value.has(it.id)),
+)
 const confirming = shallowRef<OwnerCheck>()
 
 async function answer({ id }: OwnerCheck, confirmed: boolean): Promise<void> {
+  answered.value.add(id)
   await post('/api/owner-checks/{id}', { confirmed }, { id }).finally(load)
 }
 const { refusal, submit: takeBack } = useCommand((check: OwnerCheck) => answer(check, false))

@@ -9,7 +9,7 @@ const words: typeof zh = {
     ask: 'Ask somebody',
     askAgain: 'Ask again',
     asked:
-      'Sent. The chair or another member of your branch, but not the officer who gave out the code, presses “Confirm owner” at the top of the room, or under Me › Settings › Sign-in and security.',
+      'Sent. Another member of your branch, but not the officer who gave out the code, presses “Confirm owner” at the top of the room, or under Me › Settings › Sign-in and security.',
     nobody:
       'Your account was reset with a sign-in code, so it can’t attend a life meeting, vote or confirm a count, and nobody can confirm it yet. Ask another member of your branch to sign in, or ask the operator for a code from the server (hub account code). If an officer has found it in other hands, ask for a new code.',
     waits: '{name}’s account was reset. It attends life meetings and votes once it is confirmed.',

@@ -9,6 +9,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Field from '@/shared/forms/Field.vue'
 import { useForm } from '@/shared/forms/useForm'
 import { usePaged } from '@/shared/reading/usePaged'
+import { useReader } from '@/shared/reading/useReader'
 import type { SetupApi } from './api'
 
 /** Who is the first secretary, and their password. Whom the roster names is chosen already. */
@@ -36,6 +37,8 @@ watch(
 )
 const isMissing = ref(false)
 const isKeySaved = ref(false)
+const { data: key } = useReader(() => props.api.keyState())
+watch(key, (it) => (isKeySaved.value ||= !!it?.isSaved))
 const isKeyPutOff = ref(false)
 const isKeyMissing = ref(false)
 const { busy, refusal, submit, attach } = useForm(async () => {
