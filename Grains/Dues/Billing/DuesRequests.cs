@@ -116,7 +116,8 @@ public sealed class DuesRequests(
     DuesAccounts accounts,
     BooksDirectory directory,
     Receipts receipts,
-    PaidUntilService paidUntil
+    PaidUntilService paidUntil,
+    OwnerChecks owners
 ) : IFeature
 {
     private const int ReliefMonthsMost = 12;
@@ -298,6 +299,7 @@ public sealed class DuesRequests(
                 )
             )
             .Then(await directory.TellDesks(account.Map, request.Desk))
+            .Then(request.Kind == DuesRequestKind.Identity ? await owners.Notify(request.Member) : new Changes())
             .Audit(DuesActions.Decide, id);
     }
 

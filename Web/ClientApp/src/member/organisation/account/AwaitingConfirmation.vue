@@ -13,7 +13,7 @@ const { t } = useFormat()
 const session = useSession()
 const { data, load } = useGet('/api/me/confirmation')
 const { busy, refusal, submit } = useCommand(() => post('/api/me/confirmation', {}).then(() => load()))
-useNotice(['me'], load)
+useNotice(['me', 'owner-checks'], load)
 watch(data, (it) => it && it.confirmers == null && session.load())
 </script>
 
