@@ -201,6 +201,9 @@ public abstract partial class HubDatabase : IAsyncDisposable
 
     public abstract ValueTask DisposeAsync();
 
+    /// <summary>The size of SQLite's write-ahead log.</summary>
+    public virtual long LogBytes => 0;
+
     /// <summary>Rewrites, once, a file in which an earlier release may have left what it deleted.</summary>
     private protected virtual Task EraseFreePagesAsync(bool isNew, CancellationToken cancellation) =>
         Task.CompletedTask;

@@ -64,7 +64,7 @@ internal static class Composition
                 services.GetRequiredService<SearchIndex>().Follow(stopping)
             );
             NodeJob.Add(builder.Services, NodeJobs.Purge, static (services, stopping) =>
-                services.GetRequiredService<ErasedData>().Purge(stopping)
+                services.GetRequiredService<ErasedData>().PurgeUnlessBusy(stopping)
             );
             builder.Services.AddHostedService<PurgeAtStop>();
         }

@@ -127,9 +127,12 @@ internal sealed class SqliteDatabase : HubDatabase
         _reading.Dispose();
     }
 
+    public override long LogBytes =>
+        new FileInfo(Path.Combine(_folder, FileName + "-wal")) is { Exists: true } log ? log.Length : 0;
+
     public override async Task EmptyLogAsync(CancellationToken cancellation)
     {
-        if (new FileInfo(Path.Combine(_folder, FileName + "-wal")) is not { Exists: true, Length: > 0 })
+        if (LogBytes == 0)
         {
             return;
         }

@@ -117,6 +117,27 @@ public sealed class ErasureTests(HubServer hub) : IClassFixture<HubServer>
     }
 
     [Fact]
+    public async Task A_busy_log_is_emptied_at_every_twelfth_turn_and_a_quiet_one_at_each()
+    {
+        using var folder = new TemporaryFolder();
+        await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = folder.Path });
+        var erased = new ErasedData(database);
+        await erased.Purge(default);
+        await database.Execute($"create table filler as select zeroblob(3000000) as bytes");
+
+        for (var turn = 1; turn <= 12; turn++)
+        {
+            Assert.NotEqual(0, database.LogBytes);
+            await erased.PurgeUnlessBusy(default);
+        }
+
+        Assert.Equal(0, database.LogBytes);
+        await database.Execute($"create table small as select 1 as one");
+        await erased.PurgeUnlessBusy(default);
+        Assert.Equal(0, database.LogBytes);
+    }
+
+    [Fact]
     public async Task A_cleared_draft_goes()
     {
         var (member, place) = (await hub.AddMemberAsync(), TestGatherings.NewId());
