@@ -50,7 +50,11 @@ public sealed class ResetAccountStoryTests(SmallHub hub) : IClassFixture<SmallHu
         await peer.At("owner-confirm").WaitForAsync();
 
         var check = (await hub.ReadAsync(other, "/api/owner-checks"))[0].Text("id");
-        await hub.DoAsync(Tenant.OfficerAbove, $"/api/dues/requests/{check}", new { requestId = Moves.Request(), grant = true });
+        await hub.DoAsync(
+            Tenant.OfficerAbove,
+            $"/api/dues/requests/{check}",
+            new { requestId = Moves.Request(), grant = true }
+        );
         await Expect(peer.At("owner-check")).ToHaveCountAsync(0);
         await Expect(owner.At("owner-awaiting")).ToHaveCountAsync(0);
     }

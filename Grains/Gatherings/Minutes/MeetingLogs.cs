@@ -82,14 +82,16 @@ public sealed class MeetingLogs(
     /// A condition on the gathering <c>g</c>: the log of a 生活会 is only for the people who were inside, in the hands that their
     /// account was in then. An account that was reset before the meeting closed reads it once its owner is confirmed.
     /// </summary>
-    internal static Sql IsReadableBy(string member)
-    {
-        Sql since = $"case when code.witness is null then a.at else coalesce(g.closed_at, code.at) end";
-        return $"""
+    internal static Sql IsReadableBy(string member) =>
+        $"""
             (not {IsLife} or exists (select 1 from attendance_mark a where a.gathering = g.id and a.member = {member}
-                and {IdentityLock.IsInSameHands(member, since)} and not {IdentityLock.AwaitsConfirmation($"a.member")}))
+                and {IdentityLock.IsInSameHands(member, InsideSince)} and not {IdentityLock.AwaitsConfirmation(
+                $"a.member"
+            )}))
             """;
-    }
+
+    private static Sql InsideSince =>
+        $"case when code.witness is null then a.at else coalesce(g.closed_at, code.at) end";
 
     /// <summary>
     /// A condition on the flag <c>f</c> of the message <c>m</c>. In a 生活会 it is for the officers who were inside, and goes to the
