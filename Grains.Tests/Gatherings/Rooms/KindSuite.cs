@@ -396,7 +396,11 @@ public abstract class KindSuite(GrainsOverStorage hub)
         );
         Assert.Equal(
             (2, member.Member, 1),
-            (stored.Terms.Proceedings.Current, stored.Terms.Proceedings.Recorder?.Member, stored.Present)
+            (
+                stored.Terms.Proceedings.Current,
+                stored.Terms.Proceedings.Recorder?.Member,
+                (await new FigureQueries(hub.Database).Of(meeting.Id)).Present
+            )
         );
         Assert.Equal([new ItemGist(2, "周五前换灯")], await proceedings.Gists(meeting.Id));
         Assert.Equal(

@@ -113,7 +113,7 @@ internal sealed class RosterRoom(GrainsOverStorage hub)
     }
 
     public async Task<(int Expected, int Present)> TurnoutAsync(GatheringCharter meeting) =>
-        await Dues.Get<GatheringQueries>().One(meeting.Id) is { } it ? (it.Expected, it.Present) : default;
+        await Dues.Get<FigureQueries>().Of(meeting.Id) is { } it ? (it.Expected, it.Present) : default;
 
     /// <summary>Of a 党员大会 that would open now.</summary>
     public async Task<MeetingPreview> PreviewAsync() =>

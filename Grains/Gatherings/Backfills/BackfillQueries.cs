@@ -83,6 +83,7 @@ internal sealed record BatchRow(
 public sealed class BackfillQueries(
     HubDatabase database,
     GatheringQueries gatherings,
+    FigureQueries figures,
     LateEntries entries,
     RecordCheck check,
     Amendments amendments
@@ -129,6 +130,7 @@ public sealed class BackfillQueries(
             doubts[draft.Charter.Id] = found is [] ? null : [.. found.Select(static it => it.Kind).Distinct()];
         }
 
+        var heads = await figures.Of([.. held.Keys]);
         return new BackfillBatch(
             id,
             batch.Node,
@@ -138,7 +140,7 @@ public sealed class BackfillQueries(
             batch.Reason,
             [
                 .. rows.Select(it =>
-                    it.Shown(held.GetValueOrDefault(it.Gathering)) with
+                    it.Shown(held.GetValueOrDefault(it.Gathering), heads.GetValueOrDefault(it.Gathering)) with
                     {
                         Doubts = doubts.GetValueOrDefault(it.Gathering),
                     }
@@ -206,7 +208,7 @@ public sealed class BackfillQueries(
         int Photos
     )
     {
-        public BackfilledMeeting Shown(GatheringSummary? held)
+        public BackfilledMeeting Shown(GatheringSummary? held, GatheringFigures? heads)
         {
             var typed = Entry is null ? null : JsonSerializer.Deserialize(Entry, StoredJson.Compact.EnterLate);
             string?[] lines =
@@ -222,7 +224,7 @@ public sealed class BackfillQueries(
                 Topic,
                 OpensAt,
                 held?.Terms.State,
-                held?.Present ?? typed?.Ledger?.Counted?.Present ?? typed?.Present?.Distinct().Count(),
+                heads?.Present ?? typed?.Ledger?.Counted?.Present ?? typed?.Present?.Distinct().Count(),
                 Photos,
                 typed is null ? null : string.Join('\n', lines.Where(static it => it?.Length > 0))
             )

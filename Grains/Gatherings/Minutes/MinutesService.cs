@@ -34,6 +34,7 @@ public sealed record MinutesItem(int Number, string Title, string Gist, NotedDec
 public sealed class MinutesService(
     HubDatabase database,
     MinutesRoll roll,
+    FigureQueries figures,
     GatheringQueries gatherings,
     RecordQueries records,
     RecordMarks marks,
@@ -150,7 +151,7 @@ public sealed class MinutesService(
 
     /// <summary>What a signature would fix now.</summary>
     public async Task<MinutesRecord> Current(GatheringSummary meeting) =>
-        new(meeting.Counts(), await roll.Of(meeting), [])
+        new((await figures.Of(meeting.Charter.Id)).Counts(), await roll.Of(meeting), [])
         {
             SaysNotActivated = true,
             CountsOnly = meeting.IsCounted ? true : null,

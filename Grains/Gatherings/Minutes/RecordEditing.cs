@@ -19,6 +19,7 @@ public sealed record DiscardCorrection(string? RequestId);
 public sealed class RecordEditing(
     CommandRunner commands,
     GatheringQueries gatherings,
+    FigureQueries figures,
     MinutesService minutes,
     RecordQueries records,
     RecordMarks marks
@@ -91,10 +92,11 @@ public sealed class RecordEditing(
         });
 
     // As in the room: until enough people have come, a 民主生活会 is only a roll call.
-    private static Refusal? AskBegun(GatheringSummary meeting, RecordField field) =>
+    private async Task<Refusal?> AskBegun(GatheringSummary meeting, RecordField field) =>
         meeting.Terms is { State: GatheringState.Open, Proceedings.Current: 0 }
         && (field.Is(RecordKeys.Text) || field.Is(RecordKeys.Speech))
-        && meeting.Present < meeting.Charter.Type.NeededToBegin(meeting.Expected)
+        && await figures.Of(meeting.Charter.Id) is var heads
+        && heads.Present < meeting.Charter.Type.NeededToBegin(heads.Expected)
             ? GatheringRefusals.TwoThirds
             : null;
 
@@ -106,7 +108,7 @@ public sealed class RecordEditing(
         var refusal = removesPhoto
             ? null
             : RecordKeys.AskTyped(field, meeting.Terms.Proceedings.Agenda.Length, meeting.IsEnteredLate);
-        if ((refusal ?? AskBegun(meeting, field)) is { } refused)
+        if ((refusal ?? await AskBegun(meeting, field)) is { } refused)
         {
             return refused;
         }

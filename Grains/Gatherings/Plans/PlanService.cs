@@ -21,6 +21,7 @@ public sealed class PlanService(
     CommandRunner commands,
     HubDatabase database,
     GatheringQueries gatherings,
+    FigureQueries figures,
     PlanQueries plans,
     IGrainFactory grains,
     SeriesDates dates
@@ -80,9 +81,10 @@ public sealed class PlanService(
         foreach (var id in meetings)
         {
             var it = (await gatherings.One(id))!;
+            var counts = (await figures.Of(id)).Counts();
             await grains
                 .GetGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)
-                .Announce(new GatheringNews("planned", new GatheringBrief(it.Charter, it.Terms, it.Counts()), null));
+                .Announce(new GatheringNews("planned", new GatheringBrief(it.Charter, it.Terms, counts), null));
         }
     }
 

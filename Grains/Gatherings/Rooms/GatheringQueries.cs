@@ -4,20 +4,9 @@ using Storage.Queries;
 
 namespace Grains.Gatherings;
 
-/// <summary>A gathering with what a list shows of it.</summary>
+/// <summary>A gathering without its figures, which <see cref="FigureQueries"/> reads.</summary>
 /// <param name="Head">Seq of its last entry.</param>
-/// <param name="Expected">应到 of the frozen roster; 0 before it is frozen.</param>
-/// <param name="Present">实到: expected members who came in at least once.</param>
-/// <param name="Excused">请假: expected members excused who did not come.</param>
-public sealed record GatheringSummary(
-    GatheringCharter Charter,
-    GatheringTerms Terms,
-    string Epoch,
-    long Head,
-    int Expected,
-    int Present,
-    int Excused
-)
+public sealed record GatheringSummary(GatheringCharter Charter, GatheringTerms Terms, string Epoch, long Head)
 {
     /// <summary>How many have asked for leave from a gathering that is planned, and so has no roster yet.</summary>
     public int ExcusedAhead { get; init; }
@@ -27,9 +16,6 @@ public sealed record GatheringSummary(
 
     /// <summary>Its figures come from a 台账 that does not name everybody.</summary>
     public bool IsCounted { get; init; }
-
-    /// <summary>The figures of a gathering in which nobody is now.</summary>
-    public Counts Counts(int eligible = 0) => new(Expected, Present, Excused, 0, eligible, 0);
 }
 
 /// <summary>Which gatherings a list holds.</summary>
@@ -57,6 +43,8 @@ public sealed record RosterPlace(string Gathering, bool? Expected, Presence Pres
 /// </summary>
 public sealed class GatheringQueries(HubDatabase database) : IFeature
 {
+    private const int ManyMeetings = 200;
+
     public async Task<GatheringSummary?> One(string id, CancellationToken cancellation = default) =>
         await Read($"g.id = {id}", cancellation) is [var one] ? one : null;
 
@@ -107,7 +95,14 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         int? count = null,
         string? before = null,
         CancellationToken cancellation = default
-    ) => List(scope, $"g.node_path >= {path} and g.node_path < {Paths.End(path)}", before, count, cancellation);
+    ) =>
+        List(
+            scope,
+            scope == GatheringScope.Recent ? LatestBelow(path, before, count) : IsBelow($"g.node_path", path),
+            before,
+            count,
+            cancellation
+        );
 
     /// <summary>The member's place in each of the gatherings.</summary>
     public async Task<IReadOnlyList<RosterPlace>> Places(
@@ -156,23 +151,6 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
             )
         ).ToDictionary(static row => row.Member, static row => row.Expected == 1, StringComparer.Ordinal);
 
-    /// <summary>How many of each frozen roster may vote.</summary>
-    public async Task<IReadOnlyDictionary<string, int>> Eligible(
-        string[] gatherings,
-        CancellationToken cancellation = default
-    ) =>
-        (
-            gatherings.Length == 0
-                ? []
-                : await database.Query<(string Gathering, int Count)>(
-                    $"""
-                    select gathering, count(*) from roster_line where gathering in {gatherings} and eligible = 1
-                        group by gathering
-                    """,
-                    cancellation
-                )
-        ).ToDictionary(static row => row.Gathering, static row => row.Count, StringComparer.Ordinal);
-
     /// <param name="before">The last gathering of the page before, in a list with the latest first.</param>
     private Task<IReadOnlyList<GatheringSummary>> List(
         GatheringScope scope,
@@ -182,21 +160,46 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         CancellationToken cancellation
     )
     {
-        if (before is not null)
-        {
-            Sql last = $"(select opens_at from gathering where id = {before})";
-            which = $"{which} and g.opens_at <= {last} and (g.opens_at < {last} or g.id > {before})";
-        }
-
         Sql list = scope switch
         {
-            GatheringScope.Live => $"g.state = 'Open' and {which} order by g.opens_at desc, g.id",
-            GatheringScope.Planned => $"g.state = 'Planned' and {which} and {IsNextOfPlan} order by g.opens_at, g.id",
-            _ =>
-                $"g.state in ('Closed', 'Signed', 'NotHeld') and g.trial = 0 and {which} order by g.opens_at desc, g.id",
+            GatheringScope.Live => $"g.state = 'Open' and {which} {After(before)} order by g.opens_at desc, g.id",
+            GatheringScope.Planned =>
+                $"g.state = 'Planned' and {which} {After(before)} and {IsNextOfPlan} order by g.opens_at, g.id",
+            _ => $"{IsOver} and {which} {After(before)} order by g.opens_at desc, g.id",
         };
         return Read($"{list} limit {Paging.Clamp(count)}", cancellation);
     }
+
+    /// <summary>
+    /// A subtree with few meetings has them all sorted. One with many finds its latest sooner among the latest of the whole hub.
+    /// The statement chooses by itself, and a concatenation hides the index that each half must not use.
+    /// </summary>
+    private static Sql LatestBelow(string path, string? before, int? count) =>
+        $"""
+            g.id in (
+                select id from (select g.id from gathering g
+                    where {IsBelow($"g.node_path", path)} and {IsOver} {After(before)} order by g.opens_at desc, g.id
+                    limit case when {CountBelow(path)} < {ManyMeetings} then {Paging.Clamp(count)} else 0 end) few
+                union all
+                select id from (select g.id from gathering g
+                    where {IsBelow($"g.node_path || ''", path)} and {IsOver} {After(before)} order by g.opens_at desc, g.id
+                    limit case when {CountBelow(path)} < {ManyMeetings} then 0 else {Paging.Clamp(count)} end) many)
+            """;
+
+    private static Sql CountBelow(string path) =>
+        $"(select count(*) from (select 1 from gathering where {IsBelow($"node_path", path)} limit {ManyMeetings}) found)";
+
+    private static Sql IsBelow(Sql column, string path) => $"{column} >= {path} and {column} < {Paths.End(path)}";
+
+    /// <summary>Worded as the index <c>gathering_past</c> is. With <c>in</c>, SQLite would begin with all meetings that are over.</summary>
+    private static Sql IsOver => $"g.state not in ('Planned', 'Open', 'Cancelled') and g.trial = 0";
+
+    private static Sql After(string? before) =>
+        before is null
+            ? (Sql)$""
+            : $"and g.opens_at <= {OpeningOf(before)} and (g.opens_at < {OpeningOf(before)} or g.id > {before})";
+
+    private static Sql OpeningOf(string id) => $"(select opens_at from gathering where id = {id})";
 
     private async Task<IReadOnlyList<GatheringSummary>> Read(Sql which, CancellationToken cancellation) =>
         [
@@ -208,36 +211,19 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                         g.opens_at, g.summoned_at, g.state, g.opened_at, g.closes_at, g.closed_at, g.slow_seconds,
                             g.epoch, g.head,
                         g.place, g.guests, g.proceedings, g.chaired, g.sms, g.activity, g.trial, g.voided, g.for_year,
-                        (select count(*) from roster_line r where r.gathering = g.id and r.expected = 1) as expected,
-                        (select count(*) from roster_line r where r.gathering = g.id and r.expected = 1 and exists (
-                            select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member
-                                and a.inside = 1)) as present,
-                        (select count(*) from roster_line r
-                            join excuse e on e.gathering = r.gathering and e.member = r.member
-                            where r.gathering = g.id and r.expected = 1 and not exists (
-                                select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member
-                                    and a.inside = 1)) as excused,
                         case when g.state = 'Planned' then (select count(*) from excuse e where e.gathering = g.id)
                             else 0 end as excused_ahead,
                         case when late.gathering is null then 0 else 1 end as is_entered_late,
-                        late.counted_expected, late.counted_present, late.counted_excused
+                        case when late.counted_expected is null then 0 else 1 end as is_counted
                     from gathering g left join late_entry late on late.gathering = g.id where {which}
                     """,
                     cancellation
                 )
-            ).Select(static row => new GatheringSummary(
-                row.Charter,
-                row.Terms,
-                row.Epoch,
-                row.Head,
-                row.Figures.Expected,
-                row.Figures.Present,
-                row.Figures.Excused
-            )
+            ).Select(static row => new GatheringSummary(row.Charter, row.Terms, row.Epoch, row.Head)
             {
                 ExcusedAhead = row.ExcusedAhead,
                 IsEnteredLate = row.IsEnteredLate,
-                IsCounted = row.CountedExpected is not null,
+                IsCounted = row.IsCounted,
             }),
         ];
 
@@ -297,20 +283,8 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
 
     private sealed class SummaryRow : GatheringData
     {
-        public int Expected { get; set; }
-        public int Present { get; set; }
-        public int Excused { get; set; }
         public int ExcusedAhead { get; set; }
 
-        public int? CountedExpected { get; set; }
-
-        public int? CountedPresent { get; set; }
-
-        public int? CountedExcused { get; set; }
-
-        public HeadCount Figures =>
-            field ??= CountedExpected is { } all
-                ? new HeadCount(all, CountedPresent ?? 0, CountedExcused ?? 0).With(new(Expected, Present, Excused))
-                : new(Expected, Present, Excused);
+        public bool IsCounted { get; set; }
     }
 }

@@ -7,6 +7,7 @@ namespace Grains.Gatherings;
 /// <summary>Tells officers how far a summons has got.</summary>
 public sealed class ReachQueries(
     HubDatabase database,
+    FigureQueries figures,
     IEnumerable<IChannel> channels,
     RestoreHold hold,
     TimeProvider clock
@@ -41,7 +42,7 @@ public sealed class ReachQueries(
             RosterScope.KeepsAttendance(gathering.Charter, officer) ? NamesMost : 0
         );
         return new Reached(
-            gathering.Expected - waiting - lost.Length,
+            (await figures.Of(gathering.Charter.Id)).Expected - waiting - lost.Length,
             lost.Length,
             [.. lost.Take(names).Select(static it => it.Member)]
         )

@@ -90,6 +90,7 @@ public sealed class GatheringJudge(
     HubDatabase database,
     BranchPeople people,
     GatheringQueries gatherings,
+    FigureQueries figures,
     HubCalendar calendar
 ) : IFeature
 {
@@ -239,7 +240,8 @@ public sealed class GatheringJudge(
     /// <summary>Null unless a 台账 gave figures instead of names. They don't tell the registered from the others.</summary>
     private async Task<MeetingTurnout?> Counted(DutyGathering gathering) =>
         gathering.AlsoKinds is not null
-        && await gatherings.One(gathering.Id) is { IsCounted: true, Terms.Voided: false } it
+        && await gatherings.One(gathering.Id) is { IsCounted: true, Terms.Voided: false }
+        && await figures.Of(gathering.Id) is var it
             ? new MeetingTurnout(it.Expected, it.Present, it.Expected, it.Present)
             : null;
 

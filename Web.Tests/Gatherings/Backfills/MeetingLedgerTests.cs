@@ -283,9 +283,10 @@ public sealed partial class MeetingLedgerTests(HubServer hub) : IClassFixture<Hu
     {
         var note = (await Get<Backfills>().Among([it])).Values.Single();
         var (from, to) = (it.Charter.OpensAt.UtcDateTime.AddHours(8), it.Terms.ClosesAt.UtcDateTime.AddHours(8));
+        var heads = await Get<FigureQueries>().Of(it.Charter.Id);
         var away = (await Get<MinutesRoll>().Of(it)).Where(static one => one.Presence != Presence.Present);
         return $"{it.Charter.Type} {from:MM-dd}{(note.NoStart is null ? $" {from:HH:mm}" : "")}{(note.NoEnd is null ? $"-{to:HH:mm}" : "")}"
-            + $" {it.Present}/{it.Expected}{(it.IsCounted ? " counted" : "")}"
+            + $" {heads.Present}/{heads.Expected}{(it.IsCounted ? " counted" : "")}"
             + string.Concat(away.Select(static one => $" {one.Name}{one.Presence}"));
     }
 }

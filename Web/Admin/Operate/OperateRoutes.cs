@@ -49,6 +49,7 @@ public sealed class OperateRoutes : IRoutes
         Acting by,
         IGrainFactory grains,
         GatheringQueries gatherings,
+        FigureQueries figures,
         TimeProvider clock,
         CancellationToken cancellation
     )
@@ -70,13 +71,16 @@ public sealed class OperateRoutes : IRoutes
             count: Paging.Most,
             cancellation: cancellation
         );
+        var heads = await figures.Of([.. live.Select(static it => it.Charter.Id)], cancellation);
         var carried = told.Rooms.ToLookup(static room => room.Gathering, StringComparer.Ordinal);
         return Answers.Ok(
             new OperateView(
                 now.ToUnixTimeMilliseconds(),
                 [.. told.Samples.Select(NodeSampleView.Of)],
                 [
-                    .. live.Select(summary => LiveRoomView.Of(summary, [.. carried[summary.Charter.Id]]))
+                    .. live.Select(summary =>
+                            LiveRoomView.Of(summary, heads[summary.Charter.Id], [.. carried[summary.Charter.Id]])
+                        )
                         .OrderByDescending(static room => room.Connections),
                 ]
             )

@@ -79,15 +79,15 @@ public sealed record LiveRoomView(
     double Rate
 )
 {
-    public static LiveRoomView Of(GatheringSummary summary, RoomFigures[] carried) =>
+    public static LiveRoomView Of(GatheringSummary summary, GatheringFigures figures, RoomFigures[] carried) =>
         new(
             summary.Charter.Id,
             summary.Charter.Topic,
             summary.Charter.NodeName,
             summary.Terms.OpenedAt?.ToUnixTimeMilliseconds(),
             summary.Terms.ClosesAt.ToUnixTimeMilliseconds(),
-            summary.Expected,
-            summary.Present,
+            figures.Expected,
+            figures.Present,
             carried.Sum(static room => room.Connections),
             carried.Length,
             Math.Max(summary.Head, carried.Select(static room => room.Head).DefaultIfEmpty().Max()),

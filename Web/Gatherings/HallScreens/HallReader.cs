@@ -165,6 +165,7 @@ public sealed class HallReader(
     ILiveRooms rooms,
     IGrainFactory grains,
     LogQueries log,
+    FigureQueries figures,
     VoteQueries votes,
     HallScreens screens,
     HallCodes codes,
@@ -178,7 +179,7 @@ public sealed class HallReader(
         var isOpen = terms.State == GatheringState.Open;
         var counts = isOpen
             ? (await grains.GetGrain<IGatheringGrain>(charter.Id).Roster(0, 1, null)).Counts
-            : meeting.Counts();
+            : (await figures.Of(charter.Id)).Counts();
         var speaker = isOpen && await rooms.Read(charter.Id) is { } live ? live.State.Floor.Speaker : null;
         var (poll, vote) = await Question(meeting);
         return new HallView(

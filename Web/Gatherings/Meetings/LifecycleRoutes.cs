@@ -29,7 +29,12 @@ public sealed class LifecycleRoutes : IRoutes
         );
     }
 
-    private static async Task<Answer<EndingView>> Ending(Entrance? entrance, IMeetingDuties duties, TimeProvider clock)
+    private static async Task<Answer<EndingView>> Ending(
+        Entrance? entrance,
+        FigureQueries figures,
+        IMeetingDuties duties,
+        TimeProvider clock
+    )
     {
         if (entrance is not { Officer: true, Gathering: var meeting })
         {
@@ -42,11 +47,12 @@ public sealed class LifecycleRoutes : IRoutes
         }
 
         var now = clock.Now() - meeting.Terms.ClockSet;
-        var earnsNothing = now - openedAt < PointRules.ShortestAttended || meeting.Present < PointRules.Company;
+        var heads = await figures.Of(entrance.Id);
+        var earnsNothing = now - openedAt < PointRules.ShortestAttended || heads.Present < PointRules.Company;
         return new EndingView(
             (int)(now - openedAt).TotalMinutes,
-            meeting.Present,
-            meeting.Expected,
+            heads.Present,
+            heads.Expected,
             await duties.IfEnded(entrance.Id, now),
             meeting.Charter.Type.EarnsPoints() && !meeting.Charter.InvitesByList() && earnsNothing
         );

@@ -28,6 +28,7 @@ public sealed class RecordRoutes : IRoutes
         MinutesService minutes,
         RecordQueries records,
         RecordPhotos photos,
+        FigureQueries figures,
         MinutesReader reader
     )
     {
@@ -49,7 +50,7 @@ public sealed class RecordRoutes : IRoutes
             working.Wording,
             await reader.Own(meeting),
             await photos.Of(working) ?? [],
-            meeting.Counts(),
+            (await figures.Of(entrance.Id)).Counts(),
             RecordMarks.Ask(entrance.Actor, meeting) is null,
             asSigned is not null && working.Fields.Any(it => it.Text != asSigned[it.Key])
         );

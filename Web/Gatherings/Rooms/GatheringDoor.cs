@@ -58,6 +58,7 @@ public sealed record OwnPlace(bool Expected, Presence Presence, bool Inside);
 /// </summary>
 public sealed class GatheringDoor(
     GatheringQueries gatherings,
+    FigureQueries figures,
     IOrganisationStore organisation,
     Backfills backfills,
     IGrainFactory grains
@@ -178,7 +179,7 @@ public sealed class GatheringDoor(
     /// </summary>
     public async Task<BriefView[]> Briefs(IReadOnlyList<Entrance> entrances, CancellationToken cancellation)
     {
-        var eligible = await gatherings.Eligible(
+        var stored = await figures.Of(
             [.. entrances.Where(static e => !IsLive(e)).Select(static e => e.Id)],
             cancellation
         );
@@ -190,7 +191,7 @@ public sealed class GatheringDoor(
                     entrance.Gathering.Terms,
                     IsLive(entrance)
                         ? (await grains.GetGrain<IGatheringGrain>(entrance.Id).Roster(0, 1, null)).Counts
-                        : entrance.Gathering.Counts(eligible.GetValueOrDefault(entrance.Id)),
+                        : stored[entrance.Id].Counts(withVoters: true),
                     entrance.Mine
                 ) with
                 {

@@ -12,7 +12,7 @@ namespace Web.Gatherings;
 public sealed class GatheringRosterReader(
     IGrainFactory grains,
     AttendanceQueries attendance,
-    GatheringQueries gatherings,
+    FigureQueries figures,
     ShownPeople shown,
     NotJoinedQueries notJoined
 ) : IFeature
@@ -86,8 +86,8 @@ public sealed class GatheringRosterReader(
                 only,
                 cancellation
             );
-            var eligible = (await gatherings.Eligible([entrance.Id], cancellation)).GetValueOrDefault(entrance.Id);
-            page = new RosterPage(lines, next, entrance.Gathering.Counts(eligible));
+            var heads = await figures.Of(entrance.Id, cancellation);
+            page = new RosterPage(lines, next, heads.Counts(withVoters: true));
         }
 
         page = await shown.To(entrance.Reader, page);

@@ -10,14 +10,19 @@ namespace Web.Live;
 /// it in the list. When the database is away the last list goes on, the first time an empty one:
 /// the page asks over HTTP and says so.
 /// </summary>
-public sealed class LiveBoard(GatheringQueries gatherings, RelayDirectory relays, TimeProvider time)
+public sealed class LiveBoard(
+    GatheringQueries gatherings,
+    FigureQueries figures,
+    RelayDirectory relays,
+    TimeProvider time
+)
 {
     public const long TrustMilliseconds = 1_000;
     private const string Everything = "/";
 
     private readonly Lock _gate = new();
-    private IReadOnlyList<GatheringSummary> _last = [];
-    private Task<IReadOnlyList<GatheringSummary>>? _reading;
+    private IReadOnlyList<GatheringBrief> _last = [];
+    private Task<IReadOnlyList<GatheringBrief>>? _reading;
     private long _readAt;
 
     /// <summary>Those that concern the member, with the live counts where the room is on this node.</summary>
@@ -26,16 +31,17 @@ public sealed class LiveBoard(GatheringQueries gatherings, RelayDirectory relays
         // More than a page of gatherings at once is a province; there each member's own are asked for.
         var live = await Read() is { Count: < Paging.Most } all
             ? all
-            : await gatherings.OfMember(actor.Member, GatheringScope.Live, count: Paging.Most);
+            : await Briefs(gatherings.OfMember(actor.Member, GatheringScope.Live, count: Paging.Most));
         var mine = new List<LiveBrief>();
-        foreach (var summary in live)
+        foreach (var brief in live)
         {
             if (
-                NewsScope.Of(summary.Charter, summary.Terms, actor, await Invited(summary.Charter, [actor.Member])) is
+                NewsScope.Of(brief.Charter, brief.Terms, actor, await Invited(brief.Charter, [actor.Member])) is
                 { } standing
             )
             {
-                mine.Add(new LiveBrief(new GatheringBrief(summary.Charter, summary.Terms, Counts(summary)), standing));
+                var counts = relays.Find(brief.Charter.Id)?.Room.Counts ?? brief.Counts;
+                mine.Add(new LiveBrief(brief with { Counts = counts }, standing));
             }
         }
 
@@ -66,18 +72,23 @@ public sealed class LiveBoard(GatheringQueries gatherings, RelayDirectory relays
         }
     }
 
-    private Counts Counts(GatheringSummary summary) => relays.Find(summary.Charter.Id)?.Room.Counts ?? summary.Counts();
-
-    private async Task<IReadOnlyList<GatheringSummary>> Read()
+    private async Task<IReadOnlyList<GatheringBrief>> Briefs(Task<IReadOnlyList<GatheringSummary>> reading)
     {
-        Task<IReadOnlyList<GatheringSummary>> reading;
+        var live = await reading;
+        var heads = await figures.Of([.. live.Select(static it => it.Charter.Id)]);
+        return [.. live.Select(it => new GatheringBrief(it.Charter, it.Terms, heads[it.Charter.Id].Counts()))];
+    }
+
+    private async Task<IReadOnlyList<GatheringBrief>> Read()
+    {
+        Task<IReadOnlyList<GatheringBrief>> reading;
         lock (_gate)
         {
             var now = time.Milliseconds();
             if (_reading is null || (_reading.IsCompleted && now - _readAt >= TrustMilliseconds))
             {
                 _readAt = now;
-                _reading = gatherings.OfSubtree(Everything, GatheringScope.Live, count: Paging.Most);
+                _reading = Briefs(gatherings.OfSubtree(Everything, GatheringScope.Live, count: Paging.Most));
             }
 
             reading = _reading;

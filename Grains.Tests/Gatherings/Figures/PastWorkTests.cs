@@ -1,0 +1,103 @@
+using Grains.Core;
+using Grains.Gatherings;
+using Grains.Organisation;
+using Grains.Tests.Support;
+using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.DependencyInjection;
+using SQLitePCL;
+
+namespace Grains.Tests.Gatherings;
+
+/// <summary>The work of the commonest reads of meetings, in SQLite's steps, at two sizes of the past.</summary>
+public sealed class PastWorkTests(SqliteGrains hub) : IClassFixture<SqliteGrains>
+{
+    private const int Page = 20;
+    private const int MaxStepsOfOwnMeeting = 40;
+
+    private readonly Scene _scene = new(hub.Database);
+    private int _meetings;
+
+    private GatheringQueries Gatherings => hub.Services.GetRequiredService<GatheringQueries>();
+
+    [Fact]
+    public async Task A_list_and_a_check_of_rights_cost_no_more_with_more_meetings_and_longer_rosters()
+    {
+        var committee = await _scene.NodeAsync(kind: NodeKind.Committee);
+        var branch = await _scene.NodeAsync(committee);
+        await HoldAsync(branch, meetings: 250, people: 5);
+        var young = await WorkAsync(committee, branch);
+
+        await HoldAsync(branch, meetings: 450, people: 100);
+        var old = await WorkAsync(committee, branch);
+
+        Assert.InRange(old.Rights, 1, young.Rights * 1.1);
+        Assert.InRange(old.Committee, 1, young.Committee * 1.1);
+        Assert.InRange(old.Branch, 1, young.Branch * 1.1);
+        // A member's list sorts their own meetings, and reads nobody else's line.
+        Assert.InRange(old.Member - young.Member, 0, 450 * MaxStepsOfOwnMeeting);
+    }
+
+    private async Task<(long Rights, long Committee, long Branch, long Member)> WorkAsync(
+        RosterNode committee,
+        RosterNode branch
+    ) =>
+        (
+            await StepsAsync(async () => Assert.NotNull(await Gatherings.One($"g-{_meetings}"))),
+            await StepsAsync(() => ShowAsync(Gatherings.OfSubtree(committee.Path, GatheringScope.Recent, Page))),
+            await StepsAsync(() => ShowAsync(Gatherings.OfSubtree(branch.Path, GatheringScope.Recent, Page))),
+            await StepsAsync(() => ShowAsync(Gatherings.OfMember("m-1", GatheringScope.Recent, Page)))
+        );
+
+    private async Task ShowAsync(Task<IReadOnlyList<GatheringSummary>> list)
+    {
+        string[] ids = [.. (await list).Select(static it => it.Charter.Id)];
+        Assert.Equal(Page, (await hub.Services.GetRequiredService<FigureQueries>().Of(ids)).Count);
+    }
+
+    /// <summary>Reads that follow each other use the same connection.</summary>
+    private async Task<long> StepsAsync(Func<Task> read)
+    {
+        var steps = 0L;
+        using (var reader = await hub.Database.ReadAsync(default))
+        {
+            raw.sqlite3_progress_handler(((SqliteConnection)reader.Connection).Handle, 1, Count, null);
+        }
+
+        await read();
+        return steps;
+
+        int Count(object _)
+        {
+            steps++;
+            return 0;
+        }
+    }
+
+    private async Task HoldAsync(RosterNode branch, int meetings, int people)
+    {
+        var first = _meetings + 1;
+        _meetings += meetings;
+        await hub.Database.Execute(
+            $"""
+            insert into gathering (id, node, node_path, node_name, subtree, type, topic, activists, summoner, summoner_name,
+                opens_at, summoned_at, state, opened_at, closes_at, closed_at, slow_seconds, epoch, head, fence, alive_at, frozen)
+            with recursive n (nth) as (select {first} union all select nth + 1 from n where nth < {_meetings})
+            select 'g-' || nth, {branch.Id}, {branch.Path}, '', 0, 'Flash', '', 0, '', '', nth, nth, 'Signed', nth, nth, nth,
+                0, '', 0, 0, nth, 1 from n
+            """
+        );
+        await hub.Database.Execute(
+            $"""
+            insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible)
+            with recursive n (nth) as (select 1 union all select nth + 1 from n where nth < {people})
+            select g.id, 'm-' || nth, '', '', 'Full', 'Registered', 1, 1 from gathering g, n where g.opens_at >= {first}
+            """
+        );
+        for (var turn = 0; turn < 3; turn++)
+        {
+            await hub.Services.GetRequiredService<FigureCounting>().Wake(hub.Grains, hub.Clock.Now(), default);
+        }
+
+        Assert.Null(await hub.Database.First<string>($"select id from gathering where expected_count is null"));
+    }
+}
