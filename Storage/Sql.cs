@@ -44,7 +44,9 @@ public sealed class Sql
             int number => (long)number,
             Enum name => name.ToString(),
             string text => WithoutZero(text),
-            IEnumerable<string?> texts when texts.Any(HasZero) => new ListParameter(
+            // Npgsql takes a list, but no sequence that is still to be enumerated.
+            IEnumerable<long> numbers and not IList => new ListParameter(numbers.ToArray()),
+            IEnumerable<string?> texts when texts is not IList || texts.Any(HasZero) => new ListParameter(
                 texts.Select(WithoutZero).ToArray()
             ),
             IEnumerable list and not byte[] => new ListParameter(list),

@@ -164,6 +164,21 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_values_behind_in_may_be_any_sequence()
+    {
+        var (ids, numbers) = (
+            new[] { _branch, _other }.Select(static it => it.Id),
+            new[] { 1L, 2L }.Where(static it => it > 1)
+        );
+
+        Assert.Equal(2, await fixture.Database.First<int>($"select count(*) from node where id in {ids}"));
+        Assert.Equal(
+            [2],
+            await fixture.Database.Query<int>($"select version from schema_version where version in {numbers}")
+        );
+    }
+
+    [Fact]
     public async Task A_list_shows_the_counts_of_the_frozen_roster()
     {
         var query = new GatheringQueries(fixture.Database);
