@@ -8,3 +8,8 @@ create index gathering_uncounted on gathering (opens_at) where expected_count is
 
 -- A large organisation's latest meetings are read from the top of this, whatever lies behind them.
 create index gathering_past on gathering (opens_at desc, id, node_path) where state not in ('Planned', 'Open', 'Cancelled') and trial = 0;
+
+-- When somebody was last present is read from the end of this.
+drop index attendance_mark_member;
+create index attendance_mark_member on attendance_mark (member, at, inside, gathering);
+create index roster_line_unknown on roster_line (member) where not_joined <> 0 or unmarked = 1;

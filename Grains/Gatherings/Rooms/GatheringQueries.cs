@@ -59,9 +59,13 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         CancellationToken cancellation = default
     )
     {
-        // What is over is frozen: the member's own lines lead straight to it.
-        Sql own =
-            $"g.id in (select r.gathering from roster_line r where r.member = {member} union select id from gathering where recorder = {member})";
+        // What is over is frozen: the member's own lines lead straight to it. Only ids are sorted.
+        Sql own = $"""
+            g.id in (select g.id from gathering g
+                where g.id in (select r.gathering from roster_line r where r.member = {member}
+                        union all select id from gathering where recorder = {member})
+                    and {IsOver} {After(before)} order by g.opens_at desc, g.id limit {Paging.Clamp(count)})
+            """;
         return List(scope, scope == GatheringScope.Recent ? own : Covers(member), before, count, cancellation);
     }
 
@@ -182,7 +186,9 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                     limit case when {CountBelow(path)} < {ManyMeetings} then {Paging.Clamp(count)} else 0 end) few
                 union all
                 select id from (select g.id from gathering g
-                    where {IsBelow($"g.node_path || ''", path)} and {IsOver} {After(before)} order by g.opens_at desc, g.id
+                    where {IsBelow($"g.node_path || ''", path)} and {IsOver} {After(
+                before
+            )} order by g.opens_at desc, g.id
                     limit case when {CountBelow(path)} < {ManyMeetings} then 0 else {Paging.Clamp(count)} end) many)
             """;
 

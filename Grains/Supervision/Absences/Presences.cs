@@ -12,12 +12,23 @@ public static class Presences
     public static Sql Last(Sql member, Sql branch) =>
         $"""
             select max(seen.at) from (
-                select a.gathering, a.at from attendance_mark a where a.member = {member} and {GatheringJudge.Counts}
-                union all select c.gathering, c.at from catch_up c where c.member = {member}) seen
-            join gathering held_by on held_by.id = seen.gathering and held_by.voided = 0
-            where substr(held_by.node, 1, 2) not in ('v-', 'l-')
-                or coalesce((select y.declines from seen_policy y where y.node = {branch} and y.since <= seen.at
-                    order by y.version desc limit 1), 0) = 0
+                select (select a.at from attendance_mark a
+                    where a.member = {member} and {GatheringJudge.Counts} and {IsAccepted(
+                $"a",
+                branch
+            )} order by a.at desc limit 1) as at
+                union all select max(c.at) from catch_up c where c.member = {member} and {IsAccepted(
+                $"c",
+                branch
+            )}) seen
+            """;
+
+    private static Sql IsAccepted(Sql seen, Sql branch) =>
+        $"""
+            (select case when substr(held_by.node, 1, 2) not in ('v-', 'l-') then 0
+                else coalesce((select y.declines from seen_policy y where y.node = {branch} and y.since <= {seen}.at
+                    order by y.version desc limit 1), 0) end
+            from gathering held_by where held_by.id = {seen}.gathering and held_by.voided = 0) = 0
             """;
 
     /// <summary>
