@@ -25,7 +25,7 @@ public sealed class SceneSightingTests
     [InlineData(false)]
     public async Task No_scene_shows_more_than_its_route_declares(bool scripted)
     {
-        var waits = StoredQuestions.Patterns("not-asked.txt");
+        var waits = StoredAddresses.NotAsked;
         Operation[] operations =
         [
             .. Operation

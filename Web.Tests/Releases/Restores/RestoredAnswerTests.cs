@@ -81,7 +81,7 @@ public sealed partial class RestoredAnswerTests(ITestOutputHelper output) : IAsy
 
     private static IEnumerable<string> Differences(List<Answered> before, List<Answered> after)
     {
-        var intended = StoredQuestions.Patterns("differences.txt");
+        var intended = StoredAddresses.Patterns("Web.Tests/Releases/Restores/differences.txt");
         return from pair in before.Zip(after)
             where
                 pair.First.Reply.Status != pair.Second.Reply.Status
