@@ -429,6 +429,7 @@ public static class Rehearsals
             "OpenRound" => [gathering, "\"r-9\"", "\"先办哪一件？\"", "5"],
             "ExtendRound" => [gathering, "1", "6"],
             "EndWriting" or "CloseRound" or "PublishRound" => [gathering, "1"],
+            "ReadRound" => [gathering, "1"],
             "LookAtRound" => [gathering, "1", "\"夜班车\""],
             "GiveOpinion" => [gathering, "1", "\"0123456789abcdef\"", "\"加开夜班车\"", "false"],
             "JoinOpinion" or "WithdrawOpinion" => [gathering, "1", "\"0123456789abcdef\""],

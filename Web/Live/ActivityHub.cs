@@ -24,6 +24,7 @@ public sealed partial class ActivityHub(
     ILiveGrains grains,
     PictureGate pictures,
     SharedHighlights highlights,
+    RoundReader rounds,
     LiveMeter meter,
     ReadingReports reading,
     ReflectionWatches reflections,

@@ -24,7 +24,7 @@ public sealed class OpinionService(
     TimeProvider clock
 ) : IFeature
 {
-    private const int MaxMergedAtOnce = 200;
+    internal const int MaxMergedAtOnce = 200;
 
     /// <summary>Only ahead, so that merging cannot take a leading opinion out of the record.</summary>
     public Task<Refusal?> Merge(Actor by, string gathering, string into, MergeOpinions request) =>

@@ -7,14 +7,22 @@ namespace Grains.Gatherings;
 public sealed class RoundResults(HubDatabase database, OpinionReplies replies) : IFeature, IDisposable
 {
     public const int PageSize = 20;
+    private const int AlikeInList = 3;
 
     /// <summary>A whole room asks for one result within seconds. The version is in the key, so only names can be this old.</summary>
     private static readonly TimeSpan Kept = TimeSpan.FromSeconds(10);
 
     private readonly MemoryCache _sheets = new(new MemoryCacheOptions());
+    private readonly Lock _reading = new();
 
-    public async Task<RoundView?> Page(string gathering, int round, OpinionList list, int after, bool isOfficer) =>
-        (await Sheet(gathering, round))?.Page(list, after, PageSize, isOfficer);
+    public async Task<RoundView?> Page(
+        string gathering,
+        int round,
+        OpinionList list,
+        int after,
+        bool isOfficer,
+        int count = PageSize
+    ) => (await Sheet(gathering, round))?.Page(list, after, count, isOfficer);
 
     /// <summary>Each round with what the record holds of it, as far as the reader may know that yet.</summary>
     public async Task<RoundView[]> Recorded(string gathering, bool isOfficer) =>
@@ -36,16 +44,30 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
         await SheetWith(gathering, opinion) is { } sheet ? sheet.Found(sheet.Find(opinion)!, isOfficer) : null;
 
     /// <summary>For one page of the leading list. Opinions without alike ones are left out.</summary>
-    public async Task<AlikeOpinions[]?> Alike(string gathering, int round, int after) =>
-        await Sheet(gathering, round) is not { } sheet ? null
-        : sheet.Round.IsRunning ? []
-        :
+    /// <param name="only">One opinion instead, with as many as can be merged at once.</param>
+    public async Task<AlikeOpinions[]?> Alike(string gathering, int round, int after, string? only)
+    {
+        if (await Sheet(gathering, round) is not { } sheet)
+        {
+            return null;
+        }
+
+        var opinions = only is null
+            ? sheet.Standing.Skip(after).Take(PageSize)
+            : sheet.Standing.Where(it => it.Id == only);
+        return
         [
-            .. sheet
-                .Page(OpinionList.Leading, after, PageSize, isOfficer: true)
-                .Opinions.Select(it => new AlikeOpinions(it.Id, sheet.AlikeBehind(it.Id)))
-                .Where(static it => it.Alike.Length > 0),
+            .. from opinion in opinions
+            where !sheet.Round.IsRunning
+            let alike = sheet.AlikeBehind(opinion.Id)
+            where alike.Length > 0
+            select new AlikeOpinions(
+                opinion.Id,
+                [.. alike.Take(only is null ? AlikeInList : OpinionService.MaxMergedAtOnce)],
+                alike.Length
+            ),
         ];
+    }
 
     /// <summary>Why each hidden opinion is hidden.</summary>
     public async Task<Dictionary<string, string>> Hidings(string gathering) =>
@@ -87,11 +109,29 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
 
     private async Task<RoundSheet> Sheet(string gathering, RoundRow round)
     {
-        if (_sheets.TryGetValue((gathering, round), out RoundSheet? kept))
+        if (round.IsRunning)
         {
-            return kept!;
+            return await Read(gathering, round);
         }
 
+        Task<RoundSheet>? sheet;
+        lock (_reading)
+        {
+            if (
+                !_sheets.TryGetValue((gathering, round), out sheet)
+                || sheet is not { IsFaulted: false, IsCanceled: false }
+            )
+            {
+                // On another thread, because SQLite would answer inside the lock.
+                sheet = _sheets.Set((gathering, round), Task.Run(() => Read(gathering, round)), Kept);
+            }
+        }
+
+        return await sheet;
+    }
+
+    private async Task<RoundSheet> Read(string gathering, RoundRow round)
+    {
         var opinions = await database.Query<OpinionRow>(
             $"""
             select o.id, o.text, o.author, m.name as author_name, o.batch, o.joined, o.seen, o.standing,
@@ -102,7 +142,6 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
             where o.gathering = {gathering} and o.round = {round.Number} and o.batch > 0
             """
         );
-        var sheet = new RoundSheet(round, opinions, await replies.Latest(gathering));
-        return round.IsRunning ? sheet : _sheets.Set((gathering, round), sheet, Kept);
+        return new RoundSheet(round, opinions, await replies.Latest(gathering));
     }
 }

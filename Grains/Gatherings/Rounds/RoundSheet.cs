@@ -56,6 +56,7 @@ internal sealed class RoundSheet
     private readonly ILookup<string, OpinionRow> _merged;
     private readonly OpinionRow[] _divisive;
     private readonly OpinionRow[] _hidden;
+    private readonly int? _leastSeen;
     private readonly Lazy<PairSet[]> _pairs;
 
     public RoundSheet(
@@ -86,6 +87,7 @@ internal sealed class RoundSheet
                 .Where(static it => it.Minority > 0 && it.Minority >= it.Judged * DivisiveFrom)
                 .OrderByDescending(static it => Wilson.Lower(it.Minority, it.Judged!.Value)),
         ];
+        _leastSeen = _ordered.Where(static it => !it.IsHidden).Min(static it => (int?)it.Seen);
         _pairs = new Lazy<PairSet[]>(() => Array.ConvertAll(_standing, static it => PairSet.Of(it.Text)));
     }
 
@@ -198,10 +200,8 @@ internal sealed class RoundSheet
     private OpinionRow HeadOf(OpinionRow opinion) =>
         opinion.MergedInto is { } id && Find(id) is { } into ? HeadOf(into) : opinion;
 
-    private RoundView With(IEnumerable<OpinionRow> opinions, bool isOfficer)
-    {
-        var leastSeen = _ordered.Where(static it => !it.IsHidden).Min(static it => (int?)it.Seen);
-        return new RoundView(
+    private RoundView With(IEnumerable<OpinionRow> opinions, bool isOfficer) =>
+        new(
             Round.Number,
             Round.Question,
             Round.Stage,
@@ -209,10 +209,9 @@ internal sealed class RoundSheet
             _ordered.Length,
             _hidden.Length,
             _divisive.Length,
-            leastSeen >= RoundLimits.Crowd ? leastSeen : null,
+            _leastSeen >= RoundLimits.Crowd ? _leastSeen : null,
             [.. opinions.Select(it => View(it, isOfficer))]
         );
-    }
 
     private OpinionView View(OpinionRow opinion, bool isOfficer)
     {

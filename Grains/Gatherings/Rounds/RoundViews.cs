@@ -153,4 +153,6 @@ public enum OpinionList
 public sealed record FoundOpinion(OpinionView Opinion, OpinionView? MergedInto);
 
 /// <summary>The ids and texts of the opinions that may say the same as this one, and stand behind it.</summary>
-public sealed record AlikeOpinions(string Opinion, OpinionText[] Alike);
+/// <param name="Alike">The closest of them.</param>
+/// <param name="Total">How many there are.</param>
+public sealed record AlikeOpinions(string Opinion, OpinionText[] Alike, int Total);

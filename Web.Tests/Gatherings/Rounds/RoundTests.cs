@@ -142,6 +142,43 @@ public sealed partial class RoundTests(RecordingHub hub) : IClassFixture<Recordi
     }
 
     [Fact]
+    public async Task The_room_reads_the_leading_opinions_over_its_socket_as_a_request_would_give_them()
+    {
+        var (round, people, _, _) = await Hold(RoundStage.Closed);
+        await using var member = await RoomClient.EnterAsync(hub, people[0], round.Gathering);
+        Assert.Empty(Opinions(await ReadAsync(member)));
+
+        await round.AdvanceAsync(RoundStage.Published);
+
+        var read = await ReadAsync(member);
+        Assert.Equal([Bus, Canteen, BusAgain], Texts(read.GetProperty("opinions")));
+        Assert.Equal((5, 3), (read.GetProperty("total").GetInt32(), read.GetProperty("next").GetInt32()));
+        await hub.DoAsync(
+            people[1],
+            "/api/me/privacy",
+            new
+            {
+                requestId = Moves.Request(),
+                audience = "nobody",
+                conflicts = Array.Empty<string>(),
+            }
+        );
+        await using var above = await RoomClient.EnterAsync(hub, Above, round.Gathering);
+        foreach (var (client, person) in new[] { (member, people[0]), (above, Above) })
+        {
+            Assert.Equal(
+                Opinions(await round.ResultAsync(person))[..3].Select(static it => it.GetRawText()),
+                Opinions(await ReadAsync(client)).Select(static it => it.GetRawText())
+            );
+        }
+
+        Assert.DoesNotContain(people[1].Id, (await ReadAsync(above)).GetRawText(), StringComparison.Ordinal);
+
+        async Task<JsonElement> ReadAsync(RoomClient client) =>
+            (await client.Hub.Ask("ReadRound", round.Gathering, 1)).GetProperty("round");
+    }
+
+    [Fact]
     public async Task Time_ends_the_writing_then_the_round_and_the_meeting_waits_for_it()
     {
         var (round, _, actors) = await Open(2);
@@ -236,6 +273,12 @@ public sealed partial class RoundTests(RecordingHub hub) : IClassFixture<Recordi
         var alike = (await round.GetAsync(Chair, "rounds/1/alike")).Json;
         Assert.Equal([ids[0]], Texts(alike, "opinion"));
         Assert.Equal([BusAgain], Texts(alike[0].GetProperty("alike")));
+        Assert.Equal(1, alike[0].GetProperty("total").GetInt32());
+        Assert.Equal(
+            [ids[0]],
+            Texts((await round.GetAsync(Chair, $"rounds/1/alike?opinion={ids[0]}")).Json, "opinion")
+        );
+        Assert.Empty(Texts((await round.GetAsync(Chair, $"rounds/1/alike?opinion={ids[1]}")).Json, "opinion"));
         await round.ActAsync(Chair, ids[2], "merge", new { opinions = new[] { ids[0] } }, "opinion.merge-up");
 
         await round.ActAsync(Chair, ids[0], "merge", new { opinions = new[] { ids[2] } });

@@ -65,7 +65,9 @@ public sealed record MinutesContent(
 }
 
 /// <summary>One version of the minutes; a draft while <paramref name="SignedBy"/> is absent.</summary>
-/// <param name="People">The people who came. Only the officers' copy also has the excused and the absent.</param>
+/// <param name="People">
+/// The people who came. Only the officers' copy also has the excused and the absent. Empty if there is an <see cref="Annex"/>.
+/// </param>
 public sealed record MinutesView(
     int Version,
     DateTimeOffset At,
@@ -84,6 +86,9 @@ public sealed record MinutesView(
     int Speakers
 )
 {
+    /// <summary>How many people it names, if they are over 300. They are then read a page at a time.</summary>
+    public int? Annex { get; init; }
+
     /// <summary>It was signed when <c>notJoined</c> was worded 还没加入, and keeps that text.</summary>
     public bool? EarlierWording { get; init; }
 
@@ -135,6 +140,9 @@ public sealed record MinutesName(
     public string? Member { get; init; }
 }
 
+/// <summary>A page of the names of a large meeting. <paramref name="Next"/> is the <c>after</c> of the next page.</summary>
+public sealed record MinutesAnnexView(MinutesName[] People, int? Next);
+
 /// <summary>Makes the members' and the officers' copy of the minutes.</summary>
 public sealed class MinutesReader(
     MinutesService minutes,
@@ -156,13 +164,16 @@ public sealed class MinutesReader(
     Backfills backfills
 ) : IFeature
 {
+    private const int MaxNamesInText = 300;
+    private const int AnnexPage = 1_000;
+
     public static bool NamesAbsent(Entrance entrance) =>
         entrance.Collects || RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor) is null;
 
     /// <summary>For a Word file: as the reader is shown it, with each discussion also in words, the voters and the kinds of 请假.</summary>
     public async Task<MinutesListView> Printed(Entrance entrance)
     {
-        var read = await Read(entrance);
+        var read = await Read(entrance, withAnnex: true);
         var view = await shown.To(entrance.Reader, read);
         if (read.Versions is not [var newest, ..])
         {
@@ -188,14 +199,29 @@ public sealed class MinutesReader(
         return view with { Versions = [printed, .. view.Versions[1..]] };
     }
 
-    public async Task<MinutesListView> Read(Entrance entrance)
+    /// <summary>Null if the reader has no such version.</summary>
+    public async Task<MinutesAnnexView?> Annex(Entrance entrance, int version, int after)
     {
-        var meeting = entrance.Gathering;
-        var readsDraft =
-            entrance.Collects || RosterScope.Records(meeting.Charter, meeting.Terms.Proceedings, entrance.Actor);
-        var versions = Array.FindAll(await minutes.Versions(entrance.Id), version =>
-            readsDraft || version.SignedBy is not null
+        if (Array.Find(await Versions(entrance), it => it.Version == version) is not { } found)
+        {
+            return null;
+        }
+
+        // By id, because a page in the order of names would tell how a withheld name begins.
+        var people = Named(entrance, await RecordOf(entrance.Gathering, found));
+        MinutesPerson[] page =
+        [
+            .. people.OrderBy(static it => it.Member, StringComparer.Ordinal).Skip(after).Take(AnnexPage),
+        ];
+        return new MinutesAnnexView(
+            await People(entrance, page),
+            people.Length - after > AnnexPage ? after + AnnexPage : null
         );
+    }
+
+    public async Task<MinutesListView> Read(Entrance entrance, bool withAnnex = false)
+    {
+        var (meeting, versions) = (entrance.Gathering, await Versions(entrance));
         bool? canEdit = RecordEditing.Ask(entrance.Actor, meeting) is null ? true : null;
         if (versions.Length == 0)
         {
@@ -209,7 +235,7 @@ public sealed class MinutesReader(
             await Task.WhenAll(
                 versions.Select(
                     async (version, nth) =>
-                        await View(entrance, version, talk) with
+                        await View(entrance, version, talk, withAnnex) with
                         {
                             Content = nth == 0 ? null : IfDifferent(await ContentOf(version)),
                         }
@@ -238,7 +264,12 @@ public sealed class MinutesReader(
             );
     }
 
-    public async Task<MinutesView> View(Entrance entrance, MinutesVersion version, Talk? talk = null)
+    public async Task<MinutesView> View(
+        Entrance entrance,
+        MinutesVersion version,
+        Talk? talk = null,
+        bool withAnnex = false
+    )
     {
         var (body, record) = (version.Body, await RecordOf(entrance.Gathering, version));
         var charter = entrance.Gathering.Charter;
@@ -246,6 +277,8 @@ public sealed class MinutesReader(
         var discussion = version.SignedBy is null
             ? await discussions.Of(charter, isOfficer: true, signed: null)
             : await discussions.StillShown(entrance.Id, record.Discussion);
+        var people = Named(entrance, record);
+        int? annex = withAnnex || people.Length <= MaxNamesInText ? null : people.Length;
         return new MinutesView(
             version.Version,
             version.At,
@@ -255,7 +288,7 @@ public sealed class MinutesReader(
             },
             body.OpenedAt,
             body.ClosedAt,
-            await People(entrance, record),
+            annex is null ? await People(entrance, people) : [],
             await minutes.Quotes(entrance.Id, record),
             version.SignedBy is null && entrance.Gathering.Terms.State != GatheringState.Signed
                 ? (await records.Working(entrance.Gathering, null)).Remarks
@@ -277,6 +310,7 @@ public sealed class MinutesReader(
             talk.Speakers
         )
         {
+            Annex = annex,
             EarlierWording = record.SaysNotActivated == true ? null : true,
             CountsOnly = record.CountsOnly,
             Discussion = discussion,
@@ -326,13 +360,24 @@ public sealed class MinutesReader(
             : !signed.SequenceEqual(current);
     }
 
-    private async Task<MinutesName[]> People(Entrance entrance, MinutesRecord record)
-    {
-        var charter = entrance.Gathering.Charter;
-        var people = NamesAbsent(entrance)
+    private static MinutesPerson[] Named(Entrance entrance, MinutesRecord record) =>
+        NamesAbsent(entrance)
             ? record.People
             : Array.FindAll(record.People, static it => it.Presence == Presence.Present);
-        var disputed = await disputes.OfMeeting(charter.Id);
+
+    private async Task<MinutesVersion[]> Versions(Entrance entrance)
+    {
+        var meeting = entrance.Gathering;
+        var readsDraft =
+            entrance.Collects || RosterScope.Records(meeting.Charter, meeting.Terms.Proceedings, entrance.Actor);
+        return Array.FindAll(await minutes.Versions(entrance.Id), version =>
+            readsDraft || version.SignedBy is not null
+        );
+    }
+
+    private async Task<MinutesName[]> People(Entrance entrance, MinutesPerson[] people)
+    {
+        var disputed = await disputes.OfMeeting(entrance.Id);
         string[] absent = [.. people.Where(static it => it.Presence == Presence.Absent).Select(static it => it.Member)];
         var outside = await notJoined.Among(entrance.Gathering, absent, default);
         // In the order in which they were signed. Pages and files put them in that of pinyin.

@@ -17,6 +17,9 @@ public sealed class MinutesRoutes : IRoutes
         api.MapGet("/gatherings/{id}/minutes", Read)
             .Shows(Shown.Minutes | Shown.Decision, RosterActions.Look, "all")
             .ReadsRecord();
+        api.MapGet("/gatherings/{id}/minutes/annex", Annex)
+            .Shows(Shown.Minutes, RosterActions.Look, "all")
+            .ReadsRecord();
         api.MapPost("/gatherings/{id}/minutes", Sign).Shows(Shown.Minutes | Shown.Decision);
         api.MapPost(
             "/gatherings/{id}/published",
@@ -62,6 +65,24 @@ public sealed class MinutesRoutes : IRoutes
 
         await catchUps.Opened(entrance.Id, entrance.Actor.Member, CatchUps.TheMinutes);
         return showing.Look(view, MinutesReader.NamesAbsent(entrance) ? entrance.Id : null);
+    }
+
+    private static async Task<Answer<MinutesAnnexView>> Annex(
+        Entrance? entrance,
+        MinutesReader reader,
+        Showing showing,
+        int version,
+        int after = 0
+    )
+    {
+        if (after < 0)
+        {
+            return Rulebook.Invalid;
+        }
+
+        return entrance is not null && await reader.Annex(entrance, version, after) is { } page
+            ? showing.Look(page, MinutesReader.NamesAbsent(entrance) ? entrance.Id : null)
+            : Rulebook.NotFound;
     }
 
     private static async Task<Answer<MinutesView>> Sign(

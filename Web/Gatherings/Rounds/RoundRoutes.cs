@@ -86,7 +86,8 @@ public sealed class RoundRoutes : IRoutes
         int round,
         Entrance? entrance,
         RoundResults results,
-        int after = 0
+        int after = 0,
+        string? opinion = null
     )
     {
         if (entrance is not { Officer: true })
@@ -94,7 +95,7 @@ public sealed class RoundRoutes : IRoutes
             return entrance is null ? Rulebook.NotFound : RightRefusals.OfficerOnly;
         }
 
-        return after < 0 ? Rulebook.Invalid : Answers.Found(await results.Alike(entrance.Id, round, after));
+        return after < 0 ? Rulebook.Invalid : Answers.Found(await results.Alike(entrance.Id, round, after, opinion));
     }
 
     private static async Task<Answer<FoundOpinion>> Find(

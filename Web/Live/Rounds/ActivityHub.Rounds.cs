@@ -24,6 +24,14 @@ public sealed partial class ActivityHub
     public Task<IHubAnswer> PublishRound(string? gathering, int round) =>
         Command(gathering, me => new AdvanceRound(me, round, RoundStage.Published));
 
+    public async Task<IHubAnswer> ReadRound(string? gathering, int round)
+    {
+        var me = Me();
+        return Shape.Id(gathering) && me.Seats.Find(gathering) is not null
+            ? await rounds.Read(await actors.Of(me), gathering, round)
+            : new RoundRead(GatheringRefusals.NotInside);
+    }
+
     public Task<IHubAnswer> LookAtRound(string? gathering, int round, string? typed) =>
         Move(gathering, me => new LookAtRound(me, round, Shape.Short(typed)));
 

@@ -5,6 +5,7 @@ import type { MinutesContent } from '@/shared/api/schema'
 import type { Minutes } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
 import ItemOutcomes from './ItemOutcomes.vue'
+import MinutesAnnex from './MinutesAnnex.vue'
 import MinutesExtras from './MinutesExtras.vue'
 import MinutesNames from './MinutesNames.vue'
 import PhotoList from './PhotoList.vue'
@@ -12,10 +13,8 @@ import { useHeldTime } from './useHeldTime'
 
 /** One version of the minutes, as it is read and printed. */
 const props = defineProps<{ gathering: string; minutes: Minutes; content: MinutesContent }>()
-const MAX_NAMES_IN_TEXT = 300
 const { t, date, count } = useFormat()
 const heldTime = useHeldTime()
-const hasAnnex = computed(() => props.minutes.people.length > MAX_NAMES_IN_TEXT)
 const facts = computed(() => {
   const { openedAt, closedAt, counts } = props.minutes
   return {
@@ -30,7 +29,7 @@ const facts = computed(() => {
       excused: count(counts.excused),
       absent: count(counts.absent),
     }),
-    ...(hasAnnex.value && { names: t('minutes.seeAnnex') }),
+    ...(props.minutes.annex && { names: t('minutes.seeAnnex') }),
   }
 })
 </script>
@@ -42,7 +41,7 @@ const facts = computed(() => {
         ><dt>{{ t(`minutes.${name}`) }}</dt>
         <dd>{{ value }}</dd></template
       >
-      <MinutesNames v-if="!hasAnnex" :people="minutes.people" :earlier-wording="minutes.earlierWording" />
+      <MinutesNames :people="minutes.people" :earlier-wording="minutes.earlierWording" />
     </dl>
     <section v-for="item in content.items" :key="item.number" data-testid="minutes-item">
       <h3 v-if="item.number || !item.speeches">
@@ -85,10 +84,7 @@ const facts = computed(() => {
         <p>{{ t('minutes.recorderSigns') }}</p>
       </div>
     </footer>
-    <section v-if="hasAnnex" class="annex" data-testid="minutes-annex">
-      <h3>{{ t('minutes.annex') }}</h3>
-      <dl><MinutesNames :people="minutes.people" :earlier-wording="minutes.earlierWording" /></dl>
-    </section>
+    <MinutesAnnex v-if="minutes.annex" :key="minutes.version" :gathering="gathering" :minutes="minutes" />
   </div>
 </template>
 
@@ -158,9 +154,6 @@ footer {
   }
   .signatures p {
     border-bottom: 1px solid;
-  }
-  .annex {
-    break-before: page;
   }
 }
 </style>

@@ -23,6 +23,8 @@ const words: typeof zh = {
   names: 'Names',
   seeAnnex: 'See the annex',
   annex: 'Annex: list of names',
+  annexInFile: 'The Word file lists all {n} people.',
+  showAnnex: 'Show them here',
   comma: ', ',
   marked: '{name} ({marks})',
   people: {

@@ -21,6 +21,8 @@ export default {
   names: '名单',
   seeAnnex: '见附件',
   annex: '附件：人员名单',
+  annexInFile: '共 {n} 人，名单见 Word 文件。',
+  showAnnex: '在这里显示名单',
   comma: '、',
   marked: '{name}（{marks}）',
   people: {

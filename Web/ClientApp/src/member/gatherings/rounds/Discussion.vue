@@ -105,6 +105,7 @@ useNotice(['answered'], reload, () => props.id)
           <template v-if="isOfficer" #opinion="{ opinion, ahead, isRunning }">
             <OpinionTools
               :gathering="id"
+              :round="round.number"
               :opinion="opinion"
               :ahead="ahead"
               :is-running="isRunning"

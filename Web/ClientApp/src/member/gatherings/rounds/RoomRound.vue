@@ -1,12 +1,17 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
-import type { RoundNotice } from '@/shared/api/schema'
+import { deliver } from '@/member/gatherings/votes/deliver'
+import type { RoundNotice, RoundView } from '@/shared/api/schema'
+import type { Ack } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import { countdown } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'
+import { command } from '@/shared/live/command'
+import { useLive } from '@/shared/stores/live'
 import { isRunning } from './limits'
+import OwnOpinion from './OwnOpinion.vue'
 import RoundPlay from './RoundPlay.vue'
 import RoundResult from './RoundResult.vue'
 import { useSpread } from './useSpread'
@@ -32,13 +37,24 @@ watch(
   () => isBusyElsewhere() || (isShown.value = false),
 )
 
-const spread = useSpread(props.room)
-/** The revision of the published result that this page is to show. */
-const revision = ref(props.round.stage === 'published' ? props.round.revision : undefined)
-watch(
-  () => props.round.stage === 'published' && props.round.revision,
-  (told) => told !== false && spread(() => (revision.value = told)),
-)
+/** The revision of the published result that this page is to show, once its turn has come. */
+function useRevision(spread: ReturnType<typeof useSpread>) {
+  const shown = ref(props.round.stage === 'published' ? props.round.revision : undefined)
+  watch(
+    () => props.round.stage === 'published' && props.round.revision,
+    (told) => told !== false && spread(() => (shown.value = told)),
+  )
+  return shown
+}
+const READS_A_SECOND = 2_500
+const revision = useRevision(useSpread(props.room, READS_A_SECOND))
+// The own opinion takes a request, for which most phones have to connect again.
+const ownRevision = useRevision(useSpread(props.room))
+const { connection } = useLive()
+async function readLeading(): Promise<RoundView> {
+  const answer = await deliver(() => command(connection, 'ReadRound', props.room.id, props.round.number))
+  return (answer as Ack & { round: RoundView }).round
+}
 </script>
 
 <template>
@@ -63,7 +79,23 @@ watch(
       </template>
       <Loading v-else-if="revision === undefined" :rows="4" />
       <template v-else>
-        <RoundResult :gathering="room.id" :round="round.number" :revision="revision" :first="3" />
+        <RoundResult
+          :gathering="room.id"
+          :round="round.number"
+          :revision="revision"
+          :first="3"
+          :read-leading="readLeading"
+        >
+          <template #own>
+            <OwnOpinion
+              v-if="ownRevision !== undefined"
+              :gathering="room.id"
+              :round="round.number"
+              :revision="ownRevision"
+            />
+            <span v-else hidden />
+          </template>
+        </RoundResult>
         <RouterLink class="link small" :to="`/discussion/${room.id}`">{{ t('rounds.toPage') }}</RouterLink>
       </template>
     </div>

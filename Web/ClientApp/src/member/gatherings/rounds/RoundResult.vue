@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { get } from '@/shared/api/http'
-import type { OpinionView } from '@/shared/api/schema'
+import type { OpinionView, RoundView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import Pending from '@/shared/pages/Pending.vue'
@@ -21,9 +21,12 @@ const props = defineProps<{
   first: number
   /** Begins with the hidden ones, if there are any. */
   opensHidden?: boolean
+  /** Reads the first of the leading opinions without a request. */
+  readLeading?: () => Promise<RoundView>
 }>()
 defineSlots<{
   head?: () => unknown
+  own?: () => unknown
   opinion?: (props: { opinion: OpinionView; ahead: OpinionView[]; isRunning: boolean }) => unknown
 }>()
 const { t, count } = useFormat()
@@ -41,7 +44,8 @@ const {
 } = usePaged(
   async (_, after) => {
     const parts = { id: props.gathering, round: props.round, list: list.value, after: Number(after ?? 0) }
-    const page = await get('/api/gatherings/{id}/rounds/{round}', parts)
+    const readLive = !after && list.value === 'leading' ? props.readLeading : undefined
+    const page = await (readLive?.() ?? get('/api/gatherings/{id}/rounds/{round}', parts))
     return { round: page, items: page.opinions, next: page.next?.toString() }
   },
   { key: () => [props.round, list.value], isLive: true },
@@ -84,12 +88,9 @@ async function showMore(): Promise<void> {
         </slot>
       </template>
     </ol>
-    <OwnOpinion
-      v-if="summary.stage === 'published'"
-      :gathering="gathering"
-      :round="round"
-      :revision="revision"
-    />
+    <slot v-if="summary.stage === 'published'" name="own">
+      <OwnOpinion :gathering="gathering" :round="round" :revision="revision" />
+    </slot>
     <p class="row small lists">
       <button v-if="hasMore" type="button" class="link" data-testid="round-rest" @click="showMore">
         {{ t('rounds.list.more') }}

@@ -1,14 +1,12 @@
 import { onScopeDispose } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 
-/** A whole room hears of a change in one moment. Each page waits its own while, so that the hub answers 500 a second. */
-const MS_A_PERSON = 2
-
-export function useSpread(room: RoomView): (act: () => unknown, after?: number) => void {
+/** A whole room hears of a change in one moment. Each page waits its own while, so that the hub answers this many a second. */
+export function useSpread(room: RoomView, perSecond = 500): (act: () => unknown, after?: number) => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   onScopeDispose(() => clearTimeout(timer))
   return (act, after = 0) => {
     clearTimeout(timer)
-    timer = setTimeout(act, after + Math.random() * (room.counts.value?.inside ?? 0) * MS_A_PERSON)
+    timer = setTimeout(act, after + Math.random() * ((room.counts.value?.inside ?? 0) / perSecond) * 1_000)
   }
 }

@@ -22,7 +22,7 @@ const alike = useReader(
   () => get('/api/gatherings/{id}/rounds/{round}/alike', { id: props.room.id, round: props.round.number }),
   { when: () => !runs.value, isLive: true },
 )
-const alikeOf = (opinion: string) => alike.data.value?.find((it) => it.opinion === opinion)?.alike
+const alikeOf = (opinion: string) => alike.data.value?.find((it) => it.opinion === opinion)
 const reads = ref(0)
 
 function reload(): void {
@@ -53,6 +53,7 @@ onScopeDispose(() => clearInterval(timer))
     <template #opinion="{ opinion, ahead }">
       <OpinionTools
         :gathering="room.id"
+        :round="round.number"
         :opinion="opinion"
         :ahead="ahead"
         :alike="alikeOf(opinion.id)"

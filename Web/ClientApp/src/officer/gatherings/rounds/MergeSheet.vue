@@ -13,9 +13,8 @@ const props = defineProps<{
   areAhead: boolean
 }>()
 const emit = defineEmits<{ close: [] }>()
-const MAX_AT_ONCE = 200
 const { t } = useFormat()
-const offered = props.areAhead ? props.others : props.others.slice(0, MAX_AT_ONCE)
+const offered = props.others
 const chosen = ref<string[]>([])
 const target = ref('')
 

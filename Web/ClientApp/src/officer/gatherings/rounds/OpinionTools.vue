@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import OpinionCard from '@/member/gatherings/rounds/OpinionCard.vue'
-import { post } from '@/shared/api/http'
-import type { OpinionText, OpinionView } from '@/shared/api/schema'
+import { get, post } from '@/shared/api/http'
+import type { AlikeOpinions, OpinionText, OpinionView } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -13,10 +13,11 @@ import ReplySheet from './ReplySheet.vue'
 /** An opinion with what an officer can do with it. */
 const props = defineProps<{
   gathering: string
+  round: number
   opinion: OpinionView
   /** Those that it can be merged into. */
   ahead: OpinionText[]
-  alike?: OpinionText[]
+  alike?: AlikeOpinions
   isRunning: boolean
 }>()
 const emit = defineEmits<{ changed: [] }>()
@@ -37,6 +38,14 @@ const pick = (on: boolean) =>
 const hide = (reason: string) => post('/api/gatherings/{id}/rounds/opinions/{opinion}/hide', { reason }, at())
 const uphold = (reason: string) =>
   post('/api/gatherings/{id}/rounds/opinions/{opinion}/uphold', { reason }, at())
+
+const allAlike = ref<OpinionText[]>([])
+const review = () =>
+  act(async () => {
+    const [found] = await get('/api/gatherings/{id}/rounds/{round}/alike', { ...at(), round: props.round })
+    allAlike.value = found?.alike ?? []
+    sheet.value = found && 'alike'
+  })
 
 function close(): void {
   sheet.value = undefined
@@ -115,9 +124,9 @@ function close(): void {
       </button>
     </template>
     <template #below>
-      <p v-if="alike?.length" class="small alike">
-        {{ t('rounds.desk.alike', { n: alike.length, text: alike[0]!.text }) }}
-        <button type="button" class="link" data-testid="opinion-merge" @click="sheet = 'alike'">
+      <p v-if="alike" class="small alike">
+        {{ t('rounds.desk.alike', { n: alike.total, text: alike.alike[0]!.text }) }}
+        <button type="button" class="link" data-testid="opinion-merge" @click="review">
           {{ t('rounds.desk.review') }}
         </button>
       </p>
@@ -127,7 +136,7 @@ function close(): void {
         v-else-if="sheet === 'alike' || sheet === 'ahead'"
         :gathering="gathering"
         :opinion="opinion"
-        :others="sheet === 'ahead' ? ahead : (alike ?? [])"
+        :others="sheet === 'ahead' ? ahead : allAlike"
         :are-ahead="sheet === 'ahead'"
         @close="close"
       />

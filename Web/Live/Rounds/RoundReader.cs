@@ -1,0 +1,34 @@
+using System.Text.Json;
+using Grains.Gatherings;
+using Grains.Organisation;
+using Web.Core;
+using Web.Gatherings;
+
+namespace Web.Live;
+
+/// <summary>The answer to <c>ReadRound</c>.</summary>
+public sealed record RoundRead(Refusal? Refusal, RoundView? Round = null) : IHubAnswer
+{
+    public void WriteTo(Utf8JsonWriter writer)
+    {
+        writer.WriteBoolean("ok"u8, true);
+        writer.WritePropertyName("round"u8);
+        JsonSerializer.Serialize(writer, Round, ApiJson.Options);
+    }
+}
+
+/// <summary>
+/// The beginning of a round's result, for a whole room that asks at once. Over HTTP, each phone would first need a new TLS
+/// handshake, which costs several times as much as the answer.
+/// </summary>
+public sealed class RoundReader(GatheringDoor door, RoundResults results, ShownPeople shown) : IFeature
+{
+    /// <summary>As many as a phone shows before the reader asks for more.</summary>
+    private const int Leading = 3;
+
+    public async Task<RoundRead> Read(Actor by, string gathering, int round) =>
+        await door.Among(by, [gathering], default) is [var entrance]
+        && await results.Page(gathering, round, OpinionList.Leading, 0, entrance.Officer, Leading) is { } page
+            ? new RoundRead(null, await shown.To(entrance.Reader, page))
+            : new RoundRead(Rulebook.NotFound);
+}
