@@ -36,6 +36,7 @@ using Bench.Study;
 using Bench.Summon;
 using Bench.Voice;
 using Bench.Votes;
+using Bench.Width;
 
 namespace Bench;
 
@@ -79,6 +80,7 @@ internal static class BenchCommand
             HandbookCommand.Create(),
             HeadlinesCommand.Create(),
             NoonCommand.Create(),
+            WidthCommand.Create(),
             OpeningCommand.Create(),
             StockServer.Create(),
             SizingCommand.Create(),

@@ -12,12 +12,14 @@ internal sealed record DiscussionPlan(
     int Rate,
     bool Speaks,
     bool Kills,
+    int Years,
     string? Hub
 );
 
 /// <summary>Means over the seeds, except for the least and the sum that their names say.</summary>
 /// <param name="PhoneSlowestMs">In Chromium, from a tap to the next opinion.</param>
 /// <param name="RoomP99Ms">From posting a message to each reader, during the rounds.</param>
+/// <param name="PublishedMs">From the chair's tap until the last phone has the result, in the slowest round.</param>
 /// <param name="Lost">Of all rounds, with the one in which the hub is killed.</param>
 internal sealed record DiscussionFigures(
     int Members,
@@ -29,6 +31,8 @@ internal sealed record DiscussionFigures(
     int PhoneSlowestMs,
     int RoomP99Ms,
     int RoomP99MsWithoutRound,
+    int PublishedMs,
+    int RoomP99MsWhilePublishing,
     int? VoiceP95Ms,
     int? VoiceP95MsWithoutRound,
     double ShareOfCore,
@@ -52,7 +56,7 @@ internal sealed class DiscussionCommand(DiscussionPlan plan, BenchHub hub, Crowd
         {
             Description = "leaves out the last round, in which the hub is killed",
         };
-        var (json, hub) = (Shared.Json(), Shared.Hub());
+        var (years, json, hub) = (Shared.Years(), Shared.Json(), Shared.Hub());
         var command = new Command("discussion", "measure rounds of opinions in a large room")
         {
             members,
@@ -61,6 +65,7 @@ internal sealed class DiscussionCommand(DiscussionPlan plan, BenchHub hub, Crowd
             rate,
             silent,
             spares,
+            years,
             json,
             hub,
         };
@@ -76,6 +81,7 @@ internal sealed class DiscussionCommand(DiscussionPlan plan, BenchHub hub, Crowd
                     parsed.GetValue(rate),
                     !parsed.GetValue(silent),
                     !parsed.GetValue(spares),
+                    parsed.GetValue(years),
                     parsed.GetValue(hub)
                 );
                 var figures = await MeasureAsync(plan, cancellation);
@@ -97,10 +103,12 @@ internal sealed class DiscussionCommand(DiscussionPlan plan, BenchHub hub, Crowd
     private static async Task<DiscussionFigures> MeasureAsync(DiscussionPlan plan, CancellationToken cancellation)
     {
         Environment.SetEnvironmentVariable(VoiceRun.InlineSockets, "1");
-        await using var hub = await BenchHub.StartAsync(
+        await using var hub = await BenchHub.StartWithPastAsync(
+            plan.Years,
             plan.Members + 1,
             plan.Hub,
-            [$"{VoiceRun.InlineSockets}=0", .. BenchTls.Settings]
+            [$"{VoiceRun.InlineSockets}=0", .. BenchTls.Settings],
+            cancellation
         );
         var browser = await Chromium.SpeakingAsync();
         await using var chair = await VoiceRun.VisitAsync(browser, hub.Url, hub.Tokens[0], Probes.Mouth);
@@ -124,12 +132,16 @@ internal sealed class DiscussionCommand(DiscussionPlan plan, BenchHub hub, Crowd
             new List<(int Room, int? Voice, double Core)>(),
             new List<int>()
         );
+        var published = new List<(int Ms, int Room)>();
         for (var seed = 1; seed <= plan.Seeds; seed++)
         {
             var round = new PlayedRound(crowd, seed, plan.Opinions, plan.Minutes, seed);
             var tapping = browsers.JudgeAsync(TimeSpan.FromMinutes(plan.Minutes), cancellation);
             during.Add(await MeanwhileAsync(round.PlayAsync(cancellation), cancellation));
             taps.Add(await tapping);
+            var publishing = round.PublishAsync(cancellation);
+            var meanwhile = await crowd.TalkAsync(plan.Rate, publishing, cancellation);
+            published.Add((await publishing, meanwhile));
             rounds.Add(await round.ReckonAsync(hub.Url, hub.Tokens[0], cancellation));
         }
 
@@ -144,6 +156,8 @@ internal sealed class DiscussionCommand(DiscussionPlan plan, BenchHub hub, Crowd
             taps.Max(),
             (int)during.Average(static it => it.Room),
             calm.Room,
+            published.Max(static it => it.Ms),
+            (int)published.Average(static it => it.Room),
             (int?)during.Average(static it => it.Voice),
             calm.Voice,
             Math.Round(during.Average(static it => it.Core), 2),

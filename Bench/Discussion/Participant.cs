@@ -1,3 +1,4 @@
+using System.Net.Http.Json;
 using System.Net.WebSockets;
 using System.Text.Json;
 
@@ -12,6 +13,7 @@ internal sealed class Participant(Func<int, string> urlOf, string token, string 
 
     private byte[] _answer = [];
     private int _attempts;
+    private TaskCompletionSource? _published;
 
     public LeanClient Client { get; private set; } = new(tally);
 
@@ -56,6 +58,39 @@ internal sealed class Participant(Func<int, string> urlOf, string token, string 
         }
     }
 
+    /// <summary>Waits for the next result to be published, and reads it after a pause.</summary>
+    public async Task ReadResultAsync(int round, TimeSpan pause, CancellationToken cancellation)
+    {
+        _published = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await _published.Task.WaitAsync(cancellation);
+        await Task.Delay(pause, cancellation);
+        if (!(await Client.CallAsync("ReadRound", $"{JsonSerializer.Serialize(room)},{round}")).Ok)
+        {
+            throw new InvalidOperationException("The published result was refused.");
+        }
+    }
+
+    /// <summary>On a new connection, as on a phone whose last request was minutes ago.</summary>
+    public async Task FindOwnAsync(string opinion, CancellationToken cancellation)
+    {
+        using var http = new HttpClient(LoopbackTls.Handler());
+        using var request = new HttpRequestMessage(
+            HttpMethod.Post,
+            $"{urlOf(0)}/api/gatherings/{room}/rounds/opinions/find"
+        )
+        {
+            Content = JsonContent.Create(new { opinion }),
+            Headers =
+            {
+                { "Cookie", $"hub-session={token}" },
+                { "X-Hub-Client", "1" },
+                { "Origin", urlOf(0) },
+            },
+        };
+        using var answer = await http.SendAsync(request, cancellation);
+        answer.EnsureSuccessStatusCode();
+    }
+
     public void Dispose() => Client.Dispose();
 
     private static bool Passes(string rule) =>
@@ -72,6 +107,11 @@ internal sealed class Participant(Func<int, string> urlOf, string token, string 
 
     private void KeepAnswer(ReadOnlySpan<byte> frame)
     {
+        if (_published is { Task.IsCompleted: false } waiting && frame.IndexOf("\"stage\":\"published\""u8) > 0)
+        {
+            waiting.TrySetResult();
+        }
+
         if (
             frame.StartsWith("{\"type\":3"u8)
             && (frame.IndexOf("\"hand\":"u8) > 0 || frame.IndexOf("\"refusal\":"u8) > 0)

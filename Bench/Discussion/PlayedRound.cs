@@ -25,6 +25,10 @@ internal sealed record RoundFigures(
 /// </summary>
 internal sealed class PlayedRound(Crowd crowd, int number, int opinions, int minutes, int seed)
 {
+    /// <summary>The paces at which a room's pages spread their reads.</summary>
+    private const int ReadsPerSecond = 2_500,
+        RequestsPerSecond = 500;
+
     private static readonly string[] Subjects = ["末班车", "食堂", "宿舍", "托管班", "停车位", "培训", "体检", "排班"];
     private static readonly string[] Wishes =
     [
@@ -38,6 +42,7 @@ internal sealed class PlayedRound(Crowd crowd, int number, int opinions, int min
 
     private readonly ConcurrentDictionary<string, double> _support = new();
     private readonly ConcurrentDictionary<string, (int Judged, int Agreed)> _acknowledged = new();
+    private readonly ConcurrentDictionary<Participant, string> _authors = new();
     private readonly Latency _judging = new();
     private readonly Stopwatch _clock = new();
 
@@ -56,6 +61,29 @@ internal sealed class PlayedRound(Crowd crowd, int number, int opinions, int min
                 .ToList()
         );
         await Chair.MoveAsync("CloseRound", cancellation, number);
+    }
+
+    /// <summary>Answers the milliseconds until the last phone has the result. Ends once the authors have their own opinions too.</summary>
+    public async Task<int> PublishAsync(CancellationToken cancellation)
+    {
+        var (clock, random) = (Stopwatch.StartNew(), new Random(seed));
+        var reading = Task.WhenAll([
+            .. crowd.People.Select(it => it.ReadResultAsync(number, Spread(ReadsPerSecond), cancellation)),
+        ]);
+        await Chair.MoveAsync("PublishRound", cancellation, number);
+        var finding = Task.WhenAll([
+            .. _authors.Select(async it =>
+            {
+                await Task.Delay(Spread(RequestsPerSecond), cancellation);
+                await it.Key.FindOwnAsync(it.Value, cancellation);
+            }),
+        ]);
+        await reading;
+        var took = (int)clock.ElapsedMilliseconds;
+        await finding;
+        return took;
+
+        TimeSpan Spread(int perSecond) => TimeSpan.FromSeconds(random.NextDouble() * crowd.People.Length / perSecond);
     }
 
     /// <summary>Compares what was acknowledged with what the chair is shown.</summary>
@@ -142,7 +170,7 @@ internal sealed class PlayedRound(Crowd crowd, int number, int opinions, int min
 
         if (await person.MoveAsync("GiveOpinion", cancellation, number, $"{Guid.NewGuid():N}", text, false) is { } hand)
         {
-            _acknowledged.TryAdd(TextOf(hand.GetProperty("own"), "id"), default);
+            _acknowledged.TryAdd(_authors[person] = TextOf(hand.GetProperty("own"), "id"), default);
         }
     }
 

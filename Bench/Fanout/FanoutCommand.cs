@@ -35,7 +35,7 @@ internal static class FanoutCommand
         var warmup = Shared.Number("--warmup", 15, "seconds of the same load before the measuring starts");
         var versus = new Option<string[]>("--vs")
         {
-            Description = "the same load on others, in the same run: stock (a plain SignalR hub), nchan, ws",
+            Description = "the same load on others, in the same run: stock (a plain SignalR hub), nchan, bun",
             AllowMultipleArgumentsPerToken = true,
         };
         versus.AcceptOnlyFromAmong(Peer.Names);

@@ -16,11 +16,11 @@ internal sealed record Headline(string Name, string Arguments, params Figure[] F
     [
         new(
             "room",
-            "fanout --tls --rate 10 --warmup 30 --vs nchan --rounds 3",
+            "fanout --tls --rate 10 --warmup 30 --vs bun --rounds 3",
             new("delivered, p50, ms", "hub/p50_ms"),
             new("delivered, p99, ms", "hub/p99_ms"),
-            new("nchan's p50, ms", "others/nginx + nchan/p50_ms"),
-            new("processor time over nchan's", "servers/nginx + nchan/hub_cpu_ratio/median"),
+            new("Bun's p50, ms", "others/Bun/p50_ms"),
+            new("processor time over Bun's", "servers/Bun/hub_cpu_ratio/median"),
             new("lost", "hub/gaps")
         ),
         new(
@@ -31,6 +31,8 @@ internal sealed record Headline(string Name, string Arguments, params Figure[] F
             new("a judgment is stored, p95, ms", "judge_p95_ms"),
             new("messages during the round, p99, ms", "room_p99_ms"),
             new("messages before it, p99, ms", "room_p99_ms_without_round"),
+            new("the result is on every phone, ms", "published_ms"),
+            new("messages meanwhile, p99, ms", "room_p99_ms_while_publishing"),
             new("voice during the round, p95, ms", "voice_p95_ms"),
             new("voice before it, p95, ms", "voice_p95_ms_without_round"),
             new("lost", "lost")

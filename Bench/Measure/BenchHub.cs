@@ -1,9 +1,10 @@
+using Bench.Past;
 using Storage;
 
 namespace Bench;
 
 /// <summary>
-/// A hub of its own for one run: an empty folder, one branch of members who are signed in, limits lifted.
+/// A hub of its own for one run: a folder, one branch of members who are signed in, limits lifted.
 /// </summary>
 internal sealed class BenchHub : IAsyncDisposable
 {
@@ -35,6 +36,14 @@ internal sealed class BenchHub : IAsyncDisposable
 
     /// <summary>The members' sessions; the first are the secretaries'.</summary>
     public string[] Tokens { get; }
+
+    /// <summary>The members' ids, in the order of <see cref="Tokens"/>.</summary>
+    public string[] Members
+    {
+        get => field ??= [.. Tokens.Select(static (_, nth) => $"m-bench{nth}")];
+        private init;
+    }
+
     public ServerProcess Process { get; private set; }
     public string Url => Process.Url;
 
@@ -75,6 +84,31 @@ internal sealed class BenchHub : IAsyncDisposable
             tokens,
             await ServerProcess.StartAsync(dll, ["run", "--port", "0", "--data", folder], all)
         );
+    }
+
+    /// <summary>In the demo's enterprise, where the branch is made of people with so many years behind them.</summary>
+    public static async Task<BenchHub> StartWithPastAsync(
+        int years,
+        int members,
+        string? dll,
+        string[] settings,
+        CancellationToken cancellation
+    )
+    {
+        var storage = (await PastHub.CopyAsync(years, server: null, cancellation)).Storage;
+        string[] ids,
+            tokens;
+        await using (var database = await HubDatabase.OpenAsync(storage, cancellation))
+        {
+            ids = await PastCrowd.GatherAsync(database, members);
+            tokens = await Provision.SignInAsync(database, ids);
+        }
+
+        var all = SettingsWith(settings);
+        dll ??= Repository.Hub;
+        var process = await ServerProcess.StartAsync(dll, PastHub.RunArguments(storage), all);
+        await PastHub.SettleAsync(process, static () => 0, cancellation);
+        return new BenchHub(storage.Data, dll, all, branches: 1, tokens, process) { Members = ids };
     }
 
     /// <summary>Kills it as a power cut would and starts it again at the same address.</summary>

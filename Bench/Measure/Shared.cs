@@ -22,6 +22,12 @@ internal static class Shared
                 "a connection string such as Host=localhost;Database=bench;Username=hub"
             );
 
+    public static Option<string?> Server() =>
+        Database("connection string of a PostgreSQL user who may create databases; default SQLite");
+
+    public static Option<int> Years() =>
+        Number("--years", Past.PastHub.UsualYears, "the hub's age; the first run of a day makes such a hub");
+
     public static Option<int> Number(string name, int standard, string description) =>
         new(name) { Description = description, DefaultValueFactory = _ => standard };
 

@@ -1,4 +1,3 @@
-using Demo.Seed;
 using Storage;
 
 namespace Bench.Noon;
@@ -22,7 +21,6 @@ internal sealed class Canteen(
 
     public static async Task<Canteen> SetAsync(HubDatabase database, int members, CancellationToken cancellation)
     {
-        await DemoTenant.EnsureAsync(database, database.Folder, TestDate.Clock, cancellation);
         var (secretary, root) = await database.First<(string, string)>(
             $"""
             select o.member, o.node from office o join node n on n.id = o.node where n.parent is null

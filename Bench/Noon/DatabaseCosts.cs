@@ -8,6 +8,9 @@ internal sealed class DatabaseCosts(string connectionString, RoundTripCounter? c
     /// <summary>For the hub.</summary>
     public string ConnectionString => counter?.ConnectionString ?? connectionString;
 
+    /// <summary>The server's first process; null on another machine.</summary>
+    public string? Process => process;
+
     /// <summary>Null unless they are counted.</summary>
     public long? RoundTrips => counter?.Count;
 

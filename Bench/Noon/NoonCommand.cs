@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Diagnostics;
+using Bench.Past;
 using Spectre.Console;
 using Storage;
 
@@ -53,7 +54,7 @@ internal static class NoonCommand
             10,
             "length of the break; warming up and measuring the heartbeats take 5 minutes more"
         );
-        var database = Shared.Database("connection string of an empty PostgreSQL database; default SQLite");
+        var (years, database) = (Shared.Years(), Shared.Server());
         var roundTrips = new Option<bool>("--round-trips")
         {
             Description = "count round trips to PostgreSQL through a proxy, which slows the pages",
@@ -67,6 +68,7 @@ internal static class NoonCommand
         {
             members,
             minutes,
+            years,
             database,
             roundTrips,
             noBeats,
@@ -86,11 +88,15 @@ internal static class NoonCommand
                             return 2;
                         }
 
-                        var folder = Directory.CreateTempSubdirectory("hub-noon-").FullName;
                         try
                         {
+                            await using var past = await PastHub.CopyAsync(
+                                parsed.GetValue(years),
+                                parsed.GetValue(database),
+                                stop
+                            );
                             var figures = await RunAsync(
-                                new StorageOptions { Data = folder, Postgres = parsed.GetValue(database) },
+                                past.Storage,
                                 parsed.GetValue(members),
                                 parsed.GetValue(minutes),
                                 parsed.GetValue(hub) ?? Repository.Hub,
@@ -114,10 +120,6 @@ internal static class NoonCommand
                         {
                             AnsiConsole.WriteLine($"{fault.Message} {fault.InnerException?.Message}");
                             return 2;
-                        }
-                        finally
-                        {
-                            Directory.Delete(folder, recursive: true);
                         }
                     },
                     isFrugal: true,
@@ -150,16 +152,10 @@ internal static class NoonCommand
 
         await using var hub = await ServerProcess.StartAsync(
             dll,
-            [
-                "run",
-                "--port",
-                "0",
-                "--data",
-                storage.Data,
-                .. postgres is null ? [] : new[] { "--database", postgres.ConnectionString },
-            ],
+            PastHub.RunArguments(new StorageOptions { Data = storage.Data, Postgres = postgres?.ConnectionString }),
             new Dictionary<string, string> { ["Live__ConnectionsPerAddress"] = "0" }
         );
+        await PastHub.SettleAsync(hub, () => postgres?.Cpu() ?? 0, cancellation);
         using var uplink = new Uplink();
         await canteen.MorningAsync(hub.Url, uplink);
 

@@ -10,14 +10,14 @@ namespace Bench.Peers;
 /// </summary>
 internal abstract class Peer
 {
-    public static readonly string[] Names = ["stock", "nchan", "ws"];
+    public static readonly string[] Names = ["stock", "nchan", "bun"];
 
     /// <summary>The peer of a name.</summary>
     public static Peer Of(string name) =>
         name switch
         {
             "nchan" => new Nchan(),
-            "ws" => new NodeWs(),
+            "bun" => new Bun(),
             _ => new Stock(),
         };
 
@@ -109,14 +109,14 @@ internal abstract class Peer
             );
     }
 
-    /// <summary>Node with ws, the package that most rooms in JavaScript stand on.</summary>
-    private sealed class NodeWs : Peer
+    /// <summary>Bun's built-in publish and subscribe, which is uWebSockets.</summary>
+    private sealed class Bun : Peer
     {
-        public override string Name => "node ws";
+        public override string Name => "Bun";
 
         public override async Task<ServerProcess> StartAsync(bool tls, CancellationToken cancellation)
         {
-            var folder = Path.Combine(Repository.Root(), "Bench", "Peers", "ws");
+            var folder = Path.Combine(Repository.Root(), "Bench", "Peers", "bun");
             if (!Directory.Exists(Path.Combine(folder, "node_modules")))
             {
                 using var install = Process.Start(
@@ -130,7 +130,7 @@ internal abstract class Peer
             }
 
             return await ServerProcess.StartAsync(
-                "node",
+                Path.Combine(folder, "node_modules", ".bin", "bun"),
                 [Path.Combine(folder, "server.mjs"), .. BenchTls.Arguments(tls)],
                 null,
                 cancellation

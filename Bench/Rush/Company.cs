@@ -39,7 +39,7 @@ internal sealed class Company(WebApplication simulator) : IAsyncDisposable
     {
         await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = hub.Folder }, cancellation);
         await database.Execute(
-            $"insert into contact (channel, address, member, vouches) select 'WeCom', id, id, 1 from member",
+            $"update contact set address = member, vouches = 1 where channel = 'WeCom'",
             cancellation
         );
     }

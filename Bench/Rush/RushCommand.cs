@@ -29,6 +29,7 @@ internal sealed record RushPlan(
     bool Floor,
     bool Quiet,
     bool Browser,
+    int Years,
     string? Hub
 )
 {
@@ -65,7 +66,7 @@ internal static class RushCommand
             1_000,
             "people who come to another gathering before the measuring starts; 0: the first after a start"
         );
-        var (json, hub) = (Shared.Json(), Shared.Hub());
+        var (years, json, hub) = (Shared.Years(), Shared.Json(), Shared.Hub());
         var command = new Command("rush", "measure a crowd that taps a summons, over TLS")
         {
             members,
@@ -77,6 +78,7 @@ internal static class RushCommand
             noFloor,
             noQuiet,
             noBrowser,
+            years,
             json,
             hub,
         };
@@ -93,6 +95,7 @@ internal static class RushCommand
                     !parsed.GetValue(noFloor),
                     !parsed.GetValue(noQuiet),
                     !parsed.GetValue(noBrowser),
+                    parsed.GetValue(years),
                     parsed.GetValue(hub)
                 );
                 if (plan is not { Members: > 0, Seconds: > 0, Connections: null or > 0, Warmup: >= 0 })

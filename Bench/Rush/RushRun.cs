@@ -20,7 +20,7 @@ internal sealed class RushRun(
     private const int Others = 2 + Meeting.Listeners;
     private readonly Person[] _people =
     [
-        .. hub.Tokens.Select(static (token, nth) => new Person($"m-bench{nth}", token)),
+        .. hub.Members.Zip(hub.Tokens, static (member, token) => new Person(member, token)),
     ];
     private readonly string _url = proxy?.Url ?? hub.Url;
 
@@ -78,7 +78,13 @@ internal sealed class RushRun(
             .. proxy is null ? BenchTls.Settings : [$"HUB__Url={proxy.Url}", "HUB__Proxies=127.0.0.1"],
             .. company?.Settings ?? [],
         ];
-        await using var hub = await BenchHub.StartAsync(plan.Members + Others, plan.Hub, settings);
+        await using var hub = await BenchHub.StartWithPastAsync(
+            plan.Years,
+            plan.Members + Others,
+            plan.Hub,
+            settings,
+            cancellation
+        );
         await (proxy?.StartAsync(hub.Url) ?? Task.CompletedTask);
         await (company is null ? Task.CompletedTask : Company.LinkAllAsync(hub, cancellation));
         // Chromium starts later, and so keeps to the same core.

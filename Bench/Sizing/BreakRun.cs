@@ -44,6 +44,7 @@ internal sealed class BreakRun(
 
     private async Task<MeasuredBreak> PlayAsync(int members, TimeSpan length)
     {
+        await Demo.Seed.DemoTenant.EnsureAsync(database, database.Folder, TestDate.Clock, cancellation);
         var canteen = await Canteen.SetAsync(database, members, cancellation);
         await stage.AnalyseAsync(cancellation);
         await stage.StartAsync();
