@@ -81,6 +81,48 @@ public sealed class FingerprintTests(HubServer hub) : IClassFixture<HubServer>
     }
 
     [Fact]
+    public async Task After_thirty_days_the_ids_go_in_any_amount_and_younger_ones_stay()
+    {
+        var member = await hub.AddMemberAsync();
+        using var caller = await hub.CallAsync(member);
+        var first = await caller.PostAsync(Topics, Topic("七点"));
+        var (job, now) = (hub.Services.GetRequiredService<RetentionJob>(), hub.Clock.Now());
+        await Database.Execute($"update command set at = {now.AddDays(-29)} where actor = {member.Id}");
+        // What an upgrade finds: several steps' worth, and nearly all that the table holds.
+        await Database.Execute(
+            $"""
+            with recursive old (n) as (select 1 union all select n + 1 from old where n < 1200)
+            insert into command (actor, id, at, subject, result)
+            select {member.Id}, 'r-' || cast(n as text), {now.AddDays(-31)}, 'old', '' from old
+            """
+        );
+        await Database.Execute($"delete from retention_run");
+
+        await job.RunIfDue();
+
+        Assert.Equal([_id], await Database.Query<string>($"select id from command where actor = {member.Id}"));
+        Assert.Empty((await job.Read()).Unusual);
+        Assert.Equal(first.Text, (await caller.PostAsync(Topics, Topic("七点"))).Text);
+    }
+
+    [Fact]
+    public async Task A_meeting_is_not_summoned_again_once_its_command_has_expired()
+    {
+        using var officer = await hub.CallAsync(Tenant.Officer);
+        var id = Ids.New("g-");
+        var summons = new { id, node = Tenant.Branch, type = "partyLesson", topic = "党课" };
+        var first = await officer.PostAsync("/api/gatherings", summons);
+        var head = await Database.First<long>($"select head from gathering where id = {id}");
+        await hub.Services.GetRequiredService<RetentionJob>().Delete(DataKind.Commands, hub.Clock.Now().AddDays(31));
+        Assert.Equal(0, await Database.First<long>($"select count(*) from command"));
+
+        var again = await officer.PostAsync("/api/gatherings", summons);
+
+        Assert.Equal((HttpStatusCode.Created, HttpStatusCode.Created), (first.Status, again.Status));
+        Assert.Equal(head, await Database.First<long>($"select head from gathering where id = {id}"));
+    }
+
+    [Fact]
     public async Task A_file_is_part_of_the_content()
     {
         using var officer = await hub.CallAsync(Tenant.Officer);

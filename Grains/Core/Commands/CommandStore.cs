@@ -48,8 +48,13 @@ public sealed record CommandFact(
 /// <summary>
 /// Reads commands that were done. Throws <see cref="System.Data.Common.DbException"/> while the database is away.
 /// </summary>
-public sealed class CommandStore(HubDatabase database) : IFeature
+public sealed class CommandStore(HubDatabase database) : IFeature, IExpiring
 {
+    /// <summary>
+    /// Longer than any retry. A row only recognises a repeat, so no feature may keep a lasting fact in it.
+    /// </summary>
+    private static readonly Kept CommandsKept = new(30, KeptUnit.Days);
+
     /// <summary>Longer than any retry. Afterwards nobody can test guesses at content that has been erased.</summary>
     private static readonly TimeSpan FingerprintsKept = TimeSpan.FromDays(7);
 
@@ -88,6 +93,14 @@ public sealed class CommandStore(HubDatabase database) : IFeature
         }
 
         return answer;
+    }
+
+    public Task<IEnumerable<Expiry>> Expiries(DateTimeOffset now)
+    {
+        var expired = Expiry.IsBefore($"at", CommandsKept.Before(now));
+        return Task.FromResult<IEnumerable<Expiry>>([
+            Expiry.Rows(database, DataKind.Commands, CommandsKept, "command", "at", expired),
+        ]);
     }
 
     /// <summary>Erases some of the fingerprints that have expired; false where none is left.</summary>

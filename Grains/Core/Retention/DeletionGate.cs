@@ -75,7 +75,7 @@ public sealed partial class DeletionGate(HubDatabase database, ClockGuard clock,
     private static long? FloorOf(DataKind kind) =>
         kind switch
         {
-            DataKind.Sessions or DataKind.Files or DataKind.Audit => null,
+            DataKind.Sessions or DataKind.Commands or DataKind.Files or DataKind.Audit => null,
             DataKind.StrayFiles => 2,
             DataKind.Backups or DataKind.OffsiteBackups => 5,
             DataKind.RoomText or DataKind.Attendance => 20,

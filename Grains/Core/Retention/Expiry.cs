@@ -16,6 +16,9 @@ public enum DataKind
     Applications,
     Bookings,
 
+    /// <summary>The ids by which a repeated request is recognised.</summary>
+    Commands,
+
     /// <summary>Uploads that were never used.</summary>
     Uploads,
 
