@@ -129,7 +129,7 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
         return Task.FromResult<RoomSnapshot?>(Snapshot());
     }
 
-    public Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands)
+    public Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id)
     {
         lock (Commands)
         {

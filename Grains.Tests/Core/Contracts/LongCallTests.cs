@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Reflection;
 using Grains.Core;
+using Grains.Gatherings;
 using Grains.Organisation;
 
 namespace Grains.Tests.Core;
@@ -15,6 +16,8 @@ public sealed class LongCallTests
         $"{nameof(ICountsGrain)}.{nameof(ICountsGrain.IsBelow)}",
         $"{nameof(ICountsGrain)}.{nameof(ICountsGrain.Read)}",
         $"{nameof(ICountsGrain)}.{nameof(ICountsGrain.Where)}",
+        $"{nameof(IGatheringGrain)}.{nameof(IGatheringGrain.Start)}",
+        $"{nameof(IGatheringGrain)}.{nameof(IGatheringGrain.Summon)}",
     ];
 
     [Fact]

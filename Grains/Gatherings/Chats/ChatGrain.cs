@@ -49,7 +49,7 @@ internal sealed class ChatGrain(
     public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
         await Turn.Load(cancellationToken);
 
-    public Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands) => Turn.Submit(node, commands, Prepare);
+    public Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id) => Turn.Submit(node, commands, id, Prepare);
 
     public async Task<Refusal?> Judge(Actor by, long seq, bool stands, string reason)
     {

@@ -51,7 +51,7 @@ internal sealed class BreakoutGrain(
 
     public override Task OnActivateAsync(CancellationToken cancellationToken) => Find(cancellationToken);
 
-    public async Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands)
+    public async Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id)
     {
         await Find();
         // A latecomer may be here before the gathering's word.
@@ -60,7 +60,7 @@ internal sealed class BreakoutGrain(
             await Refresh();
         }
 
-        return await Turn.Submit(node, commands, Prepare);
+        return await Turn.Submit(node, commands, id, Prepare);
     }
 
     public async Task<RoomSnapshot?> Subscribe(string node, IRelayObserver relay)

@@ -108,7 +108,7 @@ internal sealed class GatheringGrain(
         await Tick();
     }
 
-    public Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands) => Turn.Submit(node, commands, Prepare);
+    public Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id) => Turn.Submit(node, commands, id, Prepare);
 
     /// <summary>Votes run in the room's own turns, so attendance can't change between the gate and the opening.</summary>
     public async Task<VoteAnswer> Conduct(Actor by, VoteOrder order)

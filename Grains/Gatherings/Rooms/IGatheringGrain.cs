@@ -9,10 +9,10 @@ public interface IRoomGrain : IGrainWithStringKey
 {
     /// <summary>
     /// Decides commands in order and answers each. Sent by one web node, one batch in flight
-    /// (≤<see cref="RoomLimits.BatchCommands"/>).
+    /// (≤<see cref="RoomLimits.BatchCommands"/>). A batch that comes again under its id gets its first answers.
     /// </summary>
     [Alias("submit")]
-    Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands);
+    Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id = default);
 
     /// <summary>
     /// Takes or renews a node's lease on the frames (<see cref="RoomLimits.RelayLease"/>); null where no such room is
@@ -39,11 +39,11 @@ public interface IRoomGrain : IGrainWithStringKey
 public interface IGatheringGrain : IRoomGrain
 {
     /// <summary>Plans or opens the gathering. Idempotent by id: the same charter again answers the same.</summary>
-    [Alias("summon")]
+    [Alias("summon"), ResponseTimeout(LongCalls.Most)]
     Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length, Proceedings? plan = null);
 
     /// <summary>Opens a planned meeting now. One that is open already stays as it is.</summary>
-    [Alias("start")]
+    [Alias("start"), ResponseTimeout(LongCalls.Most)]
     Task<Refusal?> Start(Actor by);
 
     /// <summary>Lets a meeting go on that has just ended. One that is open stays as it is.</summary>

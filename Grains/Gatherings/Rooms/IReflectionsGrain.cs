@@ -8,7 +8,7 @@ public interface IReflectionsGrain : IGrainWithStringKey
 {
     /// <summary>Decides commands in order and answers once what came of them is committed.</summary>
     [Alias("submit")]
-    Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands);
+    Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id = default);
 }
 
 /// <summary>Whether a 心得 earns a point, or why not. The names are stored; never rename one.</summary>

@@ -2,7 +2,8 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// What a member or officer asks of a room. The web node has authenticated <see cref="By"/> and read its standing;
-/// the grain decides. Every command is idempotent, because a caller whose call timed out sends it again.
+/// the grain decides. A batch that is sent again is recognised by its <see cref="BatchId"/>. Only the activation
+/// remembers that, so a command should also do no harm when it is decided twice.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("room-command")]
 public abstract record RoomCommand([property: Id(0)] Actor By)
@@ -54,6 +55,10 @@ public sealed record RoomAnswer(
     /// <summary>For a <see cref="RoundMove"/>.</summary>
     [Id(8)]
     public RoundHand? Hand { get; init; }
+
+    /// <summary>Nothing of the batch was done, and its sender is to have it decided anew.</summary>
+    public static bool AreOvertaken(RoomAnswer[] answers) =>
+        answers.Length > 0 && Array.TrueForAll(answers, static it => it.Refusal?.Rule == Rulebook.Overtaken.Rule);
 
     /// <summary>For an HTTP route, whose answer is then marked as any other repeat.</summary>
     public RoomAnswer Noted()

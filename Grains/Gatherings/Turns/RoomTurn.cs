@@ -19,6 +19,8 @@ internal sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft>
 
     private readonly string _id = owner.GrainContext.GrainId.Key.ToString()!;
     private readonly ITurnProbe? _probe = owner.GrainContext.ActivationServices.GetService<ITurnProbe>();
+    private readonly TimeProvider _clock = owner.GrainContext.ActivationServices.GetRequiredService<TimeProvider>();
+    private readonly LastBatches _lastBatches = new();
     private bool _dropped;
 
     /// <summary>Reads what the commands need, changes nothing that is stored, and returns how each is decided.</summary>
@@ -88,8 +90,13 @@ internal sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft>
     }
 
     /// <summary>Decides commands in order and commits them together. One that throws fails alone.</summary>
-    public async Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, Preparation prepare)
+    public async Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id, Preparation prepare)
     {
+        if (_lastBatches.Find(id) is { } first)
+        {
+            return first;
+        }
+
         var batch = new CommandBatch(commands);
         while (batch.Next() is [_, ..] attempt)
         {
@@ -121,6 +128,7 @@ internal sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft>
             }
         }
 
+        _lastBatches.Keep(id, batch.Answers, _clock.GetUtcNow());
         return batch.Answers;
     }
 

@@ -26,7 +26,7 @@ internal sealed class ReflectionsGrain(
     private string Id => this.GetPrimaryKeyString();
     private RoomTurn<ReflectionThread, Draft> Turn => field ??= new(this, journal, log);
 
-    public async Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands)
+    public async Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id)
     {
         var doors = new Dictionary<string, ThreadDoor?>(StringComparer.Ordinal);
         foreach (var by in commands.Select(static command => command.By).DistinctBy(static by => by.Member))
@@ -46,7 +46,7 @@ internal sealed class ReflectionsGrain(
 
         // Only now: loading founds the thread, and the id may name nothing.
         await Turn.Load();
-        return await Turn.Submit(node, commands, (thread, some) => Prepare(thread, some, doors));
+        return await Turn.Submit(node, commands, id, (thread, some) => Prepare(thread, some, doors));
     }
 
     public Draft Begin(ReflectionThread state, string node) => state.Begin(clock.Now());

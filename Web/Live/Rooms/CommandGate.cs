@@ -8,13 +8,13 @@ namespace Web.Live;
 
 /// <summary>
 /// Brings commands to one gathering, or to the thread below an item: one batch in flight, the next gathers meanwhile, so that a burst costs few calls
-/// and a lone command no wait. A batch that fails is sent again, because every command is idempotent; then its callers
+/// and a lone command no wait. A batch that fails is sent again under its id, and gets its first answers; then its callers
 /// are told that the hub is busy. When too many wait, the next is refused at once and memory stays flat.
 /// </summary>
 public sealed class CommandGate(
     string gathering,
     string node,
-    Func<string, RoomCommand[], Task<RoomAnswer[]>> submit,
+    Func<string, RoomCommand[], BatchId, Task<RoomAnswer[]>> submit,
     ILogger logger
 )
 {
@@ -40,6 +40,7 @@ public sealed class CommandGate(
 
     private readonly Lock _gate = new();
     private Queue<Waiter> _waiting = new();
+    private BatchId _last = new(Guid.NewGuid(), 0);
     private bool _running;
     private Action? _answered;
 
@@ -128,16 +129,14 @@ public sealed class CommandGate(
             ? LiveMeter.Source.StartActivity("batch", ActivityKind.Internal, first, links: Links(batch))
             : null;
         var commands = Array.ConvertAll(batch, static w => w.Command);
+        _last = _last with { Number = _last.Number + 1 };
         string? faultId = null;
         foreach (var patience in Attempts)
         {
             try
             {
-                var answers = await submit(node, commands).WaitAsync(patience);
-                if (
-                    answers.Length == 0
-                    || Array.Exists(answers, static a => a.Refusal?.Rule != Rulebook.Overtaken.Rule)
-                )
+                var answers = await submit(node, commands, _last).WaitAsync(patience);
+                if (!RoomAnswer.AreOvertaken(answers))
                 {
                     return answers;
                 }
