@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Npgsql;
 
 namespace Storage;
 
@@ -19,10 +20,12 @@ public sealed record DiskSpace(long Used, long Free, long Total)
         }
     }
 
-    /// <summary>ENOSPC, Windows' ERROR_DISK_FULL, SQLITE_FULL, or SQLITE_IOERR_SHMSIZE as a database is opened.</summary>
+    /// <summary>ENOSPC, Windows' ERROR_DISK_FULL, SQLITE_FULL, SQLITE_IOERR_SHMSIZE as a database is opened, or PostgreSQL's 53100.</summary>
     public static bool IsExhausted(Exception fault) =>
-        fault.GetBaseException()
+        fault is DiskFullException
+        || fault.GetBaseException()
             is IOException { HResult: 28 or unchecked((int)0x80070070) }
                 or SqliteException { SqliteErrorCode: 13 }
-                or SqliteException { SqliteExtendedErrorCode: 4874 };
+                or SqliteException { SqliteExtendedErrorCode: 4874 }
+                or PostgresException { SqlState: PostgresErrorCodes.DiskFull };
 }

@@ -255,17 +255,19 @@ public abstract partial class HubDatabase : IAsyncDisposable
 
     /// <summary>Runs <paramref name="work"/> in a transaction of its own; an exception rolls it back.</summary>
     internal Task<T> WriteAsync<T>(Func<DbConnection, DbTransaction, Task<T>> work, CancellationToken cancellation) =>
-        UnlessLost(async abandoned =>
-        {
-            using var haste = Lane.Current?.Hurry();
-            using var lease = await WriteAsync(cancellation);
-            await using var transaction = await lease.Connection.BeginTransactionAsync(cancellation);
-            var result = await work(lease.Connection, transaction);
-            // The caller has been told that it failed.
-            abandoned.ThrowIfCancellationRequested();
-            await transaction.CommitAsync(cancellation);
-            return result;
-        });
+        NamingFullDisk(
+            UnlessLost(async abandoned =>
+            {
+                using var haste = Lane.Current?.Hurry();
+                using var lease = await WriteAsync(cancellation);
+                await using var transaction = await lease.Connection.BeginTransactionAsync(cancellation);
+                var result = await work(lease.Connection, transaction);
+                // The caller has been told that it failed.
+                abandoned.ThrowIfCancellationRequested();
+                await transaction.CommitAsync(cancellation);
+                return result;
+            })
+        );
 
     /// <summary>
     /// Runs one statement that changes rows and returns them. The server commits it by itself, so a process that freezes
@@ -371,11 +373,13 @@ public abstract partial class HubDatabase : IAsyncDisposable
 
     /// <summary>Runs a statement on a leased connection, and does not wait for a server that has been given up.</summary>
     private Task<T> OneStatement<T>(Func<ValueTask<Lease>> lease, Func<DbConnection, Task<T>> statement) =>
-        UnlessLost(async _ =>
-        {
-            using var leased = await lease();
-            return await statement(leased.Connection);
-        });
+        NamingFullDisk(
+            UnlessLost(async _ =>
+            {
+                using var leased = await lease();
+                return await statement(leased.Connection);
+            })
+        );
 
     private protected virtual Task<T> UnlessLost<T>(Func<CancellationToken, Task<T>> work) => work(default);
 }

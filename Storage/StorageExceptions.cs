@@ -15,6 +15,13 @@ public class DatabaseUnavailableException : Exception
         : base(message, inner) { }
 }
 
+/// <summary>A write failed because the database's disk has no space left. Reads go on.</summary>
+public sealed class DiskFullException(Exception inner)
+    : System.Data.Common.DbException("The database's disk is full.", inner)
+{
+    public override bool IsTransient => true;
+}
+
 /// <summary>The database was written by a newer hub than this one; this one must not touch it.</summary>
 public sealed class NewerSchemaException : Exception
 {

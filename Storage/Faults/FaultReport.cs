@@ -34,7 +34,7 @@ internal sealed record FaultReport(string Id, string Text, bool IsOutage)
         };
 
     private static string Describe(Exception exception, bool withFrames) =>
-        $"{exception.GetType()} ({CodeOf(exception).TrimEnd()})\n{(withFrames ? exception.StackTrace : "")}".TrimEnd();
+        $"{exception.GetType()} ({CodeOf(exception).TrimEnd()}){(DiskSpace.IsExhausted(exception) ? ": the disk is full" : "")}\n{(withFrames ? exception.StackTrace : "")}".TrimEnd();
 
     private static string CodeOf(Exception exception) =>
         exception switch

@@ -33,4 +33,7 @@ public enum Commit
 
     /// <summary>The connection broke during the commit: it may or may not be written.</summary>
     Unknown,
+
+    /// <summary>The database's disk is full: nothing written, and reads go on.</summary>
+    DiskFull,
 }

@@ -6,7 +6,8 @@ namespace Storage.Journal;
 /// The process's single writer of facts: one thread, one connection, one transaction after the other, each taking
 /// what waits by then. When the database is away everything is refused at once with <see cref="Commit.Unavailable"/>
 /// and nothing is kept, until a probe finds it back. A connection that breaks during the commit answers
-/// <see cref="Commit.Unknown"/> to that group and refuses the rest.
+/// <see cref="Commit.Unknown"/> to that group and refuses the rest. A full disk is no outage: each group is tried, and
+/// answered <see cref="Commit.DiskFull"/>.
 /// </summary>
 public sealed class JournalWriter : IJournal, IAsyncDisposable
 {
@@ -31,7 +32,7 @@ public sealed class JournalWriter : IJournal, IAsyncDisposable
     internal JournalWriter(HubDatabase database, ILogger log, IJournalProbe? probe, int queued)
     {
         _database = database;
-        _log = log;
+        _log = database.Log = log;
         _probe = probe;
         _queue = new JournalQueue(queued);
         new Thread(Run) { IsBackground = true, Name = "journal" }.Start();
@@ -145,6 +146,12 @@ public sealed class JournalWriter : IJournal, IAsyncDisposable
 
             return true;
         }
+        catch (Exception error) when (_database.NoteIfFull(error))
+        {
+            verdicts.Fill(Commit.DiskFull);
+            Close();
+            return false;
+        }
         catch (Exception error)
         {
             verdicts.Fill(Commit.Unavailable);
@@ -190,6 +197,12 @@ public sealed class JournalWriter : IJournal, IAsyncDisposable
                     batches[i].Committed(_database);
                 }
             }
+        }
+        catch (Exception error) when (_database.NoteIfFull(error))
+        {
+            // A flush that has failed may have left the commit on the disk all the same.
+            verdicts.Replace(Commit.Done, DiskSpace.IsExhausted(error) ? Commit.DiskFull : Commit.Unknown);
+            Close();
         }
         catch (Exception error)
         {

@@ -76,6 +76,9 @@ internal sealed class PostgresDatabase : HubDatabase
 
     internal override string AwayMessage => Away;
 
+    private protected override string Place =>
+        $"the PostgreSQL server {new NpgsqlConnectionStringBuilder(ConnectionString).Host}";
+
     internal override MigrationLock MigrationLock { get; } = new(LockSql);
 
     internal override string ProofSql => "update schema_version set name = name where version = 1";

@@ -253,6 +253,16 @@ internal sealed class SqliteDatabase : HubDatabase
 
     private protected override string InList => "in (select value from json_each($1))";
 
+    private protected override string Place => $"the data folder {Folder}";
+
+    // Some file systems find out only at a flush or a truncation, which SQLite reports as any other I/O error.
+    private protected override bool IsFull(Exception fault) =>
+        base.IsFull(fault)
+        || (
+            fault is SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_IOERR }
+            && DiskSpace.Of(Folder)?.Free < 1 << 20
+        );
+
     internal override bool IsConflict(Exception error) =>
         error is SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_CONSTRAINT };
 

@@ -110,7 +110,7 @@ public sealed class FingerprintTests(HubServer hub) : IClassFixture<HubServer>
     {
         using var officer = await hub.CallAsync(Tenant.Officer);
         var id = Ids.New("g-");
-        var summons = new { id, node = Tenant.Branch, type = "partyLesson", topic = "党课" };
+        var summons = TestGatherings.Body(id);
         var first = await officer.PostAsync("/api/gatherings", summons);
         var head = await Database.First<long>($"select head from gathering where id = {id}");
         await hub.Services.GetRequiredService<RetentionJob>().Delete(DataKind.Commands, hub.Clock.Now().AddDays(31));

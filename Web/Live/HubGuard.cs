@@ -26,7 +26,8 @@ public sealed class HubGuard(HubConnections connections, LiveMeter meter, ILogge
         }
         catch (Exception fault)
         {
-            answer = new Done(Rulebook.BrokenOff(logger.Fault(fault, invocationContext.HubMethodName)));
+            var faultId = logger.Fault(fault, invocationContext.HubMethodName);
+            answer = new Done(DiskSpace.IsExhausted(fault) ? Rulebook.DiskFull : Rulebook.BrokenOff(faultId));
         }
 
         if (answer is IHubAnswer { Refusal: { } refusal })

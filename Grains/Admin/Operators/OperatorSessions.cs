@@ -60,7 +60,7 @@ public sealed class OperatorSessions(HubDatabase database, CommandRunner command
         );
         if (account is not null)
         {
-            await database.Execute(
+            await database.ExecuteUnlessFull(
                 $"update operator_session set seen_at = {now} where id = {session} and seen_at < {now - TouchEvery}",
                 cancellation
             );

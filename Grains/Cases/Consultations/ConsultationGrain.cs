@@ -113,9 +113,16 @@ internal sealed class ConsultationGrain(
     public async Task<bool> Tick() =>
         Turn.State is { Head: > 0 } && (await Decide(by: null, DoWhatIsDue)).Refusal is null;
 
-    public async Task<ConsultationThread?> Load(ConsultationThread? discarded, CancellationToken cancellation)
+    public async Task<ConsultationThread?> Load(
+        ConsultationThread? discarded,
+        bool takesFence,
+        CancellationToken cancellation
+    )
     {
-        if (await consultations.Take(Id, cancellation) is not { } row)
+        if (
+            await (takesFence ? consultations.Take(Id, cancellation) : consultations.Find(Id, cancellation))
+            is not { } row
+        )
         {
             return null;
         }

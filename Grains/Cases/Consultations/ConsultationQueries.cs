@@ -375,14 +375,8 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
         return [.. rows.Select(row => row with { Marks = [.. marks[row.Id]] })];
     }
 
-    private async Task<Consultation?> Write(Sql sql, CancellationToken cancellation)
-    {
-        var (text, values) = sql.Read();
-        using var lease = await database.WriteAsync(cancellation);
-        return await lease.Connection.QuerySingleOrDefaultAsync<Consultation>(
-            new CommandDefinition(text, values, cancellationToken: cancellation)
-        );
-    }
+    private async Task<Consultation?> Write(Sql sql, CancellationToken cancellation) =>
+        await database.Returning<Consultation>(sql, cancellation) is [var it] ? it : null;
 
     private static Sql Columns() =>
         $"""

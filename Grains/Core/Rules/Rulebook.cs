@@ -82,6 +82,13 @@ public static class Rulebook
         503
     );
 
+    public static readonly Refusal DiskFull = new(
+        "hub.disk-full",
+        "服务器磁盘已满，暂时无法保存。请告知运维人员。",
+        "The server's disk is full, so nothing can be saved for now. Please tell an operator.",
+        503
+    );
+
     public static readonly Refusal Uncertain = new(
         "hub.uncertain",
         "暂时无法确认是否已保存，请重试；重试不会重复。",
@@ -161,6 +168,7 @@ public static class Rulebook
         {
             Commit.Unavailable => Unavailable,
             Commit.Unknown => Uncertain,
+            Commit.DiskFull => DiskFull,
             _ => Overtaken,
         };
 
@@ -171,6 +179,15 @@ public static class Rulebook
             Zh = "系统正忙，暂时无法确认刚才的操作是否生效，请稍后再试。",
             En = "The hub is busy, and we can't tell whether this took effect. Please try again.",
             FaultId = faultId,
+        };
+
+    /// <summary>A look that has to be on record, while the disk is full.</summary>
+    public static Refusal Unrecordable =>
+        DiskFull with
+        {
+            Zh = "服务器磁盘已满，无法记录这次查看，所以暂时不能显示。请告知运维人员。",
+            En =
+                "The server's disk is full, so this look cannot be recorded and nothing is shown. Please tell an operator.",
         };
 
     /// <summary>A request that only reads and has failed. Programs know it as "unavailable".</summary>

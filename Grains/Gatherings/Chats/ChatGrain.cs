@@ -49,7 +49,8 @@ internal sealed class ChatGrain(
     public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
         await Turn.Load(cancellationToken);
 
-    public Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id) => Turn.Submit(node, commands, id, Prepare);
+    public Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id) =>
+        Turn.Submit(node, commands, id, Prepare);
 
     public async Task<Refusal?> Judge(Actor by, long seq, bool stands, string reason)
     {
@@ -96,9 +97,12 @@ internal sealed class ChatGrain(
         return Task.CompletedTask;
     }
 
-    public async Task<ChatRoom?> Load(ChatRoom? discarded, CancellationToken cancellation)
+    public async Task<ChatRoom?> Load(ChatRoom? discarded, bool takesFence, CancellationToken cancellation)
     {
-        if (await chats.Take(Id, clock.Now(), cancellation) is not { } row)
+        if (
+            await (takesFence ? chats.Take(Id, clock.Now(), cancellation) : chats.Stored(Id, cancellation))
+            is not { } row
+        )
         {
             return null;
         }

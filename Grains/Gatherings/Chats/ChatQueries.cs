@@ -76,19 +76,20 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
                     """
                 );
                 await transaction.Execute($"update chat set fence = fence + 1 where id = {chat}");
-                return
-                    await transaction.Query<ChatRow>(
-                        $"""
-                        select c.id, c.node, n.path, n.name, c.epoch, c.head, c.fence, c.founded_at, c.alive_at
-                        from chat c join node n on n.id = c.node where c.id = {chat} and n.dissolved_at is null
-                        """
-                    )
-                        is [var row]
-                    ? row
-                    : null;
+                return await transaction.Query<ChatRow>(RowOf(chat)) is [var row] ? row : null;
             },
             cancellation
         );
+
+    /// <summary>The row as it is; null where the chat has not been founded.</summary>
+    internal Task<ChatRow?> Stored(string chat, CancellationToken cancellation) =>
+        database.First<ChatRow>(RowOf(chat), cancellation);
+
+    private static Sql RowOf(string chat) =>
+        $"""
+            select c.id, c.node, n.path, n.name, c.epoch, c.head, c.fence, c.founded_at, c.alive_at
+            from chat c join node n on n.id = c.node where c.id = {chat} and n.dissolved_at is null
+            """;
 
     /// <summary>
     /// What the room is before the last part of its log, and who has tapped what under the notices among that.

@@ -109,10 +109,10 @@ internal sealed class BreakoutGrain(
 
     public Task<long?> From(string member) => Task.FromResult(OpenRoom?.From(member));
 
-    public async Task<GroupRoom?> Load(GroupRoom? discarded, CancellationToken cancellation)
+    public async Task<GroupRoom?> Load(GroupRoom? discarded, bool takesFence, CancellationToken cancellation)
     {
         if (
-            await breakouts.Take(Id, cancellation) is not { } row
+            await (takesFence ? breakouts.Take(Id, cancellation) : breakouts.Running(Id)) is not { } row
             || await gatherings.One(row.Gathering, cancellation) is not { Charter: var hall }
         )
         {

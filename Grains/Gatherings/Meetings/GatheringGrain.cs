@@ -108,7 +108,8 @@ internal sealed class GatheringGrain(
         await Tick();
     }
 
-    public Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id) => Turn.Submit(node, commands, id, Prepare);
+    public Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id) =>
+        Turn.Submit(node, commands, id, Prepare);
 
     /// <summary>Votes run in the room's own turns, so attendance can't change between the gate and the opening.</summary>
     public async Task<VoteAnswer> Conduct(Actor by, VoteOrder order)
@@ -239,9 +240,9 @@ internal sealed class GatheringGrain(
     public async Task<ChairDesk?> ChairDesk(Actor by) =>
         KnownTo(by) is { } room && room.VoteAccess.RunsVotes(by) ? await Clerk.Desk(room, Now) : null;
 
-    public async Task<Room?> Load(Room? discarded, CancellationToken cancellation)
+    public async Task<Room?> Load(Room? discarded, bool takesFence, CancellationToken cancellation)
     {
-        if (await store.Take(Id, cancellation) is not { } row)
+        if (await (takesFence ? store.Take(Id, cancellation) : store.Read(Id, cancellation)) is not { } row)
         {
             return null;
         }
@@ -254,9 +255,13 @@ internal sealed class GatheringGrain(
         }
 
         _time ??= RoomClock.Resume(clock, row);
-        if (discarded is null)
+        if (discarded is null || Turn.IsDiskFull)
         {
             room.Outage.NoteOutage(row.AliveAt, Now);
+        }
+
+        if (discarded is null)
+        {
             room.Attendance.LoseAll(row.AliveAt, Now + RoomLimits.ReturnAfterCrash);
         }
         else

@@ -74,11 +74,27 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             select {charter.Id}, l.* from ({Rosters.Lines(charter)}) l
             """;
 
-    private static Sql RaiseFence(string gathering) =>
-        $"update gathering set fence = fence + 1 where id = {gathering} returning *, (select count(*) from late_entry l where l.gathering = {gathering}) as is_entered_late";
+    private static Sql Columns(string gathering) =>
+        $"*, (select count(*) from late_entry l where l.gathering = {gathering}) as is_entered_late";
 
     public async Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) =>
-        await database.Returning<GatheringData>(RaiseFence(gathering), cancellation) is [var row]
+        RowOf(
+            await database.Returning<GatheringData>(
+                $"update gathering set fence = fence + 1 where id = {gathering} returning {Columns(gathering)}",
+                cancellation
+            )
+        );
+
+    public async Task<GatheringRow?> Read(string gathering, CancellationToken cancellation) =>
+        RowOf(
+            await database.Query<GatheringData>(
+                $"select {Columns(gathering)} from gathering where id = {gathering}",
+                cancellation
+            )
+        );
+
+    private static GatheringRow? RowOf(IReadOnlyList<GatheringData> found) =>
+        found is [var row]
             ? new GatheringRow(row.Charter, row.Terms, row.Epoch, row.Head, row.Fence, row.AliveAt, row.IsEnteredLate)
             : null;
 

@@ -15,6 +15,9 @@ public interface IGatheringStore
     /// </summary>
     Task<GatheringRow?> Take(string gathering, CancellationToken cancellation);
 
+    /// <summary>Reads the row while the disk is full. A store without a disk is never asked.</summary>
+    Task<GatheringRow?> Read(string gathering, CancellationToken cancellation) => Take(gathering, cancellation);
+
     /// <summary>
     /// Freezes the roster from the members as they are now, once; a second call changes nothing. Answers the lines.
     /// </summary>

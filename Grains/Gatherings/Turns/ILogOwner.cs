@@ -6,11 +6,12 @@ namespace Grains.Gatherings;
 internal interface ILogOwner<TState, TDraft> : IGrainBase
     where TState : class
 {
-    /// <summary>Takes the fence and reads what is stored. Null if there is no such log.</summary>
+    /// <summary>Reads what is stored. Null if there is no such log.</summary>
     /// <param name="discarded">
     /// The state before a reload. Only what is never stored, such as devices, may be taken from it.
     /// </param>
-    Task<TState?> Load(TState? discarded, CancellationToken cancellation);
+    /// <param name="takesFence">False while the disk is full: it writes nothing, and nothing is committed from that state.</param>
+    Task<TState?> Load(TState? discarded, bool takesFence, CancellationToken cancellation);
 
     /// <param name="node">The web node whose commands are decided, or empty.</param>
     TDraft Begin(TState state, string node);

@@ -9,7 +9,8 @@ namespace Grains.Gatherings;
 /// <summary>
 /// Holds the state of a log grain and runs each change of it: decide, commit, publish, answer. Deciding changes the state
 /// at once, and nothing is ever undone. After an exception the state is read from the database again. After a commit that
-/// is not known to be done the activation ends, because another may own the log.
+/// is not known to be done the activation ends, because another may own the log. On a full disk it stays, so that people keep
+/// their seats and go on reading.
 /// </summary>
 internal sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> owner, IJournal journal, ILogger log)
     where TState : class
@@ -17,17 +18,25 @@ internal sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft>
     /// <summary>Each fault costs a reload. After so many, the rest of a batch is answered as busy.</summary>
     private const int MaxFaultsInBatch = 24;
 
+    /// <summary>For so long after the disk was found full, messages are refused untried, because each try costs a reload.</summary>
+    private static readonly TimeSpan FullDiskPause = TimeSpan.FromSeconds(2);
+
     private readonly string _id = owner.GrainContext.GrainId.Key.ToString()!;
     private readonly ITurnProbe? _probe = owner.GrainContext.ActivationServices.GetService<ITurnProbe>();
     private readonly TimeProvider _clock = owner.GrainContext.ActivationServices.GetRequiredService<TimeProvider>();
     private readonly LastBatches _lastBatches = new();
     private bool _dropped;
+    private bool _hasFence;
+    private DateTimeOffset? _fullAt;
 
     /// <summary>Reads what the commands need, changes nothing that is stored, and returns how each is decided.</summary>
     public delegate ValueTask<Func<RoomCommand, TDraft, RoomAnswer>> Preparation(TState state, RoomCommand[] commands);
 
     /// <summary>Between turns, exactly what is committed. Any turn may replace it, so don't keep it.</summary>
     public TState? State { get; private set; }
+
+    /// <summary>The disk was found full, and nothing has been committed since.</summary>
+    public bool IsDiskFull => _fullAt is not null;
 
     /// <summary>The answer where <see cref="State"/> is null, or is not for the caller.</summary>
     public Refusal Missing => _dropped ? Rulebook.Overtaken : Rulebook.NotFound;
@@ -106,6 +115,16 @@ internal sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft>
                 break;
             }
 
+            if (
+                _fullAt is { } at
+                && (_clock.GetUtcNow() - at).Duration() < FullDiskPause
+                && Array.TrueForAll(attempt, static it => it is Post)
+            )
+            {
+                batch.RefuseRest(Rulebook.DiskFull);
+                break;
+            }
+
             var hasBegun = false;
             try
             {
@@ -137,11 +156,9 @@ internal sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft>
     {
         var facts = owner.Seal(state, draft);
         _probe?.Reached(_id, TurnStep.Sealed);
-        if (facts is not null && await Append(facts) is not Commit.Done and var outcome)
+        if (facts is not null && await Store(facts) is { } failure)
         {
-            LogDropped(log, _id, outcome);
-            Drop();
-            return Rulebook.Of(outcome) with { FaultId = facts.FaultId };
+            return failure;
         }
 
         try
@@ -156,6 +173,30 @@ internal sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft>
         }
 
         return null;
+    }
+
+    private async ValueTask<Refusal?> Store(FactBatch facts)
+    {
+        if (!_hasFence)
+        {
+            // If there is space by now, the sender has it decided again.
+            await Reload();
+            return _hasFence ? Rulebook.Overtaken : Rulebook.DiskFull;
+        }
+
+        var outcome = await Append(facts);
+        _fullAt = outcome == Commit.DiskFull ? _clock.GetUtcNow() : null;
+        if (outcome == Commit.DiskFull)
+        {
+            await Reload();
+        }
+        else if (outcome != Commit.Done)
+        {
+            LogDropped(log, _id, outcome);
+            Drop();
+        }
+
+        return outcome == Commit.Done ? null : Rulebook.Of(outcome) with { FaultId = facts.FaultId };
     }
 
     private async ValueTask<Commit> Append(FactBatch facts)
@@ -178,7 +219,14 @@ internal sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft>
     {
         var id = log.Fault(fault, $"A turn of {_id}");
         await Reload();
-        return (fault is DbException ? Rulebook.Busy : TurnRefusals.Fault) with { FaultId = id };
+        return (
+            fault is DiskFullException ? Rulebook.DiskFull
+            : fault is DbException ? Rulebook.Busy
+            : TurnRefusals.Fault
+        ) with
+        {
+            FaultId = id,
+        };
     }
 
     private async Task<TState?> Read(TState? discarded, CancellationToken cancellation)
@@ -189,7 +237,22 @@ internal sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft>
             throw new IOException("The database is away.");
         }
 
-        var state = await owner.Load(discarded, cancellation);
+        TState? state;
+        try
+        {
+            (state, _hasFence) = (await owner.Load(discarded, takesFence: true, cancellation), true);
+        }
+        catch (DiskFullException)
+        {
+            (_hasFence, _fullAt) = (false, _clock.GetUtcNow());
+            // A log that taking the fence would have founded is not missing.
+            state = await owner.Load(discarded, takesFence: false, cancellation);
+            if (state is null)
+            {
+                throw;
+            }
+        }
+
         _probe?.Reached(_id, TurnStep.Loaded);
         return state;
     }

@@ -101,7 +101,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
         {
             // What the database holds now is read by the next call.
             DeactivateOnIdle();
-            return Rulebook.Unavailable;
+            return Storage.DiskSpace.IsExhausted(fault) ? Rulebook.DiskFull : Rulebook.Unavailable;
         }
 
         GrainFactory.Tell(this.GetPrimaryKeyString(), new Notice(NoticeKinds.Own, key));

@@ -138,7 +138,10 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
         );
         if (token is not null && !(token.UsedAt > now - TouchEvery))
         {
-            await database.Execute($"update api_token set used_at = {now} where id = {token.Id}", cancellation);
+            await database.ExecuteUnlessFull(
+                $"update api_token set used_at = {now} where id = {token.Id}",
+                cancellation
+            );
         }
 
         return token;

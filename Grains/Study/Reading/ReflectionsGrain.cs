@@ -66,13 +66,19 @@ internal sealed class ReflectionsGrain(
         return ValueTask.CompletedTask;
     }
 
-    public async Task<ReflectionThread?> Load(ReflectionThread? discarded, CancellationToken cancellation)
+    public async Task<ReflectionThread?> Load(
+        ReflectionThread? discarded,
+        bool takesFence,
+        CancellationToken cancellation
+    )
     {
-        var (head, fence) = await database.WriteAsync(
-            async (_, transaction) =>
-                (await transaction.Query<(long Head, long Fence)>(ThreadRows.Take(Id, clock.Now())))[0],
-            cancellation
-        );
+        var (head, fence) = !takesFence
+            ? await database.First<(long, long)>($"select head, fence from study_thread where id = {Id}", cancellation)
+            : await database.WriteAsync(
+                async (_, transaction) =>
+                    (await transaction.Query<(long Head, long Fence)>(ThreadRows.Take(Id, clock.Now())))[0],
+                cancellation
+            );
         var worths = await database.Query<(long Seq, Worth Worth)>(
             $"select seq, worth from reflection where item = {Id}",
             cancellation

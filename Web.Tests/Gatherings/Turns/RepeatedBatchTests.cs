@@ -48,7 +48,12 @@ public sealed class RepeatedBatchTests(FaultyHub hub) : IClassFixture<FaultyHub>
         foreach (var kind in kinds)
         {
             // Its values are blank, so it may be done, refused or fail. Each of these answers is given again.
-            var answer = await gate.Submit((RoomCommand)RuntimeHelpers.GetUninitializedObject(kind) with { By = chair });
+            var answer = await gate.Submit(
+                (RoomCommand)RuntimeHelpers.GetUninitializedObject(kind) with
+                {
+                    By = chair,
+                }
+            );
             Assert.Equal((kind, sent[^2]), (kind, answer));
         }
 
@@ -72,7 +77,9 @@ public sealed class RepeatedBatchTests(FaultyHub hub) : IClassFixture<FaultyHub>
     }
 
     private Task<long> EndOf(string room) =>
-        hub.Services.GetRequiredService<HubDatabase>().First<long>($"select closes_at from gathering where id = {room}");
+        hub
+            .Services.GetRequiredService<HubDatabase>()
+            .First<long>($"select closes_at from gathering where id = {room}");
 
     private (CommandGate Gate, List<RoomAnswer> Sent) GateThatLosesFirstAnswers(string room)
     {

@@ -77,8 +77,11 @@ public sealed class Faults(RequestDelegate next, ILogger<Faults> logger)
                 HttpMethods.IsGet(context.Request.Method)
                 || HttpMethods.IsHead(context.Request.Method)
                 || context.Request.Path.StartsWithSegments("/api/search");
-            var refusal = asksOnly ? Rulebook.Unreadable(faultId) : Rulebook.Uncertain with { FaultId = faultId };
-            await Answers.Write(context, refusal);
+            var refusal =
+                DiskSpace.IsExhausted(fault) ? Rulebook.DiskFull
+                : asksOnly ? Rulebook.Unreadable(faultId)
+                : Rulebook.Uncertain;
+            await Answers.Write(context, refusal with { FaultId = faultId });
         }
     }
 

@@ -14,6 +14,11 @@ public sealed class Looks(IJournal journal, TimeProvider clock) : IFeature
     public async Task<Refusal?> NoteAsync(string actor, string action, IReadOnlyList<string> subjects, string detail)
     {
         var facts = new AuditFacts([.. subjects.Select(it => new AuditFact(clock.Now(), actor, action, it, detail))]);
-        return subjects.Count == 0 || await journal.AppendAsync(facts) == Commit.Done ? null : Rulebook.Unavailable;
+        return (subjects.Count == 0 ? Commit.Done : await journal.AppendAsync(facts)) switch
+        {
+            Commit.Done => null,
+            Commit.DiskFull => Rulebook.Unrecordable,
+            _ => Rulebook.Unavailable,
+        };
     }
 }

@@ -144,6 +144,10 @@ public sealed class CommandGate(
                 // An activation that gave up its place; the next call finds its successor.
                 faultId ??= answers[0].Refusal!.FaultId;
             }
+            catch (DiskFullException)
+            {
+                return [.. Enumerable.Repeat(new RoomAnswer(Rulebook.DiskFull), batch.Length)];
+            }
             catch (Exception fault)
             {
                 faultId = logger.Fault(fault, $"Submitting to {gathering}", LogLevel.Warning);

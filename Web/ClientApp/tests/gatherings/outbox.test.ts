@@ -64,6 +64,23 @@ describe('Outbox', () => {
     ])
   })
 
+  it('says that the disk is full while a message waits, and sends it once there is space', async () => {
+    const refusal = { rule: 'hub.disk-full', zh: '磁盘已满', en: 'The disk is full' }
+    const answers: Ack[] = [{ ok: false, refusal }, ok(7)]
+    const waiting: unknown[] = []
+    const outbox: Outbox = new Outbox(
+      store(),
+      async () => answers.shift()!,
+      () => undefined,
+      none,
+      async () => void waiting.push(outbox.entries[0]),
+    )
+    outbox.add('g', { text: '好' }, 'c-1', 1)
+    await outbox.pump('g')
+    expect(waiting).toMatchObject([{ state: 'queued', refusal }])
+    expect(outbox.entries[0]).toMatchObject({ state: 'sent', seq: 7, refusal: undefined })
+  })
+
   it('keeps the order and waits out what passes by itself', async () => {
     const sent: string[] = []
     let refused = 0

@@ -74,6 +74,8 @@ const NO_NETWORK = { zh: '没有网络，请连上后重试。', en: 'No network
 export const unreachableError = () =>
   new RefusedError({ ...UNREACHABLE, ...(navigator.onLine ? {} : NO_NETWORK) }, 0)
 
+export const DISK_FULL = 'hub.disk-full'
+
 /** Refusals that pass by themselves: the outbox waits and sends again. */
 const TRANSIENT = new Set([
   'post.too-fast',
@@ -83,6 +85,7 @@ const TRANSIENT = new Set([
   'hub.busy',
   'hub.overtaken',
   'hub.uncertain',
+  DISK_FULL,
 ])
 
 export function isTransient(refusal: Refusal): boolean {

@@ -1,5 +1,5 @@
 import type { Ack, Clip, Refusal, SentFile } from '@/shared/api/wire'
-import { isTransient, RefusedError, UNEXPECTED } from '@/shared/api/refusal'
+import { DISK_FULL, isTransient, RefusedError, UNEXPECTED } from '@/shared/api/refusal'
 
 /**
  * Messages the member has sent and the hub has not yet committed. Each keeps its client id for life: a message
@@ -139,9 +139,11 @@ export class Outbox {
       this.update(clientId, { state: 'queued' })
       return false
     }
-    if (ack.ok) this.update(clientId, { state: 'sent', seq: ack.seq ?? undefined })
+    if (ack.ok) this.update(clientId, { state: 'sent', seq: ack.seq ?? undefined, refusal: undefined })
     else if (ack.refusal && isTransient(ack.refusal)) {
-      this.update(clientId, { state: 'queued' })
+      // A full disk lasts until somebody acts, so the sender is told why the message waits.
+      const refusal = ack.refusal.rule === DISK_FULL ? ack.refusal : undefined
+      this.update(clientId, { state: 'queued', refusal })
       await this.wait(RETRY_MS)
     } else this.update(clientId, { state: 'failed', refusal: ack.refusal ?? undefined })
     return true

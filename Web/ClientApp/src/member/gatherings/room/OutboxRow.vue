@@ -13,7 +13,12 @@ const props = defineProps<{
   /** The room is closed: nothing is sent any more. */
   over?: boolean
 }>()
-const state = computed(() => (props.over && !props.item.seq ? 'failed' : props.item.state))
+const state = computed(() => {
+  const { seq, state, refusal } = props.item
+  if (props.over && !seq) return 'failed'
+  // The line under a message that waits for a reason does not flicker at each try.
+  return state === 'sending' && refusal ? 'queued' : state
+})
 const { t, say } = useFormat()
 const live = useLive()
 const mayReEdit = computed(
@@ -38,7 +43,7 @@ function reEdit() {
       <p v-if="item.file">{{ item.file.name }}</p>
       <p v-if="item.text">{{ item.text }}</p>
     </div>
-    <p class="small" :class="state === 'failed' ? 'failed' : 'quiet'">
+    <p class="small" :class="state === 'failed' || item.refusal ? 'failed' : 'quiet'">
       {{ t(`room.${state}`) }}<template v-if="item.refusal">：{{ say(item.refusal) }}</template>
     </p>
     <p
