@@ -11,15 +11,16 @@ public sealed class HallCodes(HubDatabase database, TimeProvider clock) : IFeatu
     private readonly Dictionary<(string Gathering, string Caller), int> _misses = [];
     private long _minute;
 
-    public async Task<string> Current(string gathering)
+    /// <returns>Null if the gathering has no code yet and the disk is full.</returns>
+    public async Task<string?> Current(string gathering)
     {
         if (await Secret(gathering) is not { } secret)
         {
-            await database.Execute(Create(gathering));
-            secret = (await Secret(gathering))!;
+            await database.ExecuteUnlessFull(Create(gathering));
+            secret = await Secret(gathering);
         }
 
-        return RollingCode.Code(secret, clock.Now());
+        return secret is null ? null : RollingCode.Code(secret, clock.Now());
     }
 
     /// <summary>Null if the code is the one on the screen.</summary>

@@ -95,7 +95,7 @@ public sealed class CatchUps(
     {
         if (await Missed(gathering, member) is not null)
         {
-            await database.Execute(
+            await database.ExecuteUnlessFull(
                 $"insert into catch_up_opened (gathering, member, material) values ({gathering}, {member}, {material}) on conflict do nothing"
             );
         }
