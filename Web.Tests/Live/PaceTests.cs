@@ -13,8 +13,8 @@ public sealed class PaceTests
 
     [Theory]
     [InlineData(2_000, 10, 0)]
-    [InlineData(2_000, 60, 84)]
-    [InlineData(2_000, 200, 84)]
+    [InlineData(2_000, 60, 53)]
+    [InlineData(2_000, 200, 53)]
     [InlineData(100, 100, 0)]
     [InlineData(12_500, 1, 0)]
     [InlineData(50_000, 10, 500)]
@@ -24,23 +24,33 @@ public sealed class PaceTests
     [Fact]
     public void Rooms_that_are_each_easy_to_serve_slow_down_when_they_fill_the_node_together()
     {
-        Assert.Equal(220, Run(new Pace(_clock), 2_000, 10, rooms: 5)[^1]);
+        Assert.All(Run(new Pace(_clock), 2_000, 10, rooms: 5)[^20..], static it => Assert.InRange(it, 135, 165));
+        Assert.Equal(220, Run(new Pace(_clock), 2_000, 10, rooms: 10)[^1]);
         Assert.Equal(0, Run(new Pace(_clock, cores: 8), 2_000, 10, rooms: 5)[^1]);
     }
 
     [Theory]
-    [InlineData(0, 84)]
-    [InlineData(0.5, 125)]
-    [InlineData(1, 167)]
+    [InlineData(0, 53)]
+    [InlineData(0.5, 59)]
+    [InlineData(1, 66)]
     public void A_node_that_encrypts_sends_fewer_frames_to_a_busy_room(double encrypted, long interval) =>
         Assert.Equal(interval, new Pace(_clock) { Encrypted = encrypted }.Interval(2_000, rate: 60));
 
     [Fact]
+    public void A_busy_room_gets_the_longest_interval_while_a_crowd_waits_to_come_in()
+    {
+        var pace = new Pace(_clock);
+        pace.Adjust(TimeSpan.Zero, waiting: 100);
+
+        Assert.Equal(220, pace.Interval(2_000, rate: 60));
+    }
+
+    [Fact]
     public void More_cores_do_not_speed_up_one_busy_room() =>
-        Assert.Equal(84, new Pace(_clock, cores: 8).Interval(2_000, rate: 60));
+        Assert.Equal(53, new Pace(_clock, cores: 8).Interval(2_000, rate: 60));
 
     [Theory]
-    [InlineData(0.8, 216)]
+    [InlineData(0.8, 213)]
     [InlineData(0.85, 220)]
     public void Other_work_that_fills_the_node_slows_the_rooms_down(double otherWork, long interval) =>
         Assert.Equal(interval, Run(new Pace(_clock), 2_000, 10, otherWork: otherWork)[^1]);
@@ -69,7 +79,7 @@ public sealed class PaceTests
     {
         var pace = new Pace(_clock);
 
-        Assert.Equal(84, Run(pace, 2_000, 60, seconds: 3)[^1]);
+        Assert.Equal(53, Run(pace, 2_000, 60, seconds: 3)[^1]);
         Assert.Equal(0, Run(pace, 2_000, 10, seconds: 8)[^1]);
     }
 

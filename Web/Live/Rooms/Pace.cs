@@ -31,11 +31,12 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         SendingFull = 0.75;
 
     /// <summary>The share of a core that one busy room's frames take on a node with time to spare.</summary>
-    private const double BriskShare = 0.24;
-    private const long BriskLeastMilliseconds = 84;
+    private const double BriskShare = 0.38;
+    private const long BriskLeastMilliseconds = 50;
 
-    /// <summary>Where the frames of all rooms really take this share, none is sent briskly.</summary>
-    private const double SentFull = 0.4;
+    /// <summary>Between these shares, which the frames of all rooms really take, the rooms go from brisk to slowest.</summary>
+    private const double SentEasy = 0.46,
+        SentFull = 0.8;
 
     /// <summary>Shares of a core for sending and all other work together.</summary>
     private const double NodeEasy = 0.6,
@@ -73,7 +74,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     private double _strain;
     private double _soundFill;
 
-    /// <summary>The share of this node's sockets that it encrypts itself. Such a send costs twice as much.</summary>
+    /// <summary>The share of this node's sockets that it encrypts itself. Such a send costs a quarter more.</summary>
     public double Encrypted { get; set; }
 
     /// <summary>A crowd is streaming into a gathering.</summary>
@@ -82,7 +83,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     /// <summary>Newcomers then wait, or each part of a large room's round would stand behind them.</summary>
     public bool IsSoundLate => time.Milliseconds() < Volatile.Read(ref _lateUntil);
 
-    private double Cost => SendSeconds * (1 + Encrypted);
+    private double Cost => SendSeconds * (1 + (Encrypted / 4));
 
     /// <summary>
     /// Milliseconds from one frame to the next in a room with so many connections and entries a second; 0: at once.
@@ -187,7 +188,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
             var sent = _sent.Update(now) / cores;
             Volatile.Write(
                 ref _strain,
-                Math.Max(Between(sent, SendingEasy, SentFull), Between(sent + other, NodeEasy, NodeFull))
+                _isRush ? 1 : Math.Max(Between(sent, SentEasy, SentFull), Between(sent + other, NodeEasy, NodeFull))
             );
         }
     }
