@@ -35,7 +35,7 @@ internal sealed class WidthRun(HttpClient http, ProcessorClock clock, Cancellati
 {
     private const int Repeats = 3;
 
-    /// <summary>What takes longer is measured once.</summary>
+    /// <summary>What takes longer is repeated only once.</summary>
     private const double SlowMs = 400;
 
     /// <summary>The largest objects come first, where the tests take any.</summary>
@@ -123,14 +123,11 @@ internal sealed class WidthRun(HttpClient http, ProcessorClock clock, Cancellati
 
     private async Task<Timed> TimeAsync(string route, int subject, string address, Reader reader)
     {
-        List<Timed> tries = [await OnceAsync()];
-        if (tries[0] is { Status: 200, CpuMs: < SlowMs })
+        // The first request may compile its route or wake a grain.
+        var (first, tries) = (await OnceAsync(), new List<Timed>());
+        while (tries.Count < (first.CpuMs < SlowMs ? Repeats : 1))
         {
-            tries.Clear();
-            while (tries.Count < Repeats)
-            {
-                tries.Add(await OnceAsync());
-            }
+            tries.Add(await OnceAsync());
         }
 
         return tries.OrderBy(static it => it.CpuMs).ElementAt(tries.Count / 2);
