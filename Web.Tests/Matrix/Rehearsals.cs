@@ -27,7 +27,9 @@ public static class Rehearsals
 
     /// <summary>Rows that need a gathering that is closed.</summary>
     public static bool NeedsClosed(string row) =>
-        row.EndsWith("/minutes", StringComparison.Ordinal) || row.EndsWith("/minutes.docx", StringComparison.Ordinal);
+        row.EndsWith("/minutes", StringComparison.Ordinal)
+        || row.EndsWith("/minutes/annex", StringComparison.Ordinal)
+        || row.EndsWith("/minutes.docx", StringComparison.Ordinal);
 
     /// <summary>Rows that need a consultation that is closed.</summary>
     public static bool NeedsSettled(string row) =>

@@ -95,9 +95,9 @@ public sealed class CatchUps(
     {
         if (await Missed(gathering, member) is not null)
         {
-            await database.ExecuteUnlessFull(
-                $"insert into catch_up_opened (gathering, member, material) values ({gathering}, {member}, {material}) on conflict do nothing"
-            );
+            Sql opened =
+                $"insert into catch_up_opened (gathering, member, material) values ({gathering}, {member}, {material}) on conflict do nothing";
+            await database.ExecuteUnlessFull(opened);
         }
     }
 

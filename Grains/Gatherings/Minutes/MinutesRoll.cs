@@ -30,11 +30,26 @@ public sealed class MinutesRoll(HubDatabase database) : IFeature
     /// <summary>Coming or going within this time of the opening or the close is not marked.</summary>
     public static readonly TimeSpan Grace = TimeSpan.FromMinutes(5);
 
-    /// <param name="only">Reads one member's line.</param>
-    public async Task<MinutesPerson[]> Of(GatheringSummary meeting, string? only = null)
+    public async Task<MinutesPerson[]> Of(GatheringSummary meeting)
+    {
+        // An observer who followed from the console has no marks.
+        var observers = meeting.Terms.Proceedings.Observers.Select(static it => new MinutesPerson(
+            it.Member,
+            it.Name,
+            Capacity.Observer,
+            Presence.Present,
+            false,
+            false
+        ));
+        return [.. (await Of(meeting, $"1 = 1")).UnionBy(observers, static it => it.Member)];
+    }
+
+    /// <summary>Some people of the roster and the marks.</summary>
+    /// <param name="members">A condition on the column <c>member</c>.</param>
+    internal async Task<MinutesPerson[]> Of(GatheringSummary meeting, Sql members)
     {
         var (id, terms) = (meeting.Charter.Id, meeting.Terms);
-        Sql which = only is null ? $"gathering = {id}" : (Sql)$"gathering = {id} and member = {only}";
+        Sql which = $"gathering = {id} and {members}";
         var stays = (
             await database.Query<StayRow>(
                 $"select member, min(at) as came, max(at) as went from attendance_mark where {which} group by member"
@@ -55,24 +70,7 @@ public sealed class MinutesRoll(HubDatabase database) : IFeature
             order by name, member
             """
         );
-        // An observer who followed from the console has no marks.
-        var observers = terms
-            .Proceedings.Observers.Where(_ => only is null)
-            .Select(static it => new MinutesPerson(
-                it.Member,
-                it.Name,
-                Capacity.Observer,
-                Presence.Present,
-                false,
-                false
-            ));
-        return
-        [
-            .. lines
-                .Where(line => line.Expected || stays.ContainsKey(line.Member))
-                .Select(PersonOf)
-                .UnionBy(observers, static it => it.Member),
-        ];
+        return [.. lines.Where(line => line.Expected || stays.ContainsKey(line.Member)).Select(PersonOf)];
 
         MinutesPerson PersonOf(LineRow line) =>
             stays.TryGetValue(line.Member, out var stay)

@@ -26,7 +26,7 @@ public sealed class OwnMarks(HubDatabase database, GatheringQueries gatherings, 
     {
         if (
             meeting.Terms.State is not (GatheringState.Closed or GatheringState.Signed)
-            || await roll.Of(meeting, member) is not [{ Capacity: Capacity.Member } person]
+            || await roll.Of(meeting, $"member = {member}") is not [{ Capacity: Capacity.Member } person]
         )
         {
             return null;

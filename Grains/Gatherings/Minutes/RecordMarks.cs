@@ -33,6 +33,7 @@ public sealed class RecordMarks(
     /// <summary>The mark that takes somebody out of a record whose day does not expect them.</summary>
     public const string NotExpected = "NotExpected";
 
+    private const int PageSize = 1_000;
     private const string BeforeSigning = "签署前核对出勤";
 
     /// <summary>A 记录人 who is no officer does not learn who was absent.</summary>
@@ -46,13 +47,28 @@ public sealed class RecordMarks(
             : null
         );
 
+    /// <summary>The lines that follow so many of the roster. Pages are cut by id, and each is in the order of names.</summary>
+    public async Task<(RecordLine[] Lines, int? Next)> Page(GatheringSummary meeting, int after)
+    {
+        var (from, before) = (after == 0 ? "" : await IdAt(after), await IdAt(after + (long)PageSize));
+        return from is null ? ([], null)
+            : before is null ? (await Lines(meeting, $"member >= {from}"), null)
+            : (await Lines(meeting, $"member >= {from} and member < {before}"), after + PageSize);
+
+        Task<string?> IdAt(long offset) =>
+            database.First<string>(
+                $"select member from roster_line where gathering = {meeting.Charter.Id} order by member limit 1 offset {offset}"
+            );
+    }
+
     /// <summary>With the marks that wait for a correction.</summary>
-    public async Task<RecordLine[]> Lines(GatheringSummary meeting, string? only = null)
+    /// <param name="members">A condition on the column <c>member</c>.</param>
+    private async Task<RecordLine[]> Lines(GatheringSummary meeting, Sql members)
     {
         var typed = new RecordText([.. await records.Typed(meeting.Charter.Id)]);
         var unmarked = meeting.IsCounted
             ? await database.Query<(string Member, string Name)>(
-                $"select member, name from roster_line where gathering = {meeting.Charter.Id} and unmarked = 1 order by name, member"
+                $"select member, name from roster_line where gathering = {meeting.Charter.Id} and unmarked = 1 and {members} order by name, member"
             )
             : [];
         string[] waitingFor = [.. typed.WaitingMarks.Select(static it => it.Member)];
@@ -60,14 +76,14 @@ public sealed class RecordMarks(
             ? []
             : await database.Query<(string Member, string Name)>(
                 $"""
-                select m.id, m.name from member m where m.id in {waitingFor} and not exists (
-                    select 1 from roster_line r where r.gathering = {meeting.Charter.Id} and r.member = m.id and 1 in (r.expected, r.unmarked))
-                order by m.name, m.id
+                select member, name from (select id as member, name from member where id in {waitingFor}) m where {members} and not exists (
+                    select 1 from roster_line r where r.gathering = {meeting.Charter.Id} and r.member = m.member and 1 in (r.expected, r.unmarked))
+                order by name, member
                 """
             );
         RecordLine[] lines =
         [
-            .. (await roll.Of(meeting, only))
+            .. (await roll.Of(meeting, members))
                 .Where(static it => it.Capacity == Capacity.Member)
                 .Select(it => new RecordLine(
                     it.Member,
@@ -76,7 +92,6 @@ public sealed class RecordMarks(
                 )),
             .. unmarked
                 .Concat(added)
-                .Where(it => only is null || it.Member == only)
                 .Select(it => new RecordLine(it.Member, it.Name, typed[RecordKeys.Mark + it.Member])),
         ];
         return [.. lines.DistinctBy(static it => it.Member)];
@@ -100,7 +115,7 @@ public sealed class RecordMarks(
         var stored =
             member == Others
                 ? new RecordText([.. await records.Typed(id)])[field.Key]
-                : (await Lines(meeting, member)).FirstOrDefault()?.Mark;
+                : (await Lines(meeting, $"member = {member}")).FirstOrDefault()?.Mark;
         if (await CheckMark(meeting, member, field.Text, isListed: stored is not null) is { } unfit)
         {
             return unfit;

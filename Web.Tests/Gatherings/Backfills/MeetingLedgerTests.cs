@@ -171,7 +171,7 @@ public sealed partial class MeetingLedgerTests(HubServer hub) : IClassFixture<Hu
             Assert.Contains("人　数|应到8人，实到6人（名单未记录）", word.Rows);
         }
 
-        foreach (var line in await Get<RecordMarks>().Lines(meeting))
+        foreach (var line in (await Get<RecordMarks>().Page(meeting, after: 0)).Lines)
         {
             Assert.Null(
                 (

@@ -52,6 +52,16 @@ public sealed partial class MeetingRecordTests
             );
         }
 
+        var marks = new List<JsonElement>();
+        foreach (var (after, hasNext) in new[] { (0, true), (1_000, false), (2_000, false) })
+        {
+            var page = (await Get(Secretary, $"{id}/record/marks?after={after}")).Expect(HttpStatusCode.OK).Json;
+            Assert.Equal(hasNext, page.TryGetProperty("next", out _));
+            marks.AddRange(page.GetProperty("lines").EnumerateArray());
+        }
+
+        Assert.Equal(expected, marks.Count);
+        Assert.Equal(expected, marks.DistinctBy(static it => it.GetProperty("member").GetString()).Count());
         (await Get(Member, $"{id}/minutes/annex?version=1")).Expect(HttpStatusCode.NotFound);
         using var record = await WordFile.GetAsync(hub, Secretary, $"/api/gatherings/{id}/minutes.docx");
         Assert.Contains("工友1001", record.Text, StringComparison.Ordinal);

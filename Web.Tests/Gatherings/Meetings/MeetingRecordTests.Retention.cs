@@ -51,7 +51,8 @@ public sealed partial class MeetingRecordTests
             await hub.Services.GetRequiredService<AttendanceQueries>().Roster(meeting, 0, 50, null)
         ).Lines.Single(it => it.Line.Member == Member.Id);
         Assert.Equal((Presence.Present, 240, null), (line.Presence, line.Seconds, line.FirstIn));
-        Assert.False((await hub.Services.GetRequiredService<MinutesRoll>().Of(meeting, Member.Id))[0].LeftEarly);
+        var roll = await hub.Services.GetRequiredService<MinutesRoll>().Of(meeting);
+        Assert.False(roll.Single(it => it.Member == Member.Id).LeftEarly);
 
         async Task DeleteAt(DateTimeOffset now)
         {

@@ -200,9 +200,10 @@ public sealed class MinutesReader(
     }
 
     /// <summary>Null if the reader has no such version.</summary>
-    public async Task<MinutesAnnexView?> Annex(Entrance entrance, int version, int after)
+    /// <param name="version">Null for the newest.</param>
+    public async Task<MinutesAnnexView?> Annex(Entrance entrance, int? version, int after)
     {
-        if (Array.Find(await Versions(entrance), it => it.Version == version) is not { } found)
+        if (Array.Find(await Versions(entrance), it => it.Version == (version ?? it.Version)) is not { } found)
         {
             return null;
         }

@@ -71,7 +71,7 @@ public sealed class MinutesRoutes : IRoutes
         Entrance? entrance,
         MinutesReader reader,
         Showing showing,
-        int version,
+        int? version = null,
         int after = 0
     )
     {

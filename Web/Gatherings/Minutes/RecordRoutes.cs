@@ -59,16 +59,20 @@ public sealed class RecordRoutes : IRoutes
     private static async Task<Answer<RecordField>> Edit(EditRecord asked, Entrance? entrance, RecordEditing editing) =>
         entrance is null ? Rulebook.NotFound : Answers.Either(await editing.Edit(entrance.Actor, entrance.Id, asked));
 
-    private static async Task<Answer<RecordLinesView>> Marks(Entrance? entrance, RecordMarks marks)
+    private static async Task<Answer<RecordLinesView>> Marks(Entrance? entrance, RecordMarks marks, int after = 0)
     {
         if (entrance is null)
         {
             return Rulebook.NotFound;
         }
 
-        return RecordMarks.Ask(entrance.Actor, entrance.Gathering) is { } refusal
-            ? refusal
-            : new RecordLinesView([.. await marks.Lines(entrance.Gathering)]);
+        if ((after < 0 ? Rulebook.Invalid : RecordMarks.Ask(entrance.Actor, entrance.Gathering)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var (lines, next) = await marks.Page(entrance.Gathering, after);
+        return new RecordLinesView(lines, next);
     }
 }
 
@@ -85,4 +89,5 @@ public sealed record RecordView(
     bool Correcting
 );
 
-public sealed record RecordLinesView(RecordLine[] Lines);
+/// <param name="Next">The <c>after</c> of the next page.</param>
+public sealed record RecordLinesView(RecordLine[] Lines, int? Next);

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
 import { get } from '@/shared/api/http'
+import { allPages } from '@/shared/api/pages'
 import type { MinutesName } from '@/shared/api/schema'
 import type { Minutes } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -15,17 +16,9 @@ const people = shallowRef<MinutesName[]>()
 const { act, fault, busy } = useCommands()
 
 async function readAll(): Promise<void> {
-  const all: MinutesName[] = []
-  for (let after: number | undefined = 0; after !== undefined;) {
-    const parts = { id: props.gathering, version: props.minutes.version, after }
-    const page: { people: MinutesName[]; next?: number } = await get(
-      '/api/gatherings/{id}/minutes/annex',
-      parts,
-    )
-    all.push(...page.people)
-    after = page.next
-  }
-  people.value = all
+  const parts = { id: props.gathering, version: props.minutes.version }
+  const pages = await allPages((after) => get('/api/gatherings/{id}/minutes/annex', { ...parts, after }))
+  people.value = pages.flatMap((it) => it.people)
 }
 </script>
 

@@ -4,6 +4,7 @@ import MinutesExtras from '@/member/gatherings/minutes/MinutesExtras.vue'
 import PhotoList from '@/member/gatherings/minutes/PhotoList.vue'
 import { useHeldTime } from '@/member/gatherings/minutes/useHeldTime'
 import { get, post } from '@/shared/api/http'
+import { allPages } from '@/shared/api/pages'
 import { RefusedError } from '@/shared/api/refusal'
 import type { RecordLine, RecordView } from '@/shared/api/schema'
 import type { Brief } from '@/shared/api/wire'
@@ -44,7 +45,8 @@ const marks = useFields(
   id,
   'marks',
   async () => {
-    people.value = (await get('/api/gatherings/{id}/record/marks', { id })).lines
+    const pages = await allPages((after) => get('/api/gatherings/{id}/record/marks', { id, after }))
+    people.value = pages.flatMap((it) => it.lines)
     return people.value.map((it) => ({ key: `mark/${it.member}`, text: it.mark }))
   },
   () => emit('saved'),
