@@ -31,18 +31,20 @@ public sealed class PastWorkTests(SqliteGrains hub) : IClassFixture<SqliteGrains
         var old = await WorkAsync(committee, branch);
 
         Assert.InRange(old.Rights, 1, young.Rights * 1.1);
+        Assert.InRange(old.Timeline, 1, young.Timeline * 1.1);
         Assert.InRange(old.Committee, 1, young.Committee * 1.1);
         Assert.InRange(old.Branch, 1, young.Branch * 1.1);
         // A member's list sorts their own meetings, and reads nobody else's line.
         Assert.InRange(old.Member - young.Member, 0, 450 * MaxStepsOfOwnMeeting);
     }
 
-    private async Task<(long Rights, long Committee, long Branch, long Member)> WorkAsync(
+    private async Task<(long Rights, long Timeline, long Committee, long Branch, long Member)> WorkAsync(
         RosterNode committee,
         RosterNode branch
     ) =>
         (
             await StepsAsync(async () => Assert.NotNull(await Gatherings.One($"g-{_meetings}"))),
+            await StepsAsync(() => hub.Services.GetRequiredService<AttendanceQueries>().Timeline("g-250")),
             await StepsAsync(() => ShowAsync(Gatherings.OfSubtree(committee.Path, GatheringScope.Recent, Page))),
             await StepsAsync(() => ShowAsync(Gatherings.OfSubtree(branch.Path, GatheringScope.Recent, Page))),
             await StepsAsync(() => ShowAsync(Gatherings.OfMember("m-1", GatheringScope.Recent, Page)))
@@ -91,6 +93,13 @@ public sealed class PastWorkTests(SqliteGrains hub) : IClassFixture<SqliteGrains
             insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible)
             with recursive n (nth) as (select 1 union all select nth + 1 from n where nth < {people})
             select g.id, 'm-' || nth, '', '', 'Full', 'Registered', 1, 1 from gathering g, n where g.opens_at >= {first}
+            """
+        );
+        await hub.Database.Execute(
+            $"""
+            insert into attendance_mark (gathering, member, inside, at)
+            select r.gathering, r.member, 1, -g.opens_at from gathering g join roster_line r on r.gathering = g.id
+            where g.opens_at >= {first}
             """
         );
         for (var turn = 0; turn < 3; turn++)

@@ -51,6 +51,7 @@ public sealed record AuditName(string Id, string Name);
 public sealed class AuditQueries(HubDatabase database, IEnumerable<IAuditSource> sources) : IFeature
 {
     public const int Page = 50;
+    private const int ManyPlaces = 12;
 
     /// <summary>The detail of a case's line <c>a</c> begins with its id.</summary>
     private static Sql CaseOfLine => $"substr(a.detail, 1, 25)";
@@ -64,7 +65,7 @@ public sealed class AuditQueries(HubDatabase database, IEnumerable<IAuditSource>
     /// <summary>A page of what was done in the subtree, newest first.</summary>
     /// <param name="kind">An action or what stands before its dot; empty: everything.</param>
     /// <param name="before">Position below which the page begins; null: from the newest.</param>
-    public Task<IReadOnlyList<AuditEntry>> OfSubtreeAsync(
+    public async Task<IReadOnlyList<AuditEntry>> OfSubtreeAsync(
         Actor reader,
         string path,
         string kind,
@@ -72,8 +73,15 @@ public sealed class AuditQueries(HubDatabase database, IEnumerable<IAuditSource>
         long? to,
         long? before,
         CancellationToken cancellation
-    ) =>
-        database.Query<AuditEntry>(
+    )
+    {
+        var places = await database.First<long>(
+            $"select count(*) from (select 1 from node where path >= {path} and path < {Paths.End(path)} limit {ManyPlaces}) few",
+            cancellation
+        );
+        // The lines of a few places are sorted. Those of many are found sooner by reading the audit backwards.
+        Sql place = places < ManyPlaces ? $"a.place" : (Sql)$"a.place || ''";
+        return await database.Query<AuditEntry>(
             $"""
             select a.id, a.at, coalesce(who.name, {ActorName}, a.actor) as actor, a.action,
                 coalesce(m.name, n.name, nullif(g.topic, ''), e.name, c.title, t.member_name, k.member_name,
@@ -81,7 +89,7 @@ public sealed class AuditQueries(HubDatabase database, IEnumerable<IAuditSource>
                 a.detail, p.name as place, case when a.salt = '' then 1 else 0 end as removed, a.actor as actor_id,
                     coalesce(t.member, k.member, a.subject) as subject_id
             from audit a
-            join node p on p.id = a.place
+            join node p on p.id = {place}
             left join member who on who.id = a.actor
             left join member m on m.id = a.subject
             left join node n on n.id = a.subject
@@ -97,6 +105,7 @@ public sealed class AuditQueries(HubDatabase database, IEnumerable<IAuditSource>
             """,
             cancellation
         );
+    }
 
     /// <summary>
     /// Marks an entry without its number: by its moment, its action, and its place among those of both that the reader

@@ -60,10 +60,9 @@ public sealed class OperatorSessions(HubDatabase database, CommandRunner command
         );
         if (account is not null)
         {
-            await database.ExecuteUnlessFull(
-                $"update operator_session set seen_at = {now} where id = {session} and seen_at < {now - TouchEvery}",
-                cancellation
-            );
+            Sql touch =
+                $"update operator_session set seen_at = {now} where id = {session} and seen_at < {now - TouchEvery}";
+            await database.ExecuteUnlessFull(touch, cancellation);
         }
 
         return account?.Operator;

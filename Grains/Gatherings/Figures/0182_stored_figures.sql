@@ -12,4 +12,7 @@ create index gathering_past on gathering (opens_at desc, id, node_path) where st
 -- When somebody was last present is read from the end of this.
 drop index attendance_mark_member;
 create index attendance_mark_member on attendance_mark (member, at, inside, gathering);
+-- This has to hold the same columns, or SQLite prefers the other and reads a member's marks of all years for one meeting.
+drop index attendance_mark_gathering;
+create index attendance_mark_gathering on attendance_mark (gathering, member, id, at, inside);
 create index roster_line_unknown on roster_line (member) where not_joined <> 0 or unmarked = 1;

@@ -63,8 +63,11 @@ public sealed class YearAttendance(
             $"""
             select g.id, g.topic, g.type, g.opened_at as at, {ForYear(year)}
             from gathering g
-            where {await Counts(node, year, cancellation)} and g.id in (select r.gathering from member m
-                join roster_line r on r.member = m.id where {IsListed(node, year)} and 1 in (r.expected, r.unmarked))
+            where {await Counts(node, year, cancellation)} and exists (select 1 from member m cross join roster_line r
+                where r.gathering = g.id and r.member = m.id and {IsListed(
+                node,
+                year
+            )} and 1 in (r.expected, r.unmarked))
             order by g.opened_at, g.id
             """,
             cancellation
@@ -98,8 +101,12 @@ public sealed class YearAttendance(
                     when exists (select 1 from excuse where {own}) then 'Excused'
                     when r.not_joined = 1 then 'NotJoined'
                     else 'Absent' end as mark
-            from roster_line r join gathering g on g.id = r.gathering
-            where r.member in {members} and r.expected = 1 and {await Counts(node, year, cancellation)}
+            from gathering g cross join roster_line r
+            where r.gathering = g.id and r.member in {members} and r.expected = 1 and {await Counts(
+                node,
+                year,
+                cancellation
+            )}
             order by g.opened_at, g.id
             """,
             cancellation
@@ -217,11 +224,13 @@ public sealed class YearAttendance(
         [
             .. Enum.GetValues<GatheringType>().Where(static it => it.IsCommittee()).Select(static it => $"{it}"),
         ];
+        string[] hosts = [.. own, .. above];
+        // Found by host and year. Without `|| ''`, SQLite goes through every meeting that is over.
         Sql counts = $"""
-            g.state in ('Closed', 'Signed') and g.trial = 0
+            g.node in {hosts} and g.state || '' in ('Closed', 'Signed') and g.trial = 0
                 and {CountedYear.Is(year, $"g.opened_at", $"g.for_year", calendar)}
                 and g.opened_at < {EndOf(node, year.Next)}
-                and (g.node in {own} or (g.node in {above} and not (g.type in {ofCommittees})))
+                and (g.node in {own} or not (g.type in {ofCommittees}))
             """;
         return counts;
     }
@@ -236,10 +245,12 @@ public sealed class YearAttendance(
         Sql partsThen = $"select id from node where id = {node.Id} union {TreeAsItWas.IdsOfPartsAt([node.Id], last)}";
         Sql listed = $"""
             m.id in (select p.id from ({RosterAsItWas.OnRoster(partsThen, last)}) p
-                union select was.member from roster_line was join gathering held on held.id = was.gathering
-                where was.member in ({RosterAsItWas.EverOn(parts)}) and {RosterAsItWas.IsReal($"was.member")}
+                union select was.member from gathering held cross join roster_line was
+                where was.gathering = held.id and was.member in ({RosterAsItWas.EverOn(
+                parts
+            )}) and {RosterAsItWas.IsReal($"was.member")}
                     and 1 in (was.expected, was.unmarked) and held.node in ({parts})
-                    and held.state in ('Closed', 'Signed') and held.trial = 0
+                    and held.state || '' in ('Closed', 'Signed') and held.trial = 0
                     and {CountedYear.Is(year, $"held.opened_at", $"held.for_year", calendar)})
             """;
         return listed;

@@ -68,9 +68,9 @@ public sealed class GatheringDesk(
                     where f.settled is null and m.author <> {officer}
                     and {MeetingLogs.FlagReaches(officer)}
                 union all
-                select a.gathering, a.at from appeal a
-                join message h on h.gathering = a.gathering and h.kind = 'Hidden' and h.target = a.seq
-                where a.restored is null and a.member <> {officer} and h.author <> {officer}
+                select a.gathering, a.at from appeal a cross join message h
+                where h.gathering = a.gathering and h.kind = 'Hidden' and h.target = a.seq
+                and a.restored is null and a.member <> {officer} and h.author <> {officer}
                 and {appeal ?? Any}) each_one
             group by gathering
             """;

@@ -31,7 +31,10 @@ public sealed class GatheringHistory(HubDatabase database) : IFeature, IGatherin
     )
     {
         var own = await database.First<long>(
-            $"select count(*) from gathering where node_path >= {path} and node_path < {Paths.End(path)} and opened_at >= {since}",
+            $"""
+            select count(*) from node n cross join gathering g
+            where n.path >= {path} and n.path < {Paths.End(path)} and g.node = n.id and g.opened_at >= {since}
+            """,
             cancellation
         );
         // Links that have ended count for as long as they ran; a gathering counts once, however many links it fell in.

@@ -77,13 +77,11 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
     private static Sql Columns(string gathering) =>
         $"*, (select count(*) from late_entry l where l.gathering = {gathering}) as is_entered_late";
 
+    private static Sql RaiseFence(string gathering) =>
+        $"update gathering set fence = fence + 1 where id = {gathering} returning {Columns(gathering)}";
+
     public async Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) =>
-        RowOf(
-            await database.Returning<GatheringData>(
-                $"update gathering set fence = fence + 1 where id = {gathering} returning {Columns(gathering)}",
-                cancellation
-            )
-        );
+        RowOf(await database.Returning<GatheringData>(RaiseFence(gathering), cancellation));
 
     public async Task<GatheringRow?> Read(string gathering, CancellationToken cancellation) =>
         RowOf(

@@ -26,7 +26,7 @@ public sealed class ModerationNoticeSource(HubDatabase database, IThreadSource t
         DateTimeOffset since,
         CancellationToken cancellation
     ) =>
-        // Whoever said something was inside, or wrote it below an item.
+        // Whoever said something was inside, or wrote it below an item. Without `|| ''`, SQLite begins with every reply of every room.
         database.Query<HiddenMessage>(
             $"""
             select w.gathering, w.topic, w.node, w.node_name, h.target as seq, h.body, h.at as hidden_at,
@@ -41,7 +41,7 @@ public sealed class ModerationNoticeSource(HubDatabase database, IThreadSource t
                 select distinct c.id, n.name, n.id, n.name, h.seq
                 from membership s join node b on b.id = s.node join chat c on c.node in (b.id, b.parent)
                     join node n on n.id = c.node
-                join message h on h.gathering = c.id and h.kind = 'Hidden'
+                join message h on h.gathering = c.id || '' and h.kind = 'Hidden'
                 join message m on m.gathering = h.gathering and m.seq = h.target and m.author = {member}
                 where s.member = {member} and s.until is null
                 union all

@@ -42,7 +42,7 @@ public sealed class ReachQueries(
             RosterScope.KeepsAttendance(gathering.Charter, officer) ? NamesMost : 0
         );
         return new Reached(
-            (await figures.Of(gathering.Charter.Id)).Expected - waiting - lost.Length,
+            (await figures.Of(gathering.Charter.Id, cancellation)).Expected - waiting - lost.Length,
             lost.Length,
             [.. lost.Take(names).Select(static it => it.Member)]
         )

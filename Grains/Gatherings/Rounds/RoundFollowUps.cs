@@ -15,7 +15,8 @@ public sealed class RoundFollowUps(HubDatabase database, MinutesService minutes,
         }
 
         // Once a meeting's log is erased, its replies cannot be changed and its order cannot be worked out.
-        Sql isNear = $"g.voided = 0 and g.log_erased_at is null and g.node in ({DeskScope.Answered(nodes)})";
+        // With `|| ''`, the few open promises and unranked opinions are read first, and not every meeting.
+        Sql isNear = $"g.voided = 0 and g.log_erased_at is null and g.node || '' in ({DeskScope.Answered(nodes)})";
         var rows = await database.Query<Row>(
             $"""
             select g.id, g.type, g.topic, g.node_path as path, g.summoner, 'PromiseOwner' as kind
@@ -23,7 +24,7 @@ public sealed class RoundFollowUps(HubDatabase database, MinutesService minutes,
             where {OpinionReplies.IsOpenPromise} and {isNear} and {OpinionReplies.HasLeft($"r.owner", $"g.id")}
             union
             select g.id, g.type, g.topic, g.node_path as path, g.summoner, 'RoundOrder' as kind from gathering g
-            where g.id in (select gathering from opinion where standing is null) and g.state = 'Signed' and {isNear}
+            where g.id in (select gathering from opinion where standing is null) and g.state || '' = 'Signed' and {isNear}
             order by kind, id
             """,
             cancellation

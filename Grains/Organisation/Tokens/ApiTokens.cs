@@ -138,10 +138,8 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
         );
         if (token is not null && !(token.UsedAt > now - TouchEvery))
         {
-            await database.ExecuteUnlessFull(
-                $"update api_token set used_at = {now} where id = {token.Id}",
-                cancellation
-            );
+            Sql touch = $"update api_token set used_at = {now} where id = {token.Id}";
+            await database.ExecuteUnlessFull(touch, cancellation);
         }
 
         return token;
