@@ -13,6 +13,7 @@ internal sealed class PendingReads
     {
         _none.SetResult();
         page.Request += (_, request) => Begin(request);
+        page.Response += (_, response) => Answered(response.Request);
         page.RequestFinished += (_, request) => End(request);
         page.RequestFailed += (_, request) => End(request);
     }
@@ -55,6 +56,18 @@ internal sealed class PendingReads
 
             _pending.Add(request);
             _none = _none.Task.IsCompleted ? new(TaskCreationOptions.RunContinuationsAsynchronously) : _none;
+        }
+    }
+
+    // The last document runs until the next one arrives, and may ask for more meanwhile.
+    private void Answered(IRequest request)
+    {
+        lock (_pending)
+        {
+            if (request.IsNavigationRequest && _pending.Contains(request))
+            {
+                _pending.RemoveWhere(it => it != request);
+            }
         }
     }
 
