@@ -216,12 +216,12 @@ internal sealed class PastMeetings(PastWriter writer, DateTimeOffset today)
             past_meeting g join past_number n on g.leads = 1 and n.nth <= g.messages
                 join past_text t on t.nth = (n.nth * 7 + g.week + g.serial) % {Texts.Length}
             """;
-        Sql searchId = $"(g.at + n.nth * 1000) * {1L << SearchIndex.PlaceBits} + g.serial";
+        Sql searchId = $"(g.at + n.nth * 1000) * {1L << SearchUpdates.PlaceBits} + g.serial";
         await writer.Execute(
             $$"""
             insert into message (gathering, seq, kind, at, author, client_id, body)
             select g.id, n.nth + 1, 'Message', g.at + n.nth * 1000, coalesce(p.id, g.secretary), 'c-' || n.nth,
-                case when {{hasText}} = 0 then {{MeetingLogs.Blank}}
+                case when {{hasText}} = 0 then {{LogPrivacy.Blank}}
                     else '{"authorName":"' || coalesce(p.name, g.secretary_name) || '","text":"' || t.text || '"}' end
             from {{said}} left join past_member p on p.branch = g.branch and p.seat = (n.nth * 3 + g.week) % 60 + 1
             order by g.at, n.nth

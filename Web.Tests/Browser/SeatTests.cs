@@ -33,7 +33,7 @@ public sealed class SeatTests(SmallHub hub) : IClassFixture<SmallHub>
         await Expect(enter).ToHaveTextAsync("入座");
         await Expect(goes.At("call")).ToHaveCountAsync(0);
 
-        hub.Clock.Elapse(MinutesRoll.Grace + TimeSpan.FromMinutes(1));
+        hub.Clock.Elapse(RoomLimits.OnTimeWithin + TimeSpan.FromMinutes(1));
         await stays.Page.GotoAsync("/points");
         await Expect(stays.At("call-says")).ToContainTextAsync("在座");
         await stays.At("hours-total").WaitForAsync();

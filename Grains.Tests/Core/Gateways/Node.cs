@@ -59,7 +59,7 @@ internal sealed class Node : IGatewayObserver
 
     public Task Told(string member, MemberPush push)
     {
-        if (member == _member && (HearsDesk || push.Notice?.Kind != DeskGrain.Notice))
+        if (member == _member && (HearsDesk || push.Notice?.Kind != NoticeKinds.Desk))
         {
             _told.Writer.TryWrite(push);
         }

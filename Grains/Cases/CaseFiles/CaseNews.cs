@@ -27,7 +27,7 @@ internal static class CaseNews
             files
                 .SelectMany(static it => it.Officers.Concat(it.OfficersBefore))
                 .DistinctBy(static it => (it.Member, it.Node))
-                .Select(static it => new MemberNotice(it.Member, new Notice(DeskGrain.Notice, it.Node)))
+                .Select(static it => new MemberNotice(it.Member, new Notice(NoticeKinds.Desk, it.Node)))
         );
         foreach (
             var (member, file) in files

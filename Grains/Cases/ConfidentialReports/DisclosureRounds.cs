@@ -90,7 +90,7 @@ public sealed class DisclosureRounds(
                 """
             );
             grains.TellEach(
-                readers.Select(static it => new MemberNotice(it.Member, new Notice(DeskGrain.Notice, it.Node)))
+                readers.Select(static it => new MemberNotice(it.Member, new Notice(NoticeKinds.Desk, it.Node)))
             );
             _told = next;
         }

@@ -50,4 +50,7 @@ public static class NoticeKinds
 
     /// <summary>A request was answered, or has reached the member. Id: the member.</summary>
     public const string Flow = "flow";
+
+    /// <summary>An officer's worklist has changed.</summary>
+    public const string Desk = "desk";
 }

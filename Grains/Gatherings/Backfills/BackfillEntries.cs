@@ -172,7 +172,7 @@ public sealed class BackfillEntries(
                 return BackfillRefusals.WaitsAlready;
             }
 
-            var typed = waits ? JsonSerializer.Serialize(entry, StoredJson.Compact.EnterLate) : null;
+            var typed = waits ? JsonSerializer.Serialize(entry, BackfillJson.Compact.EnterLate) : null;
             changes
                 .Must($"update node set name = name where id = {host.Id} and not exists ({twin})")
                 .Must(
@@ -217,7 +217,7 @@ public sealed class BackfillEntries(
                 return BackfillRefusals.AuthorGone;
             }
 
-            var entry = JsonSerializer.Deserialize(typed, StoredJson.Compact.EnterLate)!;
+            var entry = JsonSerializer.Deserialize(typed, BackfillJson.Compact.EnterLate)!;
             var stored = await entries.Decide(author, host, entry, meeting, isBackfill: true, now, typedAt: batch.At);
             if (stored.Refusal is not null)
             {

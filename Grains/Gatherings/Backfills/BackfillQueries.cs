@@ -210,7 +210,7 @@ public sealed class BackfillQueries(
     {
         public BackfilledMeeting Shown(GatheringSummary? held, GatheringFigures? heads)
         {
-            var typed = Entry is null ? null : JsonSerializer.Deserialize(Entry, StoredJson.Compact.EnterLate);
+            var typed = Entry is null ? null : JsonSerializer.Deserialize(Entry, BackfillJson.Compact.EnterLate);
             string?[] lines =
             [
                 typed?.Place,

@@ -82,7 +82,7 @@ internal sealed class TakingBack(EntryLog log, IConversationHost host, PostingBo
         }
 
         yield return text;
-        yield return SearchIndex.Erase(log.Id, seq, message.At);
+        yield return SearchUpdates.Erase(log.Id, seq, message.At);
 
         Sql edits = $"""
             update message set body = {EntryBody.Write(blank)}

@@ -18,11 +18,8 @@ public sealed class MeetingLogs(
 {
     /// <summary>Few at a time, because rooms that are open share the journal.</summary>
     private const int ErasedAtOnce = 20;
-    internal const string Blank = """{"authorName":"","text":""}""";
 
     private static readonly TimeSpan LifeLogKept = TimeSpan.FromDays(30);
-
-    private static Sql IsLife => $"g.type in ({GatheringType.OrganisationalLife}, {GatheringType.DemocraticLife})";
 
     public Job Job { get; } =
         new("meeting-log-cleanup", "清除到期的生活会发言", "Erase expired logs of life meetings")
@@ -35,7 +32,7 @@ public sealed class MeetingLogs(
         await database.First<(bool Erased, bool Outside)>(
             $"""
             select case when g.log_erased_at is not null or {LifeLogExpired(clock.Now())} then 1 else 0 end,
-                case when {IsReadableBy(member)} then 0 else 1 end
+                case when {LogPrivacy.IsReadableBy(member)} then 0 else 1 end
             from gathering g where g.id = {gathering}
             """
         ) switch
@@ -78,41 +75,11 @@ public sealed class MeetingLogs(
         ];
     }
 
-    /// <summary>
-    /// A condition on the gathering <c>g</c>: the log of a 生活会 is only for the people who were inside, in the hands that their
-    /// account was in then. An account that was reset before the meeting closed reads it once its owner is confirmed.
-    /// </summary>
-    internal static Sql IsReadableBy(string member) =>
-        $"""
-            (not {IsLife} or exists (select 1 from attendance_mark a where a.gathering = g.id and a.member = {member}
-                and {IdentityLock.IsInSameHands(member, InsideSince)} and not {IdentityLock.AwaitsConfirmation(
-                $"a.member"
-            )}))
-            """;
-
-    private static Sql InsideSince =>
-        $"case when code.witness is null then a.at else coalesce(g.closed_at, code.at) end";
-
-    /// <summary>
-    /// A condition on the flag <c>f</c> of the message <c>m</c>. In a 生活会 it is for the officers who were inside, and goes to the
-    /// others only if none but its author was.
-    /// </summary>
-    internal static Sql FlagReaches(string officer) =>
-        $"""
-            not exists (
-                select 1 from gathering g join attendance_mark i on i.gathering = g.id
-                    join office o on o.member = i.member join node n on n.id = o.node
-                where g.id = f.gathering and not {IsReadableBy(officer)} and i.member <> m.author
-                    and o.ended_at is null
-                    and o.role in {Array.ConvertAll(Rights.ModeratorRoles, static role => role.ToString())}
-                    and substr(g.node_path, 1, length(n.path)) = n.path)
-            """;
-
     private static Sql MayErase => RetentionHolds.Allows(DataKind.RoomText, "g");
 
     private static Sql LifeLogExpired(DateTimeOffset now) =>
         $"""
-            ({MayErase} and {IsLife} and exists (select 1 from minutes m where m.gathering = g.id
+            ({MayErase} and {LogPrivacy.IsLife} and exists (select 1 from minutes m where m.gathering = g.id
                 and m.signed_at <= {now - LifeLogKept} and {ClockGuard.IsTrulyBefore(
                 $"m.signed_at",
                 now - LifeLogKept
@@ -120,7 +87,7 @@ public sealed class MeetingLogs(
             """;
 
     internal static Sql LifeLogIsOld(DateTimeOffset now) =>
-        $"({IsLife} and exists (select 1 from minutes m where m.gathering = g.id and m.signed_at <= {now - LifeLogKept}))";
+        $"({LogPrivacy.IsLife} and exists (select 1 from minutes m where m.gathering = g.id and m.signed_at <= {now - LifeLogKept}))";
 
     // The rows stay without their content, because a log has no gaps. The new fence stops a room that still has the text in memory.
     private static Changes Erase(string id, DateTimeOffset now)
@@ -132,13 +99,13 @@ public sealed class MeetingLogs(
             )
             .May(
                 $"""
-                update message set body = {Blank}
+                update message set body = {LogPrivacy.Blank}
                 where gathering = {id} and kind in ('Message', 'Question', 'QuestionAnswered', 'Edited', 'Hidden',
                     'Restored', 'AppealDenied')
                 """
             )
             .May(
-                $"update message set kind = 'Reactions', author = null, body = {Blank} where gathering = {id} and kind in ('Muted', 'Unmuted', 'Reactions')"
+                $"update message set kind = 'Reactions', author = null, body = {LogPrivacy.Blank} where gathering = {id} and kind in ('Muted', 'Unmuted', 'Reactions')"
             )
             .May($"delete from reaction where gathering = {id}")
             .May($"delete from flag where gathering = {id}")
@@ -160,8 +127,8 @@ public sealed class MeetingLogs(
         // The index holds pairs of characters, from which a text could be pieced together. Its ids begin with the time.
         Sql indexed = $"""
             from search_text where place = {id}
-                and id >= (select min(at) from message where gathering = {id}) * {1L << SearchIndex.PlaceBits}
-                and id < (select max(at) + 2 from message where gathering = {id}) * {1L << SearchIndex.PlaceBits}
+                and id >= (select min(at) from message where gathering = {id}) * {1L << SearchUpdates.PlaceBits}
+                and id < (select max(at) + 2 from message where gathering = {id}) * {1L << SearchUpdates.PlaceBits}
             """;
         return changes.May($"delete {indexed}");
     }

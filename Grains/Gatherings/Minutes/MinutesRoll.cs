@@ -3,33 +3,9 @@ using Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>In what capacity somebody was at a meeting. The names are stored; never rename one.</summary>
-public enum Capacity
-{
-    Member,
-
-    /// <summary>列席</summary>
-    Observer,
-    Guest,
-}
-
-/// <summary>A person in the minutes. The reason for a 请假 is never part of it.</summary>
-[GenerateSerializer, Immutable, Alias("minutes-person")]
-public sealed record MinutesPerson(
-    [property: Id(0)] string Member,
-    [property: Id(1)] string Name,
-    [property: Id(2)] Capacity Capacity,
-    [property: Id(3)] Presence Presence,
-    [property: Id(4)] bool Late,
-    [property: Id(5)] bool LeftEarly
-);
-
 /// <summary>Who came to a meeting that is over, and who was expected but did not.</summary>
 public sealed class MinutesRoll(HubDatabase database) : IFeature
 {
-    /// <summary>Coming or going within this time of the opening or the close is not marked.</summary>
-    public static readonly TimeSpan Grace = TimeSpan.FromMinutes(5);
-
     public async Task<MinutesPerson[]> Of(GatheringSummary meeting)
     {
         // An observer who followed from the console has no marks.
@@ -82,8 +58,8 @@ public sealed class MinutesRoll(HubDatabase database) : IFeature
                     line.Capacity,
                     Presence.Present,
                     line is { Expected: true, Ticked: false }
-                        && stay.Came.AddMilliseconds(-line.WaitedMs) > terms.OpenedAt + Grace,
-                    isTimed && line.Expected && stay.Went < terms.ClosedAt - Grace
+                        && stay.Came.AddMilliseconds(-line.WaitedMs) > terms.OpenedAt + RoomLimits.OnTimeWithin,
+                    isTimed && line.Expected && stay.Went < terms.ClosedAt - RoomLimits.OnTimeWithin
                 )
                 : new(
                     line.Member,

@@ -3,18 +3,6 @@ using Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>What the record of a meeting says about one member. The names are stored; never rename one.</summary>
-public enum MeetingMark
-{
-    Present,
-    Late,
-    LeftEarly,
-    LateAndLeftEarly,
-    Excused,
-    Absent,
-    CaughtUp,
-}
-
 /// <summary>
 /// A member's mark at a meeting that is over, and how an accepted 有误 changes it. Votes are never recounted.
 /// </summary>
@@ -168,7 +156,7 @@ public sealed class OwnMarks(
         return struck
             .GroupBy(static it => it.Correction, static it => (Inside: it.Entry == "In", it.At))
             .LastOrDefault(it =>
-                it.First().At <= opened + MinutesRoll.Grace && it.Last().At >= closed - MinutesRoll.Grace
+                it.First().At <= opened + RoomLimits.OnTimeWithin && it.Last().At >= closed - RoomLimits.OnTimeWithin
             )
             ?.ToArray()
             ?? [(true, opened), (false, closed)];

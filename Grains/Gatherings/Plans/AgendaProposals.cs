@@ -5,14 +5,6 @@ using Storage.Queries;
 
 namespace Grains.Gatherings;
 
-/// <summary>The names are stored; never rename one.</summary>
-public enum ProposalState
-{
-    Open,
-    Accepted,
-    Declined,
-}
-
 /// <summary>A member proposes an agenda item.</summary>
 public sealed record ProposeItem(string? RequestId, [Text(RoomLimits.TopicCodePoints)] string? Title);
 
@@ -147,15 +139,12 @@ public sealed class AgendaProposals(
         return matters;
     }
 
-    internal static Sql Close(string id, ProposalState state, string answer, DateTimeOffset now) =>
-        $"update agenda_proposal set state = {state}, answer = {answer}, decided_at = {now} where id = {id} and state = 'Open'";
-
     private Task<Refusal?> Decline(Actor by, AgendaProposal proposal, DecideProposal asked) =>
         commands.Run(by.Member, asked.RequestId, $"decline {proposal.Id}", now =>
             Task.FromResult(
                 Texts.Required(() => asked.Answer) is { } answer
                     ? new Changes()
-                        .Must(Close(proposal.Id, ProposalState.Declined, answer, now))
+                        .Must(ProposalRows.Close(proposal.Id, ProposalState.Declined, answer, now))
                         .Audit(PlanActions.DecideProposal, proposal.Gathering)
                     : PlanRefusals.Reason
             )

@@ -60,20 +60,10 @@ public sealed record AcceptProposal(Actor By, [property: Id(0)] string Proposal,
         var answer = room.Decide(new SetAgenda(By, [.. items, new AgendaItem(Title)], Edits.Was(new { items })), draft);
         if (answer.Refusal is null)
         {
-            draft.Add(PlanFact.Must(AgendaProposals.Close(Proposal, ProposalState.Accepted, "", draft.At)));
+            draft.Add(PlanFact.Must(ProposalRows.Close(Proposal, ProposalState.Accepted, "", draft.At)));
             draft.Audit(By.Member, PlanActions.DecideProposal, room.Id);
         }
 
         return answer;
     }
-}
-
-/// <summary>A change to a plan that the room does not keep in memory.</summary>
-internal sealed record PlanFact(RowWrite Write) : IRoomFact
-{
-    public static PlanFact May(Sql statement) => new(Sql.May(statement));
-
-    public static PlanFact Must(Sql statement) => new(Sql.Must(statement));
-
-    RowWrite IRoomFact.Row(string gathering) => Write;
 }

@@ -114,7 +114,7 @@ public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRe
                 (Sql)
                     $"""
                     gathering g cross join message x
-                    where x.gathering = g.id and x.kind in ('Message', 'Question') and x.body <> {MeetingLogs.Blank}
+                    where x.gathering = g.id and x.kind in ('Message', 'Question') and x.body <> {LogPrivacy.Blank}
                     """,
                 (Sql)$"{old} or {MeetingLogs.LifeLogIsOld(now)}"
             ),

@@ -71,7 +71,6 @@ internal sealed record EntryBody(
 [JsonSerializable(typeof(PollForm))]
 [JsonSerializable(typeof(Proceedings))]
 [JsonSerializable(typeof(GroupSeat[]))]
-[JsonSerializable(typeof(EnterLate))]
 [JsonSerializable(typeof(int[]))]
 internal sealed partial class StoredJson : JsonSerializerContext
 {

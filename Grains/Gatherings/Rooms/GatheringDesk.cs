@@ -66,7 +66,7 @@ public sealed class GatheringDesk(
             from (
                 select f.gathering, f.at from flag f join message m on m.gathering = f.gathering and m.seq = f.seq
                     where f.settled is null and m.author <> {officer.Member}
-                        and {MeetingLogs.FlagReaches(officer.Member)}
+                        and {LogPrivacy.FlagReaches(officer.Member)}
                 union all
                 select a.gathering, a.at from appeal a cross join message h
                 where h.gathering = a.gathering and h.kind = 'Hidden' and h.target = a.seq

@@ -215,7 +215,7 @@ public sealed record GatheringFacts(string Gathering, long Fence, long Head, Dat
         // What is said in a group stays there.
         if (!RoomId.IsGroup(Gathering))
         {
-            SearchIndex.Heard(database, Gathering, Entries);
+            SearchUpdates.OnCommitted(database, Gathering, Entries);
         }
 
         foreach (var relations in Relations)

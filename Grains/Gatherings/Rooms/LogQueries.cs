@@ -180,7 +180,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
                 case when f.settled is null and exists (select 1 from message h where h.gathering = f.gathering
                     and h.target = f.seq and h.kind = 'Hidden' and h.author = m.author) then 1 else 0 end as is_removed
             from flag f join message m on m.gathering = f.gathering and m.seq = f.seq
-            where f.gathering = {gathering} and m.author <> {reader} and {MeetingLogs.FlagReaches(reader)}
+            where f.gathering = {gathering} and m.author <> {reader} and {LogPrivacy.FlagReaches(reader)}
             order by f.seq, f.at
             """,
             cancellation

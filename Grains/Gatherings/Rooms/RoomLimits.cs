@@ -61,6 +61,9 @@ public static class RoomLimits
     public static readonly TimeSpan PlanAhead = TimeSpan.FromDays(180);
     public static readonly TimeSpan WarnBefore = TimeSpan.FromMinutes(5);
 
+    /// <summary>Coming or leaving within this time of the start or the end is neither late nor early.</summary>
+    public static readonly TimeSpan OnTimeWithin = TimeSpan.FromMinutes(5);
+
     /// <summary>A member whose device was lost and comes back within this never left. A policy may change it.</summary>
     public static readonly TimeSpan Grace = TimeSpan.FromMinutes(3);
 

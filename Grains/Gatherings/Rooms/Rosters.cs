@@ -8,14 +8,6 @@ namespace Grains.Gatherings;
 /// </summary>
 internal static class Rosters
 {
-    private static readonly IRosterSource[] Sources =
-    [
-        .. Features
-            .Implementing<IRosterSource>(typeof(Rosters).Assembly)
-            .Select(Activator.CreateInstance)
-            .Cast<IRosterSource>(),
-    ];
-
     public static Sql PartyMember => $"m.category in ('Full', 'Probationary', 'Disciplined')";
 
     public static Sql CommitteePost =>
@@ -113,7 +105,7 @@ internal static class Rosters
                     where s.member = m.id and s.kind = 'Seat' and s.until is null) then 0
                 when g.type = 'JointActivity' and {PartyMember} and exists (select 1 from gathering_unit u
                     where u.gathering = g.id and u.node = m.node) then 0
-                when {Sql.AnyOf(Sources.Select(static source => source.Invites))} then 0
+                when ({ActivityRoster.Invites}) then 0
             end
             """;
 
@@ -152,7 +144,7 @@ internal static class Rosters
     private static Sql Ties(GatheringCharter charter) =>
         charter.Type switch
         {
-            _ when Sources.Select(source => source.Lines(charter)).OfType<Sql>().FirstOrDefault() is { } lines => lines,
+            _ when charter.Activity is not null => ActivityRoster.Ties(charter),
             var type when type.IsCommittee() => Committee(charter),
             var type when type.SpansUnits() => DelegatesAndSeats(charter, Delegate(Held($"{charter.OpensAt}"))),
             _ => Members(charter),

@@ -28,7 +28,7 @@ public static class Trials
             PlanFact.May(
                 $"""
                 update message set kind = case when kind in ('Opened', 'Closed') then kind else 'Reactions' end,
-                    author = null, client_id = null, target = null, body = {MeetingLogs.Blank}
+                    author = null, client_id = null, target = null, body = {LogPrivacy.Blank}
                 where gathering = {id}
                 """
             ),

@@ -14,7 +14,7 @@ namespace Grains.Gatherings;
 [method: ExplicitConstructor]
 internal sealed record SearchCandidate(long Id, string Place, long Seq)
 {
-    public DateTimeOffset At => DateTimeOffset.FromUnixTimeMilliseconds(Id >> SearchIndex.PlaceBits);
+    public DateTimeOffset At => DateTimeOffset.FromUnixTimeMilliseconds(Id >> SearchUpdates.PlaceBits);
 }
 
 /// <summary>
@@ -25,8 +25,6 @@ internal sealed record SearchCandidate(long Id, string Place, long Seq)
 public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSource articles, TimeProvider time)
     : IFeature
 {
-    internal const int PlaceBits = 16;
-
     /// <summary>
     /// What every gathering and every study item has in common, to be looked for by who may read a great many.
     /// </summary>
@@ -47,32 +45,11 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
     /// <summary>Gatherings that began longer ago than <see cref="Recent"/> are compared only this often, and at a start.</summary>
     private static readonly TimeSpan CompareAll = TimeSpan.FromHours(6);
     private static readonly TimeSpan Recent = TimeSpan.FromDays(7);
-    private static readonly ConditionalWeakTable<HubDatabase, ConcurrentDictionary<string, bool>> Committed = [];
 
     private readonly Queue<string> _behind = new();
     private readonly BadItems _bad = new(time);
     private long? _compared;
     private long? _comparedAll;
-
-    /// <summary>Something was committed. The journal's thread calls it.</summary>
-    internal static void Heard(HubDatabase database, string room, IReadOnlyList<Entry> entries)
-    {
-        for (var i = 0; i < entries.Count; i++)
-        {
-            if (IsSaid(entries[i].Kind) || entries[i].Kind == EntryKind.Edited || entries[i].TakenBack is not null)
-            {
-                Committed.GetOrCreateValue(database)[room] = true;
-                return;
-            }
-        }
-    }
-
-    /// <summary>Erases the keys of a message, from which its text could be pieced together.</summary>
-    internal static Sql Erase(string room, long seq, DateTimeOffset at) =>
-        $"""
-            delete from search_text where place = {room} and seq = {seq}
-                and id >= {at.Ms() << PlaceBits} and id < {(at.Ms() + 2) << PlaceBits}
-            """;
 
     /// <summary>Takes in what is new, and then what is left from before. True: there is more.</summary>
     public async Task<bool> Follow(CancellationToken cancellation = default)
@@ -128,9 +105,6 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
     internal static int KeyOf(string place) =>
         place.Aggregate(17, static (key, letter) => unchecked((key * 31) + letter));
 
-    private static bool IsSaid(EntryKind kind) =>
-        kind is EntryKind.Message or EntryKind.Question or EntryKind.Decision or EntryKind.Opened;
-
     private async Task FindBehind(CancellationToken cancellation)
     {
         var isAll = _compared is null || _comparedAll is not { } last || time.GetElapsedTime(last) >= CompareAll;
@@ -177,7 +151,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
 
     private async Task<bool> FollowRooms(CancellationToken cancellation)
     {
-        var heard = Committed.GetOrCreateValue(database);
+        var heard = SearchUpdates.ChangedRooms(database);
         string[] rooms = [.. heard.Select(static it => it.Key).Take(RoomsPart)];
         var isNew = rooms.Length > 0;
         if (!isNew)
@@ -265,14 +239,14 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
                 )
                 {
                     texts.Remove((room, target));
-                    await database.Execute(Erase(room, target, erased.At), cancellation);
+                    await database.Execute(SearchUpdates.Erase(room, target, erased.At), cancellation);
                 }
 
                 // A changed message takes the place that it has.
                 var said =
                     entry.Kind == EntryKind.Edited
                         ? (await log.One(room, entry.Target!.Value, cancellation))?.ChangedBy(entry)
-                    : IsSaid(entry.Kind) && !Reopening.Marks(entry) ? entry
+                    : SearchUpdates.IsSearchable(entry.Kind) && !Reopening.Marks(entry) ? entry
                     : null;
                 if (said is not null && !gathering.Trial)
                 {
@@ -318,8 +292,8 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
             if (keys.Length > 0)
             {
                 var id =
-                    (text.At.ToUnixTimeMilliseconds() << PlaceBits)
-                    | ((KeyOf(text.Place) + text.Seq) & ((1 << PlaceBits) - 1));
+                    (text.At.ToUnixTimeMilliseconds() << SearchUpdates.PlaceBits)
+                    | ((KeyOf(text.Place) + text.Seq) & ((1 << SearchUpdates.PlaceBits) - 1));
                 while (!taken.Add(id))
                 {
                     id++;

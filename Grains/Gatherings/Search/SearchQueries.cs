@@ -198,7 +198,7 @@ public sealed class SearchQueries(
                 select g.id, g.topic, g.type, g.node_path as path, g.summoner, case when r.member is null then 0
                     else 1 end as mine
                 from gathering g left join roster_line r on r.gathering = g.id and r.member = {by.Member}
-                where g.id in {rooms} and {MeetingLogs.IsReadableBy(by.Member)}
+                where g.id in {rooms} and {LogPrivacy.IsReadableBy(by.Member)}
                 """,
                 cancellation
             )

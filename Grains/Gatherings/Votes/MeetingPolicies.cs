@@ -123,7 +123,7 @@ public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database
             }
 
             // Any longer, and somebody who still had a seat at the close would be marked 早退.
-            if (asked.Policy.GraceMinutes < 1 || asked.Policy.GraceMinutes > MinutesRoll.Grace.TotalMinutes)
+            if (asked.Policy.GraceMinutes < 1 || asked.Policy.GraceMinutes > RoomLimits.OnTimeWithin.TotalMinutes)
             {
                 return VoteRefusals.Grace;
             }

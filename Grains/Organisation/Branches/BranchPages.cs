@@ -7,6 +7,17 @@ public static class BranchPages
     public static Changes TellPage(this Changes changes, string node, string kind, string id)
     {
         changes.AfterCommit(grains => grains.GetGrain<IBranchGrain>(node).Notice(new Notice(kind, id)).Ignore());
-        return DeskGrain.Follows(kind) ? changes.TellDesk(node) : changes;
+        return ChangesWorklist(kind) ? changes.TellDesk(node) : changes;
     }
+
+    /// <summary>Whether a change of this kind may also add a line to the officers' worklist.</summary>
+    private static bool ChangesWorklist(string kind) =>
+        kind
+            is "transfer"
+                or "card"
+                or "correction"
+                or "election"
+                or NoticeKinds.Declarations
+                or NoticeKinds.Development
+                or NoticeKinds.Offices;
 }

@@ -116,4 +116,16 @@ public sealed class NodeQueries(HubDatabase database) : IFeature
             """,
             cancellation
         );
+
+    /// <summary>Counts a virtual branch by category and relation. It reads every member, so call it rarely for large ones.</summary>
+    public Task<IReadOnlyList<Headcount>> VirtualHeads(string node, CancellationToken cancellation = default) =>
+        database.Query<Headcount>(
+            $"""
+            select m.category, m.relation, count(*) as own, count(*) as subtree from membership s
+                join member m on m.id = s.member
+            where s.node = {node} and s.until is null and s.kind in ('Virtual', 'Life')
+            group by m.category, m.relation order by m.category, m.relation
+            """,
+            cancellation
+        );
 }

@@ -2,12 +2,6 @@ using System.Text.Json.Serialization;
 
 namespace Grains.Organisation;
 
-/// <summary>
-/// What a member or officer asks of a virtual branch or life group. Sent again under its id it does nothing more.
-/// </summary>
-[GenerateSerializer, Immutable, Alias("virtual-command")]
-public abstract record VirtualCommand([property: Id(0)] string? RequestId);
-
 /// <summary>Founds it; the founder is its secretary at once. Life groups have no texts to sign.</summary>
 /// <param name="County">Id of the committee in charge; null: the central queue.</param>
 /// <param name="Rules">Version of the rules signed with it; <paramref name="Pledge"/> of the secretary's pledge.</param>
@@ -36,10 +30,6 @@ public sealed record TakeBackRequest(string? RequestId) : VirtualCommand(Request
 [GenerateSerializer, Immutable, Alias("answer-request")]
 public sealed record AnswerRequest(string? RequestId, [property: Id(0)] string? Member, [property: Id(1)] bool Agree)
     : VirtualCommand(RequestId);
-
-/// <summary>Leaves at once; needs nobody. The last one to leave closes it.</summary>
-[GenerateSerializer, Immutable, Alias("leave-virtual")]
-public sealed record LeaveVirtual(string? RequestId) : VirtualCommand(RequestId);
 
 /// <summary>Signs new versions; 0: not that one.</summary>
 [GenerateSerializer, Immutable, Alias("sign-texts")]

@@ -366,18 +366,6 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
         );
     }
 
-    /// <summary>Who is there by category and relation; a look at each member, so ask rarely of large ones.</summary>
-    public Task<IReadOnlyList<Headcount>> Heads(string node, CancellationToken cancellation = default) =>
-        database.Query<Headcount>(
-            $"""
-            select m.category, m.relation, count(*) as own, count(*) as subtree from membership s
-                join member m on m.id = s.member
-            where s.node = {node} and s.until is null and s.kind in ('Virtual', 'Life')
-            group by m.category, m.relation order by m.category, m.relation
-            """,
-            cancellation
-        );
-
     /// <summary>Names by member id.</summary>
     public async Task<IReadOnlyDictionary<string, string>> Names(
         string[] members,

@@ -5,19 +5,6 @@ namespace Grains.Organisation;
 [StatelessWorker(1)]
 public sealed class DeskGrain(HubDatabase database) : Grain, IDeskGrain
 {
-    public const string Notice = "desk";
-
-    /// <summary>Whether a notice for a node's page may also mean a line of its desk.</summary>
-    public static bool Follows(string kind) =>
-        kind
-            is "transfer"
-                or "card"
-                or "correction"
-                or "election"
-                or NoticeKinds.Declarations
-                or NoticeKinds.Development
-                or NoticeKinds.Offices;
-
     /// <summary>
     /// Everybody with a post at the node, and above it up to the nearest organisation that has somebody to keep files.
     /// </summary>
@@ -37,7 +24,7 @@ public sealed class DeskGrain(HubDatabase database) : Grain, IDeskGrain
                 .Distinct()
         )
         {
-            GrainFactory.Tell(member, new Notice(Notice, node));
+            GrainFactory.Tell(member, new Notice(NoticeKinds.Desk, node));
         }
     }
 }

@@ -122,7 +122,7 @@ public sealed class DeskService(
 
             var until = due < now.AddDays(asked.Days) ? due.Value : now.AddDays(asked.Days);
             var changes = new Changes()
-                .Tell(by.Member, DeskGrain.Notice, asked.Node!)
+                .Tell(by.Member, NoticeKinds.Desk, asked.Node!)
                 .May($"delete from desk_put_off where member = {by.Member} and until <= {now}");
             return line.Select(KeyOf)
                 .Distinct()

@@ -1,3 +1,4 @@
+using Grains.Gatherings;
 using Grains.Organisation;
 using Storage;
 using Storage.Queries;

@@ -18,8 +18,6 @@ public sealed class ActivityRooms(
     TimeProvider clock
 ) : IFeature
 {
-    internal static readonly TimeSpan Early = TimeSpan.FromMinutes(30);
-
     /// <summary>Answers the gathering's id. While one is open, that is the one.</summary>
     public async Task<CommandOutcome> Open(Actor by, string id)
     {
@@ -72,5 +70,5 @@ public sealed class ActivityRooms(
     }
 
     internal static bool IsOn(OptionView option, DateTimeOffset now) =>
-        option.StartsAt - Early <= now && now < option.EndsAt;
+        option.StartsAt - ActivityRoster.Early <= now && now < option.EndsAt;
 }

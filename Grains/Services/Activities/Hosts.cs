@@ -18,14 +18,11 @@ public sealed class Hosts(HubDatabase database) : IFeature
         Role.Operations,
     ];
 
-    /// <summary>The same, written out: statements of the journal take no lists.</summary>
-    private static Sql RoleNames => $"('Secretary', 'Deputy', 'Organisation', 'Publicity', 'Operations')";
-
     /// <summary>Somebody can act for the node <c>n</c>.</summary>
     private static Sql IsStaffed =>
         $"""
             n.dissolved_at is null and n.id like 'b-%' and exists (select 1 from office o where o.node = n.id
-                and o.role in {RoleNames} and o.ended_at is null)
+                and o.role in {ActivityRoster.HostRoles} and o.ended_at is null)
             """;
 
     /// <summary>Units by a part of their name. Without one, those that the person belongs to.</summary>
@@ -86,7 +83,7 @@ public sealed class Hosts(HubDatabase database) : IFeature
         $"exists (select 1 from node above where above.id in {UnitsOf(by)} and substr(n.path, 1, length(above.path)) = above.path)";
 
     internal static Sql Officers(Sql units) =>
-        $"select member from office where node in ({units}) and role in {RoleNames} and ended_at is null";
+        $"select member from office where node in ({units}) and role in {ActivityRoster.HostRoles} and ended_at is null";
 
     /// <summary>The nodes where the person takes part or holds a post, and all above them.</summary>
     internal static Sql Lines(Actor by) =>

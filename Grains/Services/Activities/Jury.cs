@@ -64,7 +64,7 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
                     ? ActivityRefusals.BidDeadline
                 : added
                     .Aggregate(row.Becomes(row.State), (changes, juror) =>
-                        changes.Tell(juror, DeskGrain.Notice, row.Node)
+                        changes.Tell(juror, NoticeKinds.Desk, row.Node)
                     )
                     .Must($"update activity set due_at = {asked.Until} where id = {id}")
                     .Audit(ActivityActions.Jury, row.Node, id)
@@ -88,7 +88,7 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
                     ? ActivityRefusals.BidMarkRange
                 : row.Lock()
                     .TellDesk(row.Node)
-                    .Tell(by.Member, DeskGrain.Notice, row.Node)
+                    .Tell(by.Member, NoticeKinds.Desk, row.Node)
                     .Must(
                         $"insert into activity_mark (activity, node, member, marks, at) values ({id}, {asked.Unit}, {by.Member}, {string.Join(' ', asked.Marks)}, {now})"
                     );

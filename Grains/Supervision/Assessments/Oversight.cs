@@ -10,7 +10,7 @@ namespace Grains.Supervision;
 public sealed class Oversight(HubDatabase database) : IFeature
 {
     /// <summary>Whatever changes here may change a desk, so the pages listen for the desk's notice too.</summary>
-    public const string Notice = DeskGrain.Notice;
+    public const string Notice = NoticeKinds.Desk;
 
     internal static readonly string[] CommitteeRoles = [.. Rights.CommitteeRoles.Select(static it => it.ToString())];
 

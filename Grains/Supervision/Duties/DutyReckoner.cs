@@ -87,7 +87,7 @@ public sealed class DutyReckoner(
                 .DistinctBy(static it => it.officer)
         )
         {
-            changes.Tell(officer, Notice, node).Tell(officer, DeskGrain.Notice, node);
+            changes.Tell(officer, Notice, node).Tell(officer, NoticeKinds.Desk, node);
         }
 
         return changes.Then(MissedNotices.Of(nodes, changed, leaders, calendar, now));

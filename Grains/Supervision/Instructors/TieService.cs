@@ -78,7 +78,7 @@ public sealed class TieService(
                 .Must(Tied(id, holder.Member, kind, post.Id, now, by.Member))
                 .Audit(InstructorActions.Tie, holder.Member, $"{id} {kind}")
                 .Tell(holder.Member, Notice, id)
-                .Tell(holder.Member, DeskGrain.Notice, post.Id)
+                .Tell(holder.Member, NoticeKinds.Desk, post.Id)
                 .TellPage(enterprise.Node, Notice, id)
                 .Answer((await ties.OfMember(holder.Member)).Length >= most ? Overloaded : "");
         });
@@ -114,7 +114,7 @@ public sealed class TieService(
 
             var changes = new Changes()
                 .Tell(by.Member, Notice, id)
-                .Tell(by.Member, DeskGrain.Notice, enterprise.Node)
+                .Tell(by.Member, NoticeKinds.Desk, enterprise.Node)
                 .TellPage(enterprise.Node, Notice, id);
             return enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
                 : asked.Withdraw is not { } day

@@ -246,7 +246,7 @@ public sealed class FormService(
                     and o.role in ('Secretary', 'Deputy', 'Organisation')
                 """
             )
-        ).Aggregate(new Changes(), (changes, member) => changes.Tell(member, DeskGrain.Notice, form.Node));
+        ).Aggregate(new Changes(), (changes, member) => changes.Tell(member, NoticeKinds.Desk, form.Node));
 
     // A branch that leaves the issuer's subtree owes it nothing more.
     void INodeEnds.Moves(Changes changes, string from, string to) =>

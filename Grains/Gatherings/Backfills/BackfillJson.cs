@@ -1,0 +1,11 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Grains.Gatherings;
+
+/// <summary>The stored JSON of a past meeting that waits for approval.</summary>
+[JsonSerializable(typeof(EnterLate))]
+internal sealed partial class BackfillJson : JsonSerializerContext
+{
+    public static BackfillJson Compact { get; } = new(new JsonSerializerOptions(StoredJson.Compact.Options));
+}

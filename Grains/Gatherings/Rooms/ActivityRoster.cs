@@ -1,0 +1,42 @@
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// Who the gathering of an activity is for. A room needs this SQL while it decides, so it stands here although the module
+/// Services owns the tables.
+/// </summary>
+public static class ActivityRoster
+{
+    /// <summary>The gathering opens this long before the activity begins.</summary>
+    public static readonly TimeSpan Early = TimeSpan.FromMinutes(30);
+
+    /// <summary>The posts that act for a host, written out because the journal's statements take no lists.</summary>
+    public static Sql HostRoles => $"('Secretary', 'Deputy', 'Organisation', 'Publicity', 'Operations')";
+
+    /// <summary>A condition on the gathering <c>g</c> and the member <c>m</c>: the member may come.</summary>
+    internal static Sql Invites => $"g.activity is not null and m.id in ({Placed($"g.activity", $"g.opens_at")})";
+
+    /// <summary>Who has a place for a time that is on when the gathering opens, in the column <c>member</c>.</summary>
+    public static Sql Placed(Sql activity, Sql opensAt) =>
+        $"""
+            select p.member from activity_place p join activity_option t on t.activity = p.activity and t.nth = p.choice
+            where p.activity = {activity} and p.placed = 1
+                and t.starts_at - {(long)Early.TotalMilliseconds} <= {opensAt}
+                and t.ends_at > {opensAt}
+            """;
+
+    /// <summary>The lines of <see cref="Rosters"/>: who has a place, and the officers of all hosts.</summary>
+    internal static Sql Ties(GatheringCharter charter) =>
+        $"""
+            select m.id as member, m.name, h.name as unit, m.category, m.relation, case when {Rosters.PartyMember}
+                then 1 else 0 end as expected, 0 as eligible, 0 as granted, 0 as tie
+            from member m join node h on h.id = m.node
+            where m.id in ({Placed($"{charter.Activity}", $"{charter.OpensAt}")})
+            union all
+            select m.id, m.name, h.name, m.category, m.relation, 0, 0, 0, 1
+            from member m join node h on h.id = m.node
+            where m.id in (select member from office where role in {HostRoles} and ended_at is null
+              and node in (select node from activity_host where activity = {charter.Activity} and state = 'Agreed'))
+            """;
+}

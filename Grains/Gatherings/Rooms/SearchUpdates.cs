@@ -1,0 +1,45 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>What a room owes to the search index: it reports new text, and erases the keys of text that is taken back.</summary>
+public static class SearchUpdates
+{
+    /// <summary>The id of a row in the index is its time in milliseconds, followed by this many bits for its room.</summary>
+    public const int PlaceBits = 16;
+
+    private static readonly ConditionalWeakTable<HubDatabase, ConcurrentDictionary<string, bool>> Changed = [];
+
+    /// <summary>The rooms in this process that have text which is not indexed yet.</summary>
+    public static ConcurrentDictionary<string, bool> ChangedRooms(HubDatabase database) =>
+        Changed.GetOrCreateValue(database);
+
+    public static bool IsSearchable(EntryKind kind) =>
+        kind is EntryKind.Message or EntryKind.Question or EntryKind.Decision or EntryKind.Opened;
+
+    /// <summary>The journal's thread calls this after each commit of a room.</summary>
+    internal static void OnCommitted(HubDatabase database, string room, IReadOnlyList<Entry> entries)
+    {
+        for (var i = 0; i < entries.Count; i++)
+        {
+            if (
+                IsSearchable(entries[i].Kind)
+                || entries[i].Kind == EntryKind.Edited
+                || entries[i].TakenBack is not null
+            )
+            {
+                ChangedRooms(database)[room] = true;
+                return;
+            }
+        }
+    }
+
+    /// <summary>Erases the keys of a message, from which its text could be pieced together.</summary>
+    internal static Sql Erase(string room, long seq, DateTimeOffset at) =>
+        $"""
+            delete from search_text where place = {room} and seq = {seq}
+              and id >= {at.Ms() << PlaceBits} and id < {(at.Ms() + 2) << PlaceBits}
+            """;
+}
