@@ -28,7 +28,7 @@ public static class ApiHosting
         api.AddEndpointFilter(endpoints.ServiceProvider.GetRequiredService<Showing>().Filter);
         api.AddEndpointFilter(LongTexts.Filter);
         api.AddEndpointFilter(Answers.UntilDecided);
-        ((IEndpointConventionBuilder)api).Finally(OpenRoutes.CloseUnlisted);
+        ((IEndpointConventionBuilder)api).Finally(OpenRoutes.CloseUndeclared);
         // The API document describes a shared schema as the first route uses it, so this order is part of the document.
         foreach (
             var routes in Features
@@ -40,6 +40,11 @@ public static class ApiHosting
             if (routes.GetCustomAttribute<PartOfAttribute>() is { } part)
             {
                 group.WithMetadata(part).AddEndpointFilter(PartGate.Filter);
+            }
+
+            if (routes.GetCustomAttribute<OpenToUnconfirmedAttribute>() is { } open)
+            {
+                group.WithMetadata(open);
             }
 
             ((IRoutes)Activator.CreateInstance(routes)!).Map(group);

@@ -21,12 +21,13 @@ namespace Web.Today;
 /// of its own.
 /// </summary>
 [Tags("Today")]
+[OpenToUnconfirmed]
 public sealed class TodayRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/today", Page).Shows(Shown.Speech | Shown.Published | Shown.Office);
-        api.MapGet("/today/cards", Cards).Shows(Shown.Office | Shown.Drafts);
+        api.MapGet("/today/cards", Cards).Shows(Shown.Office | Shown.Drafts).GuardsPrivateTexts();
     }
 
     private static async Task<Answer<TodayView>> Page(

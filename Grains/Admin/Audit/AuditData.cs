@@ -5,7 +5,7 @@ public sealed class AuditData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Acts];
 
     private static MyDataPart Acts =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "acts",
             "操作记录",
             ["audit", "command"],

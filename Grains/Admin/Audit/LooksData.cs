@@ -13,6 +13,8 @@ public sealed class LooksData(AuditQueries audit, IOrganisationStore organisatio
 
     public string Title => "谁查看过";
 
+    public bool IsOpenToUnconfirmed => true;
+
     public async Task<object?[][]> Rows(string member, CancellationToken cancellation) =>
         [
             ["at", "by", "action", "what", "place"],

@@ -5,7 +5,7 @@ public sealed class StaffData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Leaver];
 
     private static MyDataPart Leaver =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "leaver",
             "离职记录",
             ["leaver"],

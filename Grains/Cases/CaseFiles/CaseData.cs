@@ -7,7 +7,7 @@ public sealed class CaseData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Cases, CaseTexts, CaseAnswers];
 
     private static MyDataPart Cases =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "cases",
             "诉求",
             ["case_file", "case_party", "case_appeal"],
@@ -21,7 +21,7 @@ public sealed class CaseData : IFeature, IPersonalData
         );
 
     private static MyDataPart CaseTexts =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "caseTexts",
             "诉求里写的话",
             ["case_entry"],
@@ -34,7 +34,7 @@ public sealed class CaseData : IFeature, IPersonalData
         );
 
     private static MyDataPart CaseAnswers =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "caseAnswers",
             "诉求的答复",
             ["case_answer"],

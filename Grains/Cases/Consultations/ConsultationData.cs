@@ -7,7 +7,7 @@ public sealed class ConsultationData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Consultations, ThreadReaders, ConsultationEntries];
 
     private static MyDataPart Consultations =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "consultations",
             "咨询",
             ["consultation", "consultation_mark"],
@@ -19,7 +19,7 @@ public sealed class ConsultationData : IFeature, IPersonalData
         );
 
     private static MyDataPart ThreadReaders =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "threadReaders",
             "获准查看咨询的人",
             ["thread_reader"],
@@ -32,7 +32,7 @@ public sealed class ConsultationData : IFeature, IPersonalData
         );
 
     private static MyDataPart ConsultationEntries =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "consultationEntries",
             "咨询往来",
             ["consultation_entry"],

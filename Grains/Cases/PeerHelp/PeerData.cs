@@ -5,7 +5,7 @@ public sealed class PeerData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [PeerCard];
 
     private static MyDataPart PeerCard =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "peerCard",
             "书记名片",
             ["peer_card"],

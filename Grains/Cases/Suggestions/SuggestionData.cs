@@ -5,7 +5,7 @@ public sealed class SuggestionData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Suggestions];
 
     private static MyDataPart Suggestions =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "suggestions",
             "建议",
             ["case_suggestion", "suggestion", "suggestion_follower"],

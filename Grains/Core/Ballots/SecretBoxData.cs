@@ -5,7 +5,7 @@ public sealed class SecretBoxData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [SecretBallots];
 
     private static MyDataPart SecretBallots =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "secretBallots",
             "有权参加的岗位选举和测评",
             ["secret_box_voter"],

@@ -5,7 +5,7 @@ public sealed class MediaData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Media];
 
     private static MyDataPart Media =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "media",
             "图片与录音",
             ["media"],

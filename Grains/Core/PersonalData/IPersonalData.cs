@@ -23,7 +23,20 @@ public sealed record MyDataPart(
     string[] Tables,
     string Sql,
     Func<HubDatabase, string, Task<bool>>? IsWithheld = null
-);
+)
+{
+    /// <summary>Otherwise the list stays empty while an officer may have the member's account in hand.</summary>
+    public bool IsOpenToUnconfirmed { get; private init; }
+
+    /// <summary>Creates a list that holds nothing private, or that withholds it by a rule of its own.</summary>
+    public static MyDataPart OpenToUnconfirmed(
+        string key,
+        string title,
+        string[] tables,
+        string sql,
+        Func<HubDatabase, string, Task<bool>>? isWithheld = null
+    ) => new(key, title, tables, sql, isWithheld) { IsOpenToUnconfirmed = true };
+}
 
 /// <summary>A list of the export that no single query can give.</summary>
 public interface IComputedData
@@ -31,6 +44,9 @@ public interface IComputedData
     string Key { get; }
 
     string Title { get; }
+
+    /// <inheritdoc cref="MyDataPart.IsOpenToUnconfirmed"/>
+    bool IsOpenToUnconfirmed => false;
 
     /// <summary>The first row holds the names of the columns.</summary>
     Task<object?[][]> Rows(string member, CancellationToken cancellation);

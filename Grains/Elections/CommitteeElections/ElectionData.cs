@@ -5,7 +5,7 @@ public sealed class ElectionData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [SuggestedCandidates, ElectionNotices];
 
     private static MyDataPart SuggestedCandidates =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "suggestedCandidates",
             "推荐的人选",
             ["election_suggestion"],
@@ -16,7 +16,7 @@ public sealed class ElectionData : IFeature, IPersonalData
         );
 
     private static MyDataPart ElectionNotices =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "electionNotices",
             "选举和评议通知",
             ["election_notice"],

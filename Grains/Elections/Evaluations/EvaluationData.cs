@@ -5,7 +5,7 @@ public sealed class EvaluationData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Grades];
 
     private static MyDataPart Grades =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "grades",
             "民主评议",
             ["evaluation_grade"],

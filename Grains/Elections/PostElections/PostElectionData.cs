@@ -5,7 +5,7 @@ public sealed class PostElectionData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Candidacies];
 
     private static MyDataPart Candidacies =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "candidacies",
             "岗位自荐",
             ["post_candidate"],

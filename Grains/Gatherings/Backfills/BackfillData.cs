@@ -4,7 +4,7 @@ public sealed class BackfillData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts =>
         [
-            new(
+            MyDataPart.OpenToUnconfirmed(
                 "backfills",
                 "我补录或审批的会议",
                 ["backfill_batch"],

@@ -51,7 +51,7 @@ public sealed class Films(HubDatabase database, TimeProvider clock) : IFeature, 
 {
     public IEnumerable<MyDataPart> Parts =>
         [
-            new(
+            MyDataPart.OpenToUnconfirmed(
                 "films",
                 "播放的影音",
                 ["film"],

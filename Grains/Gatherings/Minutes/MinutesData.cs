@@ -5,7 +5,7 @@ public sealed class MinutesData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Minutes, CatchUps, CatchUpMaterials];
 
     private static MyDataPart Minutes =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "minutes",
             "签署的纪要",
             ["minutes"],
@@ -16,7 +16,7 @@ public sealed class MinutesData : IFeature, IPersonalData
         );
 
     private static MyDataPart CatchUps =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "catchUps",
             "补学",
             ["catch_up"],
@@ -27,7 +27,7 @@ public sealed class MinutesData : IFeature, IPersonalData
         );
 
     private static MyDataPart CatchUpMaterials =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "catchUpMaterials",
             "补学时打开的材料",
             ["catch_up_opened"],

@@ -16,7 +16,7 @@ public sealed class PlanData : IFeature, IPersonalData
         );
 
     private static MyDataPart AgendaProposals =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "agendaProposals",
             "议题建议",
             ["agenda_proposal"],

@@ -6,7 +6,7 @@ public sealed class RoomData : IFeature, IPersonalData
         [Gatherings, Attendance, Excuses, Messages, Reactions, Ballots, Appeals, Summons, Consents];
 
     private static MyDataPart Gatherings =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "gatherings",
             "应到名单",
             ["roster_line"],
@@ -20,7 +20,7 @@ public sealed class RoomData : IFeature, IPersonalData
         );
 
     private static MyDataPart Attendance =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "attendance",
             "进出记录",
             ["attendance_mark"],
@@ -53,7 +53,7 @@ public sealed class RoomData : IFeature, IPersonalData
         );
 
     private static MyDataPart Reactions =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "reactions",
             "表态",
             ["reaction"],
@@ -64,7 +64,7 @@ public sealed class RoomData : IFeature, IPersonalData
         );
 
     private static MyDataPart Ballots =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "ballots",
             "投票",
             ["ballot"],
@@ -75,7 +75,7 @@ public sealed class RoomData : IFeature, IPersonalData
         );
 
     private static MyDataPart Appeals =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "appeals",
             "申诉",
             ["appeal"],
@@ -87,7 +87,7 @@ public sealed class RoomData : IFeature, IPersonalData
         );
 
     private static MyDataPart Summons =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "summons",
             "召集的闪聚",
             ["gathering"],
@@ -98,7 +98,7 @@ public sealed class RoomData : IFeature, IPersonalData
         );
 
     private static MyDataPart Consents =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "consents",
             "同意的发言规则",
             ["posting_consent"],

@@ -16,7 +16,7 @@ public sealed class RoundData : IFeature, IPersonalData
         );
 
     private static MyDataPart Rounds =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "rounds",
             "发起的大家说",
             ["opinion_round"],
@@ -27,7 +27,7 @@ public sealed class RoundData : IFeature, IPersonalData
         );
 
     private static MyDataPart Replies =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "opinionReplies",
             "答复或承办的意见",
             ["opinion_reply"],

@@ -39,7 +39,7 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
 {
     public IEnumerable<MyDataPart> Parts =>
         [
-            new(
+            MyDataPart.OpenToUnconfirmed(
                 "decks",
                 "投放的课件",
                 ["deck"],

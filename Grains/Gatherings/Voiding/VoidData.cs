@@ -4,7 +4,7 @@ public sealed class VoidData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts =>
         [
-            new(
+            MyDataPart.OpenToUnconfirmed(
                 "voidedMeetings",
                 "我作废的会议",
                 ["meeting_void"],

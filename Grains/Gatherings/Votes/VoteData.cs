@@ -5,7 +5,7 @@ public sealed class VoteData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Exclusions];
 
     private static MyDataPart Exclusions =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "exclusions",
             "不计入应到",
             ["exclusion"],

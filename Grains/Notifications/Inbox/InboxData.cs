@@ -5,7 +5,7 @@ public sealed class InboxData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Inbox, Reached, QuietHours, Contacts, Browsers, Codes];
 
     private static MyDataPart Inbox =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "inbox",
             "收件箱",
             ["inbox"],
@@ -13,7 +13,7 @@ public sealed class InboxData : IFeature, IPersonalData
         );
 
     private static MyDataPart Reached =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "reached",
             "发到手机的提醒",
             ["reach"],
@@ -21,10 +21,15 @@ public sealed class InboxData : IFeature, IPersonalData
         );
 
     private static MyDataPart QuietHours =>
-        new("quietHours", "免打扰时段", ["quiet_hours"], "select starts, ends from quiet_hours where member = @Member");
+        MyDataPart.OpenToUnconfirmed(
+            "quietHours",
+            "免打扰时段",
+            ["quiet_hours"],
+            "select starts, ends from quiet_hours where member = @Member"
+        );
 
     private static MyDataPart Contacts =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "contacts",
             "关联的账号",
             ["contact"],
@@ -32,7 +37,7 @@ public sealed class InboxData : IFeature, IPersonalData
         );
 
     private static MyDataPart Browsers =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "browsers",
             "接收提醒的浏览器",
             ["push_browser"],
@@ -40,7 +45,7 @@ public sealed class InboxData : IFeature, IPersonalData
         );
 
     private static MyDataPart Codes =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "codes",
             "验证码发往的地址",
             ["address_code"],

@@ -5,7 +5,7 @@ public sealed class AccountData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Sessions, SignIn, SecondFactors, CompanyAccount, Unlinked];
 
     private static MyDataPart Sessions =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "sessions",
             "登录设备",
             ["session"],
@@ -13,10 +13,15 @@ public sealed class AccountData : IFeature, IPersonalData
         );
 
     private static MyDataPart SignIn =>
-        new("signIn", "登录凭据", ["credential"], "select must_change from credential where member = @Member");
+        MyDataPart.OpenToUnconfirmed(
+            "signIn",
+            "登录凭据",
+            ["credential"],
+            "select must_change from credential where member = @Member"
+        );
 
     private static MyDataPart SecondFactors =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "secondFactors",
             "两步验证",
             ["authenticator", "passkey", "recovery_code", "factor_duty"],
@@ -29,7 +34,7 @@ public sealed class AccountData : IFeature, IPersonalData
         );
 
     private static MyDataPart CompanyAccount =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "companyAccount",
             "关联的公司账号",
             ["oidc_identity"],
@@ -37,7 +42,7 @@ public sealed class AccountData : IFeature, IPersonalData
         );
 
     private static MyDataPart Unlinked =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "unlinked",
             "取消的关联",
             ["unlinked"],

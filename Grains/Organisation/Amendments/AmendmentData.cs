@@ -6,7 +6,7 @@ public sealed class AmendmentData(HubDatabase database) : IFeature, IPersonalDat
 {
     public IEnumerable<MyDataPart> Parts =>
         [
-            new(
+            MyDataPart.OpenToUnconfirmed(
                 "amendments",
                 "与我有关的更正和撤回",
                 ["amendment", "amendment_notice"],

@@ -5,7 +5,7 @@ public sealed class EnterpriseData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Declared];
 
     private static MyDataPart Declared =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "declared",
             "单位申报",
             ["enterprise_member"],

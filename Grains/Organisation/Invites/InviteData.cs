@@ -5,7 +5,7 @@ public sealed class InviteData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Invitations];
 
     private static MyDataPart Invitations =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "invitations",
             "邀请",
             ["slip", "account_claim"],

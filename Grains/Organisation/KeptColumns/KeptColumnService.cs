@@ -35,7 +35,7 @@ public sealed class KeptColumnService(
 {
     public IEnumerable<MyDataPart> Parts =>
         [
-            new(
+            MyDataPart.OpenToUnconfirmed(
                 "rosterColumns",
                 "名册附加信息",
                 ["member_column"],

@@ -5,7 +5,7 @@ public sealed class MemberData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Profile, Standings, Memberships, Privacy, Conflicts];
 
     private static MyDataPart Profile =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "profile",
             "基本信息",
             ["member"],
@@ -18,7 +18,7 @@ public sealed class MemberData : IFeature, IPersonalData
         );
 
     private static MyDataPart Standings =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "standings",
             "身份变动",
             ["organisation_change"],
@@ -31,7 +31,7 @@ public sealed class MemberData : IFeature, IPersonalData
         );
 
     private static MyDataPart Memberships =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "memberships",
             "所属组织",
             ["membership"],
@@ -42,7 +42,12 @@ public sealed class MemberData : IFeature, IPersonalData
         );
 
     private static MyDataPart Privacy =>
-        new("privacy", "公开范围", ["privacy"], "select audience, changed_at from privacy where member = @Member");
+        MyDataPart.OpenToUnconfirmed(
+            "privacy",
+            "公开范围",
+            ["privacy"],
+            "select audience, changed_at from privacy where member = @Member"
+        );
 
     private static MyDataPart Conflicts =>
         new(

@@ -5,7 +5,7 @@ public sealed class OfficeData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Offices];
 
     private static MyDataPart Offices =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "offices",
             "职务",
             ["office"],

@@ -9,7 +9,7 @@ public sealed class PastData : IFeature, IPersonalData, IRosterFollower
 
     public IEnumerable<MyDataPart> Parts =>
         [
-            new(
+            MyDataPart.OpenToUnconfirmed(
                 "pastStays",
                 "以前所在的支部",
                 ["past_stay"],
@@ -18,7 +18,7 @@ public sealed class PastData : IFeature, IPersonalData, IRosterFollower
                 from past_stay s join node n on n.id = s.node where s.member = @Member order by s.until
                 """
             ),
-            new(
+            MyDataPart.OpenToUnconfirmed(
                 "pastPosts",
                 "以前的职务",
                 ["past_post"],

@@ -5,7 +5,7 @@ public sealed class PointData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Points, Participation];
 
     private static MyDataPart Points =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "points",
             "积分",
             ["ledger", "award_due"],
@@ -13,7 +13,7 @@ public sealed class PointData : IFeature, IPersonalData
         );
 
     private static MyDataPart Participation =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "participation",
             "参与记录",
             ["participation"],

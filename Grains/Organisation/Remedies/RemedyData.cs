@@ -12,7 +12,7 @@ public sealed class RemedyData(HubDatabase database) : IFeature, IPersonalData, 
 
     public IEnumerable<MyDataPart> Parts =>
         [
-            new(
+            MyDataPart.OpenToUnconfirmed(
                 "remedies",
                 "撤回与更正",
                 ["remedy"],

@@ -8,7 +8,7 @@ public sealed class RosterChangeData(HubDatabase database) : IFeature, IPersonal
 {
     public IEnumerable<MyDataPart> Parts =>
         [
-            new(
+            MyDataPart.OpenToUnconfirmed(
                 "rosterChanges",
                 "名册变更",
                 ["roster_change", "former_member"],

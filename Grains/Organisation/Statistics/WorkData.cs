@@ -5,7 +5,7 @@ public sealed class WorkData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Work];
 
     private static MyDataPart Work =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "work",
             "岗位和骨干（本人填写）",
             ["work_statement"],

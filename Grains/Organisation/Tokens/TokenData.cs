@@ -5,7 +5,7 @@ public sealed class TokenData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Tokens];
 
     private static MyDataPart Tokens =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "tokens",
             "令牌与日历",
             ["api_token", "calendar_address"],

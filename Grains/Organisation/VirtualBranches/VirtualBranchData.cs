@@ -5,7 +5,7 @@ public sealed class VirtualBranchData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Signatures, JoinRequests, Elections];
 
     private static MyDataPart Signatures =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "signatures",
             "签署的文书",
             ["signature"],
@@ -13,7 +13,7 @@ public sealed class VirtualBranchData : IFeature, IPersonalData
         );
 
     private static MyDataPart JoinRequests =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "joinRequests",
             "加入申请",
             ["join_request"],
@@ -24,7 +24,7 @@ public sealed class VirtualBranchData : IFeature, IPersonalData
         );
 
     private static MyDataPart Elections =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "elections",
             "虚拟党支部选举",
             ["virtual_candidate"],

@@ -5,7 +5,7 @@ public sealed class WorklistData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [PutOff];
 
     private static MyDataPart PutOff =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "putOff",
             "工作台暂缓的事项",
             ["desk_put_off"],

@@ -7,7 +7,7 @@ public sealed class CardData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Cards, CardDues];
 
     private static MyDataPart Cards =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "cards",
             "活动证",
             ["card"],

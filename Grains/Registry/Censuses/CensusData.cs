@@ -5,7 +5,7 @@ public sealed class CensusData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Censuses];
 
     private static MyDataPart Censuses =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "censuses",
             "组织关系摸排",
             ["census_line"],

@@ -5,7 +5,7 @@ public sealed class CorrectionData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Corrections, StruckAttendance];
 
     private static MyDataPart Corrections =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "corrections",
             "更正申请",
             ["correction"],
@@ -16,7 +16,7 @@ public sealed class CorrectionData : IFeature, IPersonalData
         );
 
     private static MyDataPart StruckAttendance =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "struckAttendance",
             "更正前的出席记录",
             ["attendance_struck"],

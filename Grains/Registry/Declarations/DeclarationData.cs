@@ -5,7 +5,7 @@ public sealed class DeclarationData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Declarations];
 
     private static MyDataPart Declarations =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "declarations",
             "身份申报",
             ["declaration"],

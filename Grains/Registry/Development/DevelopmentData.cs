@@ -5,7 +5,7 @@ public sealed class DevelopmentData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Development, Admissions, AdmissionReview];
 
     private static MyDataPart Development =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "development",
             "发展历程",
             ["development", "development_step"],
@@ -16,7 +16,7 @@ public sealed class DevelopmentData : IFeature, IPersonalData
         );
 
     private static MyDataPart Admissions =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "admissions",
             "支部大会决议",
             ["admission"],
@@ -24,7 +24,7 @@ public sealed class DevelopmentData : IFeature, IPersonalData
         );
 
     private static MyDataPart AdmissionReview =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "admissionReview",
             "预审和介绍人",
             ["admission_review"],

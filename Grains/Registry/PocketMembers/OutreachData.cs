@@ -5,7 +5,7 @@ public sealed class OutreachData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Outreach, Namesakes];
 
     private static MyDataPart Outreach =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "outreach",
             "寻访记录",
             ["outreach"],
@@ -15,5 +15,10 @@ public sealed class OutreachData : IFeature, IPersonalData
         );
 
     private static MyDataPart Namesakes =>
-        new("namesakes", "同名同号核实", ["namesake"], "select at from namesake where member = @Member order by at");
+        MyDataPart.OpenToUnconfirmed(
+            "namesakes",
+            "同名同号核实",
+            ["namesake"],
+            "select at from namesake where member = @Member order by at"
+        );
 }

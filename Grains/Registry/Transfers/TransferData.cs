@@ -5,7 +5,7 @@ public sealed class TransferData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Transfers, TransferContact, TransferSteps];
 
     private static MyDataPart Transfers =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "transfers",
             "组织关系转接",
             ["transfer", "transfer_member"],
@@ -19,7 +19,7 @@ public sealed class TransferData : IFeature, IPersonalData
         );
 
     private static MyDataPart TransferContact =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "transferContact",
             "转接期间的联系方式",
             ["transfer_contact"],
@@ -30,7 +30,7 @@ public sealed class TransferData : IFeature, IPersonalData
         );
 
     private static MyDataPart TransferSteps =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "transferSteps",
             "转接经过",
             ["transfer_step"],

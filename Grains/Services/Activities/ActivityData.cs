@@ -5,7 +5,7 @@ public sealed class ActivityData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Activities, ProposedActivities, Juries, ActivityNotices];
 
     private static MyDataPart Activities =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "activities",
             "活动报名",
             ["activity_place"],
@@ -16,7 +16,7 @@ public sealed class ActivityData : IFeature, IPersonalData
         );
 
     private static MyDataPart ProposedActivities =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "proposedActivities",
             "提议的活动",
             ["activity"],
@@ -24,7 +24,7 @@ public sealed class ActivityData : IFeature, IPersonalData
         );
 
     private static MyDataPart Juries =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "juries",
             "竞办评分",
             ["activity_juror", "activity_mark"],
@@ -38,7 +38,7 @@ public sealed class ActivityData : IFeature, IPersonalData
         );
 
     private static MyDataPart ActivityNotices =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "activityNotices",
             "活动和项目通知",
             ["activity_notice"],

@@ -5,7 +5,7 @@ public sealed class ProjectData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Projects];
 
     private static MyDataPart Projects =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "projects",
             "参加的项目",
             ["project_place"],

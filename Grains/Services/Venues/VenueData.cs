@@ -5,7 +5,7 @@ public sealed class VenueData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [VenueBookings];
 
     private static MyDataPart VenueBookings =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "venueBookings",
             "场地预订",
             ["venue_booking"],

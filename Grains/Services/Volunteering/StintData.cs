@@ -5,7 +5,7 @@ public sealed class StintData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Stints];
 
     private static MyDataPart Stints =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "stints",
             "志愿服务",
             ["stint"],

@@ -5,7 +5,7 @@ public sealed class ForumData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Forum];
 
     private static MyDataPart Forum =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "forum",
             "讨论",
             ["forum_topic"],

@@ -5,7 +5,7 @@ public sealed class LessonData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Lessons, LessonShares];
 
     private static MyDataPart Lessons =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "lessons",
             "微党课",
             ["lesson", "lesson_award"],
@@ -16,7 +16,7 @@ public sealed class LessonData : IFeature, IPersonalData
         );
 
     private static MyDataPart LessonShares =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "lessonShares",
             "听过和分享的微党课",
             ["lesson_listener", "lesson_share"],

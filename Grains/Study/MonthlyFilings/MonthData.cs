@@ -5,7 +5,7 @@ public sealed class MonthData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Months];
 
     private static MyDataPart Months =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "months",
             "每月参与",
             ["month_line"],

@@ -7,7 +7,7 @@ public sealed class StudyData(IGrainFactory grains) : IFeature, IPersonalData
     public Task Flush(string member) => grains.GetGrain<IReadingGrain>(member).StoreTotals();
 
     private static MyDataPart Study =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "study",
             "学习",
             ["study_item", "study_opened", "study_choice", "study_writer", "study_review", "reading_reminder"],
@@ -26,7 +26,7 @@ public sealed class StudyData(IGrainFactory grains) : IFeature, IPersonalData
         );
 
     private static MyDataPart Reflections =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "reflections",
             "心得",
             ["reflection"],

@@ -7,6 +7,8 @@ public sealed class HoursData(Hours hours) : IFeature, IComputedData
 
     public string Title => "学时";
 
+    public bool IsOpenToUnconfirmed => true;
+
     public async Task<object?[][]> Rows(string member, CancellationToken cancellation) =>
         [
             ["year", "kind", "title", "at", "hours"],

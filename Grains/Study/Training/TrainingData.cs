@@ -6,7 +6,7 @@ public sealed class TrainingData : IFeature, IPersonalData
         [Classes, Exams, ExamKeys, Certificates, HourExemptions, BaseVisits, TrainingNotices];
 
     private static MyDataPart Classes =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "classes",
             "培训报名与签到",
             ["training_enrolment", "training_check_in", "training_code_try"],
@@ -20,7 +20,7 @@ public sealed class TrainingData : IFeature, IPersonalData
         );
 
     private static MyDataPart Exams =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "exams",
             "考试与课程测验",
             ["training_attempt"],
@@ -32,7 +32,7 @@ public sealed class TrainingData : IFeature, IPersonalData
         );
 
     private static MyDataPart ExamKeys =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "examKeys",
             "出题与查看答案",
             ["training_examiner"],
@@ -43,7 +43,7 @@ public sealed class TrainingData : IFeature, IPersonalData
         );
 
     private static MyDataPart Certificates =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "certificates",
             "培训证书",
             ["training_certificate"],
@@ -55,7 +55,7 @@ public sealed class TrainingData : IFeature, IPersonalData
         );
 
     private static MyDataPart HourExemptions =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "hourExemptions",
             "免学时登记",
             ["training_exemption"],
@@ -63,7 +63,7 @@ public sealed class TrainingData : IFeature, IPersonalData
         );
 
     private static MyDataPart BaseVisits =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "baseVisits",
             "基地参观预约",
             ["training_booking"],
@@ -75,7 +75,7 @@ public sealed class TrainingData : IFeature, IPersonalData
         );
 
     private static MyDataPart TrainingNotices =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "trainingNotices",
             "培训通知",
             ["training_notice"],

@@ -5,7 +5,7 @@ public sealed class UnseenData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Unseen, UnseenAnswers];
 
     private static MyDataPart Unseen =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "unseen",
             "未参加组织生活",
             ["unseen"],
@@ -13,7 +13,7 @@ public sealed class UnseenData : IFeature, IPersonalData
         );
 
     private static MyDataPart UnseenAnswers =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "unseenAnswers",
             "未参加的答复",
             ["unseen_answer"],

@@ -5,7 +5,7 @@ public sealed class BulletinData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [BulletinNames];
 
     private static MyDataPart BulletinNames =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "bulletinNames",
             "党务公开中的署名",
             ["bulletin_name"],

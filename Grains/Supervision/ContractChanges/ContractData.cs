@@ -5,7 +5,7 @@ public sealed class ContractData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [ContractFilings];
 
     private static MyDataPart ContractFilings =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "contractFilings",
             "劳动合同变动备案",
             ["contract_filing"],

@@ -16,7 +16,7 @@ public sealed class DutyData : IFeature, IPersonalData
         );
 
     private static MyDataPart ActivistReviews =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "activistReviews",
             "积极分子考察记录",
             ["activist_review"],
@@ -24,7 +24,7 @@ public sealed class DutyData : IFeature, IPersonalData
         );
 
     private static MyDataPart DutyNotices =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "dutyNotices",
             "任务未完成的通知",
             ["duty_notice"],

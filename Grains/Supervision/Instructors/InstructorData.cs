@@ -5,7 +5,7 @@ public sealed class InstructorData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Ties, EnterpriseVisits, FullTime];
 
     private static MyDataPart Ties =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "ties",
             "联系的企业",
             ["enterprise_tie"],
@@ -16,7 +16,7 @@ public sealed class InstructorData : IFeature, IPersonalData
         );
 
     private static MyDataPart EnterpriseVisits =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "enterpriseVisits",
             "企业走访",
             ["enterprise_visit"],
@@ -27,7 +27,7 @@ public sealed class InstructorData : IFeature, IPersonalData
         );
 
     private static MyDataPart FullTime =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "fullTime",
             "专职党务工作",
             ["party_worker"],

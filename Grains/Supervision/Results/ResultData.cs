@@ -5,7 +5,7 @@ public sealed class ResultData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Results];
 
     private static MyDataPart Results =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "results",
             "成果",
             ["result", "result_person"],

@@ -5,7 +5,7 @@ public sealed class SecretaryFileData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [Goals, Debriefs, FileObjections];
 
     private static MyDataPart Goals =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "goals",
             "年度目标",
             ["goal"],
@@ -16,7 +16,7 @@ public sealed class SecretaryFileData : IFeature, IPersonalData
         );
 
     private static MyDataPart Debriefs =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "debriefs",
             "述职报告",
             ["debrief_part"],
@@ -24,7 +24,7 @@ public sealed class SecretaryFileData : IFeature, IPersonalData
         );
 
     private static MyDataPart FileObjections =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "fileObjections",
             "书记档案有误",
             ["file_objection"],

@@ -5,7 +5,7 @@ public sealed class TaskData : IFeature, IPersonalData
     public IEnumerable<MyDataPart> Parts => [TaskReminders, OversightSteps];
 
     private static MyDataPart TaskReminders =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "taskReminders",
             "任务提醒",
             ["task_reminder"],
@@ -16,7 +16,7 @@ public sealed class TaskData : IFeature, IPersonalData
         );
 
     private static MyDataPart OversightSteps =>
-        new(
+        MyDataPart.OpenToUnconfirmed(
             "oversightSteps",
             "任务和整改记录",
             ["task_step", "finding_step"],

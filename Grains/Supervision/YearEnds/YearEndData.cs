@@ -15,7 +15,7 @@ public sealed class YearEndData : IFeature, IPersonalData, IUploadUse
                 where r.member = @Member order by r.year
                 """
             ),
-            new(
+            MyDataPart.OpenToUnconfirmed(
                 "rectifications",
                 "整改事项",
                 ["rectification"],

@@ -2,7 +2,8 @@ using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Grains.Core;
 using Grains.Organisation;
-using Microsoft.Extensions.DependencyInjection;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.AspNetCore.Routing.Patterns;
 using Web.Core;
 using Web.Tests.Support;
 
@@ -61,24 +62,31 @@ public sealed partial class ShownDeclarationTests(HubServer hub) : IClassFixture
         Assert.All(closed, static route =>
             Assert.True(
                 route.Shows?.Sights.Any(static it => it.Ground == Ground.Private),
-                $"{route.Row}: list it in open-to-unconfirmed.txt, or declare the private text that it holds."
+                $"{route.Row}: mark its class [OpenToUnconfirmed], or declare the private text that it holds."
             )
         );
     }
 
-    [Fact]
-    public void No_line_of_the_open_list_is_left_over()
+    [Theory]
+    [InlineData(false, Shown.None, true)]
+    [InlineData(true, Shown.None, false)]
+    [InlineData(true, Shown.Office | Shown.TalkNote, true)]
+    public void A_route_is_closed_to_unconfirmed_accounts_unless_its_class_is_open_and_it_shows_nothing_private(
+        bool isClassOpen,
+        Shown shown,
+        bool isClosed
+    )
     {
-        var parts = hub
-            .Services.GetRequiredService<MyDataQueries>()
-            .Parts.Select(static it => it.Key)
-            .Concat(hub.Services.GetServices<IComputedData>().Select(static it => it.Key));
-        var known = DeclaredRoute
-            .Of(hub)
-            .Select(static it => it.Row)
-            .Concat(parts.Select(static it => $"data.zip {it}"));
+        var route = new RouteEndpointBuilder(null, RoutePatternFactory.Parse("/api/new"), 0);
+        route.Metadata.Add(new ShowsPeople(shown, null, ""));
+        if (isClassOpen)
+        {
+            route.Metadata.Add(new OpenToUnconfirmedAttribute());
+        }
 
-        Assert.Empty(OpenRoutes.Lines.Select(DeclaredRoute.RowOf).Except(known));
+        OpenRoutes.CloseUndeclared(route);
+
+        Assert.Equal(isClosed, route.Metadata.OfType<ClosedToUnconfirmed>().Any());
     }
 
     [Fact]

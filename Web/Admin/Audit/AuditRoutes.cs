@@ -13,6 +13,7 @@ namespace Web.Admin;
 /// The audit for officers of the level above, and for members what concerns them. Reading others' is on record too.
 /// </summary>
 [Tags("Data")]
+[OpenToUnconfirmed]
 public sealed class AuditRoutes : IRoutes
 {
     private const int KindMost = 60;

@@ -10,6 +10,7 @@ namespace Web.Admin;
 
 /// <summary>数据保管: the top secretary saves the backup key and releases deletions. The set-up saves the key in the same way.</summary>
 [Tags("Backups")]
+[OpenToUnconfirmed]
 public sealed class SafekeepingRoutes : IRoutes
 {
     /// <summary>What the audit calls whoever sets the hub up.</summary>

@@ -11,6 +11,7 @@ namespace Web.Admin;
 
 /// <summary>系统运行, for the root's officers: what the nodes told of themselves and the gatherings that run.</summary>
 [Tags("Operate")]
+[OpenToUnconfirmed]
 public sealed class OperateRoutes : IRoutes
 {
     /// <summary>Everything live, wherever it was summoned.</summary>

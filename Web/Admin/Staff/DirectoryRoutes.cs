@@ -12,6 +12,7 @@ namespace Web.Admin;
 
 /// <summary>The company's directory: operators see counts, and the officers of a branch see who has left.</summary>
 [Tags("Staff")]
+[OpenToUnconfirmed]
 public sealed class DirectoryRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

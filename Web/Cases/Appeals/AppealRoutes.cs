@@ -8,6 +8,7 @@ namespace Web.Cases;
 
 /// <summary>Filing an appeal, and what it has beyond other cases.</summary>
 [Tags("Appeals")]
+[OpenToUnconfirmed]
 public sealed class AppealRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

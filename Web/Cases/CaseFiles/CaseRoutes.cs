@@ -9,6 +9,7 @@ namespace Web.Cases;
 
 /// <summary>Cases of every kind, once they are filed. Each kind has a route of its own for filing.</summary>
 [Tags("Cases")]
+[OpenToUnconfirmed]
 public sealed class CaseRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

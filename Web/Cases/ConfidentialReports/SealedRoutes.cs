@@ -12,6 +12,7 @@ namespace Web.Cases;
 
 /// <summary>举报办理, and the statistic and policy. For anybody but a 纪检委员, the desk's routes are not there.</summary>
 [Tags("Disclosures")]
+[OpenToUnconfirmed]
 public sealed class SealedRoutes : IRoutes
 {
     public const string TokenHeader = "X-Unlock";

@@ -15,6 +15,7 @@ namespace Web.Cases;
 /// Asking one's branch, and answering. What is read comes from the database, what is said goes through the grain.
 /// </summary>
 [Tags("Consultations")]
+[OpenToUnconfirmed]
 public sealed class ConsultationRoutes : IRoutes
 {
     private const int LogMost = 500;
@@ -31,37 +32,45 @@ public sealed class ConsultationRoutes : IRoutes
                 Answers.Ok(await own.Read(by.Actor.Member, cancellation))
             )
             .Shows(Shown.Office);
-        api.MapPost("/consultations", Open).Shows(Shown.Consultation).Creates();
-        api.MapGet("/consultations/desk", AtDesk).Shows(Shown.Consultation | Shown.Office);
-        api.MapGet("/consultations/{id}", Page).Shows(Shown.Consultation | Shown.Office);
-        api.MapGet("/consultations/{id}/log", Log).Shows(Shown.Consultation | Shown.Office);
-        api.MapPost("/consultations/{id}/messages", Say).Shows(Shown.Consultation);
+        api.MapPost("/consultations", Open).Shows(Shown.Consultation).GuardsPrivateTexts().Creates();
+        api.MapGet("/consultations/desk", AtDesk).Shows(Shown.Consultation | Shown.Office).GuardsPrivateTexts();
+        api.MapGet("/consultations/{id}", Page).Shows(Shown.Consultation | Shown.Office).GuardsPrivateTexts();
+        api.MapGet("/consultations/{id}/log", Log).Shows(Shown.Consultation | Shown.Office).GuardsPrivateTexts();
+        api.MapPost("/consultations/{id}/messages", Say).Shows(Shown.Consultation).GuardsPrivateTexts();
         api.MapPost("/consultations/{id}/take", ([AsParameters] ConsultationCall on) => on.Do(new TakeInHand(on.By)))
-            .Shows(Shown.Consultation);
+            .Shows(Shown.Consultation)
+            .GuardsPrivateTexts();
         api.MapPost("/consultations/{id}/hand-over", ([AsParameters] ConsultationCall on, HandOver asked) =>
                 on.Do(asked with { By = on.By })
             )
-            .Shows(Shown.Consultation);
+            .Shows(Shown.Consultation)
+            .GuardsPrivateTexts();
         api.MapPost("/consultations/{id}/close", ([AsParameters] ConsultationCall on) => on.Do(new Settle(on.By)))
-            .Shows(Shown.Consultation);
+            .Shows(Shown.Consultation)
+            .GuardsPrivateTexts();
         api.MapPost("/consultations/{id}/reopen", ([AsParameters] ConsultationCall on) => on.Do(new Reopen(on.By)))
-            .Shows(Shown.Consultation);
+            .Shows(Shown.Consultation)
+            .GuardsPrivateTexts();
         api.MapPost("/consultations/{id}/rating", ([AsParameters] ConsultationCall on, Rate asked) =>
                 on.Do(asked with { By = on.By })
             )
-            .Shows(Shown.Consultation);
+            .Shows(Shown.Consultation)
+            .GuardsPrivateTexts();
         api.MapPost("/consultations/{id}/read", ([AsParameters] ConsultationCall on, MarkRead asked) =>
                 on.Do(asked with { By = on.By })
             )
-            .Shows(Shown.Consultation);
+            .Shows(Shown.Consultation)
+            .GuardsPrivateTexts();
         api.MapPost("/consultations/{id}/choice", ([AsParameters] ConsultationCall on, ChooseAfterWait asked) =>
                 on.Do(asked with { By = on.By })
             )
-            .Shows(Shown.Consultation);
+            .Shows(Shown.Consultation)
+            .GuardsPrivateTexts();
         api.MapPost("/consultations/{id}/refer", ([AsParameters] ConsultationCall on) =>
                 on.Do(new ReferToServices(on.By))
             )
-            .Shows(Shown.Consultation);
+            .Shows(Shown.Consultation)
+            .GuardsPrivateTexts();
         api.MapPost(
             "/consultations/{id}/readers",
             async (string id, ShareConsultation asked, Acting by, ConsultationSharing sharing) =>

@@ -9,6 +9,7 @@ namespace Web.Cases;
 
 /// <summary>What mediations have beside the routes of all cases. A side without an account comes by its code.</summary>
 [Tags("Mediations")]
+[OpenToUnconfirmed]
 public sealed class MediationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

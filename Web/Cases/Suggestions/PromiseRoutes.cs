@@ -9,6 +9,7 @@ namespace Web.Cases;
 
 /// <summary>Replies to the opinions of a round, and the outcomes of what they promise.</summary>
 [Tags("Rounds")]
+[OpenToUnconfirmed]
 public sealed class PromiseRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

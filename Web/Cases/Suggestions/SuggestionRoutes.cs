@@ -9,6 +9,7 @@ namespace Web.Cases;
 
 /// <summary>What suggestions have beside the routes of all cases.</summary>
 [Tags("Suggestions")]
+[OpenToUnconfirmed]
 public sealed class SuggestionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -12,6 +12,7 @@ namespace Web.Core;
 /// dossier.
 /// </summary>
 [Tags("Media")]
+[OpenToUnconfirmed]
 public sealed class MediaRoutes : IRoutes
 {
     /// <summary>

@@ -6,6 +6,7 @@ namespace Web.Core;
 
 /// <summary>The switches of the optional parts.</summary>
 [Tags("Parts")]
+[OpenToUnconfirmed]
 public sealed class PartRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -6,6 +6,7 @@ namespace Web.Core;
 
 /// <summary>How long data is kept, for operators; and what a member can take back.</summary>
 [Tags("Retention")]
+[OpenToUnconfirmed]
 public sealed class RetentionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

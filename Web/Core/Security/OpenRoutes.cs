@@ -4,38 +4,44 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Web.Core;
 
-/// <summary>Stands on every route of members that <c>open-to-unconfirmed.txt</c> does not list.</summary>
+/// <summary>
+/// Opens a class's routes to accounts that an officer may still have in hand. A route that declares a private text with
+/// <c>Shows</c> stays closed, unless it also says <see cref="OpenRoutes.GuardsPrivateTexts"/>.
+/// </summary>
+[AttributeUsage(AttributeTargets.Class)]
+public sealed class OpenToUnconfirmedAttribute : Attribute;
+
+/// <summary>Marks the routes that refuse an unconfirmed account.</summary>
 public sealed class ClosedToUnconfirmed;
 
-/// <summary>What an account reaches while an officer may have it in hand. Whatever is not listed is closed.</summary>
+/// <summary>Decides what an unconfirmed account reaches. A members' route that declares nothing is closed to it.</summary>
 public static class OpenRoutes
 {
-    public static IReadOnlySet<string> Lines { get; } = Read();
+    /// <summary>
+    /// Says that the route withholds its private texts from an unconfirmed account: they are marked <c>[PrivateText]</c>, or
+    /// the handler checks the identity lock.
+    /// </summary>
+    public static RouteHandlerBuilder GuardsPrivateTexts(this RouteHandlerBuilder route) =>
+        route.WithMetadata(new PrivateTextGuard());
 
-    /// <summary>Whether such an account gets this list of <c>data.zip</c>.</summary>
-    public static bool HasPart(string key) => Lines.Contains($"data.zip {key}");
-
-    internal static void CloseUnlisted(EndpointBuilder endpoint)
+    internal static void CloseUndeclared(EndpointBuilder endpoint)
     {
         var path = $"/{((RouteEndpointBuilder)endpoint).RoutePattern.RawText!.Trim('/')}";
+        var metadata = endpoint.Metadata;
         var isOfMembers =
-            !endpoint.Metadata.OfType<IAllowAnonymous>().Any()
-            && !path.StartsWith("/api/admin/", StringComparison.Ordinal);
-        var methods = endpoint.Metadata.OfType<IHttpMethodMetadata>().SelectMany(static it => it.HttpMethods);
-        if (isOfMembers && !methods.Any(method => Lines.Contains($"{method} {path}")))
+            !metadata.OfType<IAllowAnonymous>().Any() && !path.StartsWith("/api/admin/", StringComparison.Ordinal);
+        var isPrivate = metadata
+            .OfType<ShowsPeople>()
+            .SelectMany(static it => it.Sights)
+            .Any(static it => it.Ground == Ground.Private);
+        var isOpen = isPrivate
+            ? metadata.OfType<PrivateTextGuard>().Any()
+            : metadata.OfType<OpenToUnconfirmedAttribute>().Any();
+        if (isOfMembers && !isOpen)
         {
-            endpoint.Metadata.Add(new ClosedToUnconfirmed());
+            metadata.Add(new ClosedToUnconfirmed());
         }
     }
 
-    private static HashSet<string> Read()
-    {
-        using var file = new StreamReader(
-            typeof(OpenRoutes).Assembly.GetManifestResourceStream("open-to-unconfirmed.txt")!
-        );
-        return
-        [
-            .. file.ReadToEnd().Split('\n', StringSplitOptions.TrimEntries).Where(static it => it is [not '#', ..]),
-        ];
-    }
+    private sealed class PrivateTextGuard;
 }

@@ -12,6 +12,7 @@ namespace Web.Dues;
 /// </summary>
 [Tags("Dues")]
 [PartOf(OptionalPart.Dues)]
+[OpenToUnconfirmed]
 public sealed class BaseFileRoutes : IRoutes
 {
     private const long FileMost = 16L << 20;

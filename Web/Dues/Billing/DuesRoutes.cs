@@ -9,6 +9,7 @@ namespace Web.Dues;
 /// <summary>A member's own dues, a relative's link, and the officers' desk.</summary>
 [Tags("Dues")]
 [PartOf(OptionalPart.Dues)]
+[OpenToUnconfirmed]
 public sealed class DuesRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -9,6 +9,7 @@ namespace Web.Dues;
 /// <summary>The finance officer's sheet of people by months. Statements and the register are held in memory only.</summary>
 [Tags("Dues")]
 [PartOf(OptionalPart.Dues)]
+[OpenToUnconfirmed]
 public sealed class CollectionRoutes : IRoutes
 {
     private const long FileMost = 16L << 20;

@@ -11,6 +11,7 @@ namespace Web.Dues;
 /// <summary>The minutes and documents that spending rests on.</summary>
 [Tags("Funds")]
 [PartOf(OptionalPart.Dues)]
+[OpenToUnconfirmed]
 public sealed class EvidenceRoutes : IRoutes
 {
     private const string Bytes = "application/octet-stream";

@@ -11,6 +11,7 @@ namespace Web.Dues;
 /// <summary>Funds, the books behind them, and the yearly report.</summary>
 [Tags("Funds")]
 [PartOf(OptionalPart.Dues)]
+[OpenToUnconfirmed]
 public sealed class FundRoutes : IRoutes
 {
     private const string JsonLines = "application/x-ndjson";

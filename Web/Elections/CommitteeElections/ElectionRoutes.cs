@@ -11,6 +11,7 @@ namespace Web.Elections;
 /// </summary>
 [Tags("Elections")]
 [PartOf(OptionalPart.Elections)]
+[OpenToUnconfirmed]
 public sealed class ElectionRoutes : IRoutes
 {
     private static readonly MatterKind[] FromBelow =

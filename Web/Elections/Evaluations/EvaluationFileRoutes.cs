@@ -11,6 +11,7 @@ namespace Web.Elections;
 /// <summary>An evaluation's 登记表 and 汇总表 as Word files.</summary>
 [Tags("Evaluations")]
 [PartOf(OptionalPart.Elections)]
+[OpenToUnconfirmed]
 public sealed class EvaluationFileRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -10,6 +10,7 @@ namespace Web.Elections;
 /// <summary>The yearly evaluation of a branch's members (民主评议).</summary>
 [Tags("Evaluations")]
 [PartOf(OptionalPart.Elections)]
+[OpenToUnconfirmed]
 public sealed class EvaluationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -9,6 +9,7 @@ namespace Web.Elections;
 /// <summary>Elections of a branch's 运营官, 财务官 and 宣传官.</summary>
 [Tags("Posts")]
 [PartOf(OptionalPart.Elections)]
+[OpenToUnconfirmed]
 public sealed class PostRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

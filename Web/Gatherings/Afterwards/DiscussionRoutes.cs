@@ -22,6 +22,7 @@ public sealed record DiscussionView(
 
 /// <summary>What a gathering's discussion came to.</summary>
 [Tags("Rounds")]
+[OpenToUnconfirmed]
 public sealed class DiscussionRoutes : IRoutes
 {
     private static readonly ExportFile Workbook = ExportFile.Xlsx("discussion");

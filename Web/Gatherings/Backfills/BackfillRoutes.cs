@@ -10,6 +10,7 @@ namespace Web.Gatherings;
 
 /// <summary>补录: meetings of this year and the last, singly or from a table.</summary>
 [Tags("Minutes")]
+[OpenToUnconfirmed]
 public sealed class BackfillRoutes : IRoutes
 {
     private const long FileMost = 2L << 20;

@@ -14,6 +14,7 @@ namespace Web.Gatherings;
 /// Pages of nodes, the first page with the own branch, and the nodes for which the member may summon.
 /// </summary>
 [Tags("Organisation")]
+[OpenToUnconfirmed]
 public sealed class NodeRoutes : IRoutes
 {
     /// <summary>Names of those online that one look shows.</summary>

@@ -12,6 +12,7 @@ namespace Web.Gatherings;
 /// The chats of a member; what is said in one goes over the live hub. For who does not take part there is none.
 /// </summary>
 [Tags("Chats")]
+[OpenToUnconfirmed]
 public sealed class ChatRoutes : IRoutes
 {
     private const int Page = 200;

@@ -23,6 +23,7 @@ public sealed record SearchChat(
 public sealed record ChatHits(EntryView[] Items, long? Next);
 
 [Tags("Chats")]
+[OpenToUnconfirmed]
 public sealed class ChatSearchRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -9,6 +9,7 @@ namespace Web.Gatherings;
 
 /// <summary>A meeting's papers as Word files: the notice, the sign-in sheet and the record.</summary>
 [Tags("Documents")]
+[OpenToUnconfirmed]
 public sealed class MeetingDocumentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -14,6 +14,7 @@ public sealed record RecordFormView(RecordForm? Form, string[] Placeholders);
 
 /// <summary>An office's own Word form for 会议记录.</summary>
 [Tags("Documents")]
+[OpenToUnconfirmed]
 public sealed class RecordFormRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -11,6 +11,7 @@ namespace Web.Gatherings;
 
 /// <summary>Attendance and polls of a gathering as files, for its officers; each export is on record.</summary>
 [Tags("Exports")]
+[OpenToUnconfirmed]
 public sealed class ExportRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -23,6 +23,7 @@ public sealed record FeedView(int Feed);
 
 /// <summary>Sharing a screen or a camera (docs/api/pictures.md).</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class FeedRoutes : IRoutes
 {
     private const string Binary = "application/octet-stream";

@@ -17,6 +17,7 @@ public sealed record CueRequest(string? Film = null, bool Playing = false, long?
 
 /// <summary>Adding films and music, and playing them on stage.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class FilmRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -39,6 +39,7 @@ public sealed record FormerGroupsView(FormerGroup[] Groups);
 
 /// <summary>分组讨论: the chair's side, and what a group needs beside its live room.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class BreakoutRoutes : IRoutes
 {
     private const int LogPage = 200;

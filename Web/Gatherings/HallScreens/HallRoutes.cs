@@ -9,6 +9,7 @@ namespace Web.Gatherings;
 
 /// <summary>The screen in the hall: pairing it, what it shows, and checking in with its code.</summary>
 [Tags("Halls")]
+[OpenToUnconfirmed]
 public sealed class HallRoutes : IRoutes
 {
     public const string Cookie = "hub-hall";

@@ -9,6 +9,7 @@ namespace Web.Gatherings;
 
 /// <summary>Putting a meeting's course right: start it early, reopen it, void it.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class LifecycleRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

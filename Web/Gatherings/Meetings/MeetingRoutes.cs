@@ -8,6 +8,7 @@ namespace Web.Gatherings;
 
 /// <summary>会议: all of the member's meetings that are over, and the search in their minutes.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class MeetingRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

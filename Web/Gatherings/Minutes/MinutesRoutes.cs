@@ -10,6 +10,7 @@ namespace Web.Gatherings;
 
 /// <summary>What follows a meeting: its minutes, published decisions, and the reader's own mark with 补学.</summary>
 [Tags("Minutes")]
+[OpenToUnconfirmed]
 public sealed class MinutesRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -10,6 +10,7 @@ namespace Web.Gatherings;
 
 /// <summary>The photos and scans in a meeting's record.</summary>
 [Tags("Minutes")]
+[OpenToUnconfirmed]
 public sealed class RecordPhotoRoutes : IRoutes
 {
     private const string Bytes = "application/octet-stream";

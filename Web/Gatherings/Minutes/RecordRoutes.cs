@@ -9,6 +9,7 @@ namespace Web.Gatherings;
 
 /// <summary>The working copy of a meeting's record.</summary>
 [Tags("Minutes")]
+[OpenToUnconfirmed]
 public sealed class RecordRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

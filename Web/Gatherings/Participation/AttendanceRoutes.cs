@@ -12,6 +12,7 @@ namespace Web.Gatherings;
 
 /// <summary>Who came to the year's meetings: one table of people by meetings, in the order of the roster.</summary>
 [Tags("Participation")]
+[OpenToUnconfirmed]
 public sealed class AttendanceRoutes : IRoutes
 {
     private static readonly ExportFile Workbook = ExportFile.Xlsx("attendance");

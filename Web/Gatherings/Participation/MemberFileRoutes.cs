@@ -11,6 +11,7 @@ namespace Web.Gatherings;
 
 /// <summary>A member's file, the same for the member and for those who keep it.</summary>
 [Tags("Participation")]
+[OpenToUnconfirmed]
 public sealed class MemberFileRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

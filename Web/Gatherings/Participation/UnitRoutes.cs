@@ -8,6 +8,7 @@ namespace Web.Gatherings;
 
 /// <summary>Who is here now, branch by branch.</summary>
 [Tags("Participation")]
+[OpenToUnconfirmed]
 public sealed class UnitRoutes : IRoutes
 {
     /// <summary>Reminders that wait in the room's queue at once, so that messages get through between them.</summary>

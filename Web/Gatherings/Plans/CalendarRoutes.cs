@@ -11,6 +11,7 @@ namespace Web.Gatherings;
 
 /// <summary>Meetings for calendar apps: one as a file, or all of a member's at a secret address.</summary>
 [Tags("Plans")]
+[OpenToUnconfirmed]
 public sealed class CalendarRoutes : IRoutes
 {
     private const string Calendar = "text/calendar";

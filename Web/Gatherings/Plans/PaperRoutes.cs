@@ -8,6 +8,7 @@ namespace Web.Gatherings;
 
 /// <summary>A meeting's papers: checked by their content, and served as downloads to the people invited.</summary>
 [Tags("Plans")]
+[OpenToUnconfirmed]
 public sealed class PaperRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -9,6 +9,7 @@ namespace Web.Gatherings;
 
 /// <summary>A planned meeting: replies, proposals and changes.</summary>
 [Tags("Plans")]
+[OpenToUnconfirmed]
 public sealed class PlanRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -44,6 +44,7 @@ public sealed record ReplayTake(int Position, int Speaker, byte[] Packets);
 
 /// <summary>Recording a gathering, and its replay.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class ReplayRoutes : IRoutes
 {
     /// <summary>Milliseconds of sound in one answer.</summary>

@@ -10,6 +10,7 @@ namespace Web.Gatherings;
 
 /// <summary>Reading a gathering.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class GatheringRoutes : IRoutes
 {
     private const int LogPage = 200;

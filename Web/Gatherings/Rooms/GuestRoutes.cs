@@ -150,6 +150,7 @@ public sealed record GuestCaller(string Gathering, Actor Actor, ILiveRooms Rooms
 
 /// <summary>Everything a guest can do. Guests stay off the live hub, whose methods all assume a member.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class GuestRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -9,6 +9,7 @@ namespace Web.Gatherings;
 
 /// <summary>The names that are offered after an <c>@</c>.</summary>
 [Tags("Chats")]
+[OpenToUnconfirmed]
 public sealed class MentionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

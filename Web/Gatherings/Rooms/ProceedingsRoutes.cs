@@ -25,6 +25,7 @@ public sealed record ChairingView(NamedPerson Chair, NamedPerson[] Chairs, UnitG
 
 /// <summary>Running a meeting: the agenda, the chair, the 记录人 and the 现场 marks.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class ProceedingsRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

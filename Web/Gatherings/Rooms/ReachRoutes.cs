@@ -8,6 +8,7 @@ namespace Web.Gatherings;
 
 /// <summary>How far a summons has got.</summary>
 [Tags("Inbox")]
+[OpenToUnconfirmed]
 public sealed class ReachRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>

@@ -11,6 +11,7 @@ namespace Web.Gatherings;
 
 /// <summary>召集: the kinds on offer, who would be expected, and the summons itself.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed partial class SummonRoutes : IRoutes
 {
     private const int ShortestMinutes = 5;

@@ -9,6 +9,7 @@ namespace Web.Gatherings;
 
 /// <summary>Posting without the live socket, for programs.</summary>
 [Tags("Tokens")]
+[OpenToUnconfirmed]
 public sealed class TokenPostRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

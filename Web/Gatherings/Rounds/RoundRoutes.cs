@@ -11,6 +11,7 @@ public sealed record FindOpinion(string? Opinion);
 
 /// <summary>大家说: what a round came to, and what officers do with its opinions.</summary>
 [Tags("Rounds")]
+[OpenToUnconfirmed]
 public sealed class RoundRoutes : IRoutes
 {
     private const string One = "/gatherings/{id}/rounds/opinions/{opinion}";

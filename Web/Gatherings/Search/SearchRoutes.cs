@@ -15,6 +15,7 @@ public sealed record SearchFor([Text(SearchWords.CodePointsMost)] string? Words,
 /// Searches what the member may read. The words come in the body: addresses are kept by proxies and browsers.
 /// </summary>
 [Tags("Search")]
+[OpenToUnconfirmed]
 public sealed class SearchRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapPost("/search", Find).Shows(Shown.Speech);

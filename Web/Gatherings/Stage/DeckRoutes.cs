@@ -17,6 +17,7 @@ public sealed record DeckSource(string? Id, string? Paper = null, string? Item =
 
 /// <summary>Adding and removing what can be put on stage.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class DeckRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

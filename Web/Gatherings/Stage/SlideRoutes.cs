@@ -8,6 +8,7 @@ namespace Web.Gatherings;
 
 /// <summary>One page of a deck, for members, guests and the hall's screen.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class SlideRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

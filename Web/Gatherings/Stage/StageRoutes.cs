@@ -17,6 +17,7 @@ public sealed record ConferenceRequest(string? Link = null);
 
 /// <summary>What is on stage, and the link to a video conference.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class StageRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -16,6 +16,7 @@ public sealed record OutlineView(
 
 /// <summary>Ways to read a room other than from beginning to end.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class ViewRoutes : IRoutes
 {
     private const int Page = 50;

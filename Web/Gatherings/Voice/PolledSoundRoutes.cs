@@ -20,6 +20,7 @@ public sealed record GuestSound(string? Packets);
 
 /// <summary>Sound for pages without a live connection: the hall's screen and guests ask several times a second.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class PolledSoundRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

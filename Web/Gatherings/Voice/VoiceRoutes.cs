@@ -10,6 +10,7 @@ public sealed record VoiceRequest(VoiceMode? Mode);
 
 /// <summary>The chair settles who can be heard.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class VoiceRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -13,6 +13,7 @@ namespace Web.Gatherings;
 /// Running a meeting's votes. Ballots go through the socket instead, where no proxy logs who sent one and when.
 /// </summary>
 [Tags("Votes")]
+[OpenToUnconfirmed]
 public sealed class VoteRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -10,6 +10,7 @@ namespace Web.Gatherings;
 
 /// <summary>What is settled before a meeting: the policy, permission to vote on phones, and exclusions.</summary>
 [Tags("Votes")]
+[OpenToUnconfirmed]
 public sealed class VotingRulesRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

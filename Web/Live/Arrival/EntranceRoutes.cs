@@ -8,6 +8,7 @@ namespace Web.Live;
 
 /// <summary>The one request of a page that was opened by a gathering's link.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class EntranceRoutes : IRoutes
 {
     /// <summary>Within the patience of proxies, and soon enough for a page to notice a dead network.</summary>

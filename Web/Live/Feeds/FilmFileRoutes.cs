@@ -10,6 +10,7 @@ namespace Web.Live;
 
 /// <summary>The file of a film, for members, guests and the hall's screen.</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class FilmFileRoutes : IRoutes
 {
     private const string Binary = "application/octet-stream";

@@ -8,6 +8,7 @@ namespace Web.Live;
 
 /// <summary>Taking a room's live pictures, by a WebSocket or by polls (docs/api/pictures.md).</summary>
 [Tags("Gatherings")]
+[OpenToUnconfirmed]
 public sealed class ViewerRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -9,6 +9,7 @@ namespace Web.Notifications;
 
 /// <summary>The member's own inbox, and how far a summons has got.</summary>
 [Tags("Inbox")]
+[OpenToUnconfirmed]
 public sealed class InboxRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -10,6 +10,7 @@ namespace Web.Notifications;
 /// What ended or was decided for the reader: the event <c>notice</c> says that it changed, this is how it is read back.
 /// </summary>
 [Tags("Offices")]
+[OpenToUnconfirmed]
 public sealed class NoticeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>

@@ -10,6 +10,7 @@ namespace Web.Notifications;
 
 /// <summary>Changing one's own phone number. The number can reset the password, so the password is asked for first.</summary>
 [Tags("Inbox")]
+[OpenToUnconfirmed]
 public sealed class PhoneChangeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

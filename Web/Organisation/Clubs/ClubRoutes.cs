@@ -10,6 +10,7 @@ namespace Web.Organisation;
 /// Clubs that branches have taken on. <c>{id}</c> of the reading is a branch or a club, of the commands a branch.
 /// </summary>
 [Tags("Clubs")]
+[OpenToUnconfirmed]
 public sealed class ClubRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

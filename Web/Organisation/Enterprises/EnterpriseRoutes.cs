@@ -9,6 +9,7 @@ namespace Web.Organisation;
 /// <summary>The registry of enterprises, for officers of the nodes that cover them and above.</summary>
 [Tags("Enterprises")]
 [PartOf(OptionalPart.Enterprises)]
+[OpenToUnconfirmed]
 public sealed class EnterpriseRoutes : IRoutes
 {
     private const int Page = 50;

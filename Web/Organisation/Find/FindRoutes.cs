@@ -39,6 +39,7 @@ public sealed record FoundCardView(
 
 /// <summary>Finding an organisation by name, place, industry or topic, and what it is.</summary>
 [Tags("Find")]
+[OpenToUnconfirmed]
 public sealed class FindRoutes : IRoutes
 {
     private const int Page = 30;

@@ -10,6 +10,7 @@ namespace Web.Organisation;
 /// For those who keep an organisation's files: who has joined, slips, the group's code, and the claims that wait.
 /// </summary>
 [Tags("Invites")]
+[OpenToUnconfirmed]
 public sealed class InvitationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -8,6 +8,7 @@ namespace Web.Organisation;
 
 /// <summary>The further columns of a roster that an import has kept.</summary>
 [Tags("Data")]
+[OpenToUnconfirmed]
 public sealed class KeptColumnRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -8,6 +8,7 @@ namespace Web.Organisation;
 
 /// <summary>For those who keep the members' files: whom to congratulate in a month.</summary>
 [Tags("Members")]
+[OpenToUnconfirmed]
 public sealed class BirthdayRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>

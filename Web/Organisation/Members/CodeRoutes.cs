@@ -10,6 +10,7 @@ namespace Web.Organisation;
 /// A forgotten password: whoever keeps the member's file gives a new sign-in code, which takes the password's place.
 /// </summary>
 [Tags("Members")]
+[OpenToUnconfirmed]
 public sealed class CodeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapPost("/members/{id}/code", Give);

@@ -11,6 +11,7 @@ namespace Web.Organisation;
 /// page that shows them counts as a look.
 /// </summary>
 [Tags("Desks")]
+[OpenToUnconfirmed]
 public sealed class DeskNameRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>

@@ -8,6 +8,7 @@ namespace Web.Organisation;
 
 /// <summary>Tells apart the people whom a page shows, whichever route it has them from.</summary>
 [Tags("Search")]
+[OpenToUnconfirmed]
 public sealed class NamesakeRoutes : IRoutes
 {
     private const int MembersMost = 100;

@@ -9,6 +9,7 @@ namespace Web.Organisation;
 
 /// <summary>What the member's own devices share: drafts, what is muted, what was seen. It is on no record and nobody else can ask for it.</summary>
 [Tags("Members")]
+[OpenToUnconfirmed]
 public sealed class OwnStateRoutes : IRoutes
 {
     /// <summary>More entries than a ledger will ever have.</summary>
@@ -19,7 +20,8 @@ public sealed class OwnStateRoutes : IRoutes
         api.MapGet("/me/own", async (HttpContext context, IGrainFactory grains) =>
                 Answers.Ok(OwnStateView.Of(await Of(context, grains).Read()))
             )
-            .Shows(Shown.Drafts);
+            .Shows(Shown.Drafts)
+            .GuardsPrivateTexts();
         api.MapPost(
             "/me/own/drafts",
             async Task<Answer> (OwnDraftRequest asked, HttpContext context, IGrainFactory grains) =>

@@ -8,6 +8,7 @@ namespace Web.Organisation;
 
 /// <summary>Finds people whose names the caller may see. The words come in the body, because they may be a phone number.</summary>
 [Tags("Search")]
+[OpenToUnconfirmed]
 public sealed class PeopleSearchRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>

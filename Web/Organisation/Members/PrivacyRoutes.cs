@@ -9,11 +9,12 @@ namespace Web.Organisation;
 
 /// <summary>Who may see a member's membership: the member's own choice.</summary>
 [Tags("Members")]
+[OpenToUnconfirmed]
 public sealed class PrivacyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/privacy", Read).Shows(Shown.Drafts);
+        api.MapGet("/me/privacy", Read).Shows(Shown.Drafts).GuardsPrivateTexts();
         api.MapPost("/me/privacy", async (SetPrivacy asked, HttpContext context, PrivacyService privacy) =>
             Answers.Done(await privacy.Set(context.User.Member(), asked))
         );

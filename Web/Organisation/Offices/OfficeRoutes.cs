@@ -8,6 +8,7 @@ namespace Web.Organisation;
 
 /// <summary>Posts: who holds what, appointing and ending, terms that end soon.</summary>
 [Tags("Offices")]
+[OpenToUnconfirmed]
 public sealed class OfficeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

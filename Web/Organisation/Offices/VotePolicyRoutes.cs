@@ -11,6 +11,7 @@ namespace Web.Organisation;
 /// it is on.
 /// </summary>
 [Tags("Offices")]
+[OpenToUnconfirmed]
 public sealed class VotePolicyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

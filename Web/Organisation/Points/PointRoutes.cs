@@ -10,6 +10,7 @@ namespace Web.Organisation;
 
 /// <summary>The member's own points. Nobody sees another's.</summary>
 [Tags("Points")]
+[OpenToUnconfirmed]
 public sealed class PointRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -8,6 +8,7 @@ namespace Web.Organisation;
 
 /// <summary>Officers withdraw what was decided about a member.</summary>
 [Tags("Roster changes")]
+[OpenToUnconfirmed]
 public sealed class WithdrawalRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

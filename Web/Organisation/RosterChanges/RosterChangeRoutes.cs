@@ -8,6 +8,7 @@ namespace Web.Organisation;
 
 /// <summary>Officers correct the roster, confirm each other's changes and undo them.</summary>
 [Tags("Roster changes")]
+[OpenToUnconfirmed]
 public sealed class RosterChangeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -11,6 +11,7 @@ namespace Web.Organisation;
 
 /// <summary>Rosters into the hub: a check, then the import of the very file that was checked.</summary>
 [Tags("Data")]
+[OpenToUnconfirmed]
 public sealed class ImportRoutes : IRoutes
 {
     /// <summary>Over the web; larger ones go in by <c>./hub import</c>.</summary>

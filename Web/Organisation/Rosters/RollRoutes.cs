@@ -8,6 +8,7 @@ namespace Web.Organisation;
 
 /// <summary>Tree and rolls out of the hub, and the template by which they come in.</summary>
 [Tags("Data")]
+[OpenToUnconfirmed]
 public sealed class RollRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

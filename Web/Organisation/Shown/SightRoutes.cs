@@ -29,6 +29,7 @@ public sealed record ConfirmationView(bool IsUnconfirmed, bool IsListed)
 
 /// <summary>谁能看到我的什么, and whether the caller's own account is trusted with private texts.</summary>
 [Tags("Members")]
+[OpenToUnconfirmed]
 public sealed class SightRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -10,6 +10,7 @@ namespace Web.Organisation;
 /// The ways into an account, as its owner sees them and as the officer who keeps the member's file does.
 /// </summary>
 [Tags("SignIn")]
+[OpenToUnconfirmed]
 public sealed class AccountRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

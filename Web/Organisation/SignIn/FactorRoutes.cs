@@ -9,6 +9,7 @@ namespace Web.Organisation;
 
 /// <summary>Setting up second factors, and removing those that are lost.</summary>
 [Tags("SignIn")]
+[OpenToUnconfirmed]
 public sealed class FactorRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -16,6 +16,7 @@ public sealed record HandOverRequest(string? Code)
 
 /// <summary>Takes a member's session from plain HTTP to the secure address, also in another browser.</summary>
 [Tags("SignIn")]
+[OpenToUnconfirmed]
 public sealed class HandOverRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

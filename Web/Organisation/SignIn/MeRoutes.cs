@@ -9,6 +9,7 @@ namespace Web.Organisation;
 
 /// <summary>The signed-in member's own page, rights and sign-in sessions.</summary>
 [Tags("SignIn")]
+[OpenToUnconfirmed]
 public sealed class MeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

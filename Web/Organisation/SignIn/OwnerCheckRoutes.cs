@@ -8,6 +8,7 @@ namespace Web.Organisation;
 
 /// <summary>Confirming the owner of an account that an officer has reset.</summary>
 [Tags("Members")]
+[OpenToUnconfirmed]
 public sealed class OwnerCheckRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

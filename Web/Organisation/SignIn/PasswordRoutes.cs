@@ -10,6 +10,7 @@ namespace Web.Organisation;
 /// Setting a new password. The current one is asked for again, and guessing it is slowed down as at sign-in.
 /// </summary>
 [Tags("SignIn")]
+[OpenToUnconfirmed]
 public sealed class PasswordRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>

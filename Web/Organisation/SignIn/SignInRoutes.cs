@@ -8,6 +8,7 @@ namespace Web.Organisation;
 
 /// <summary>Signing in and out.</summary>
 [Tags("SignIn")]
+[OpenToUnconfirmed]
 public sealed class SignInRoutes : IRoutes
 {
     private const int DeviceCodePoints = 60;

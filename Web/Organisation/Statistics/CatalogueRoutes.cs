@@ -10,6 +10,7 @@ namespace Web.Organisation;
 /// The catalogue's figures of a period, for officers on either line, and what members state for them.
 /// </summary>
 [Tags("Statistics")]
+[OpenToUnconfirmed]
 public sealed class CatalogueRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -11,6 +11,7 @@ namespace Web.Organisation;
 /// Figures of a node and its subtree, the names behind them for its officers, and the recount for those of the root.
 /// </summary>
 [Tags("Statistics")]
+[OpenToUnconfirmed]
 public sealed class StatisticsRoutes : IRoutes
 {
     private const int MonthsMost = 60;

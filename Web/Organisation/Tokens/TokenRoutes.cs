@@ -8,6 +8,7 @@ namespace Web.Organisation;
 
 /// <summary>The tokens of programs that call the hub.</summary>
 [Tags("Tokens")]
+[OpenToUnconfirmed]
 public sealed class TokenRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

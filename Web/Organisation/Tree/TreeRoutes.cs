@@ -11,6 +11,7 @@ namespace Web.Organisation;
 /// The tree for officers: children page by page, search, both lines, history, rosters of past days, and its changes.
 /// </summary>
 [Tags("Organisation")]
+[OpenToUnconfirmed]
 public sealed class TreeRoutes : IRoutes
 {
     private const int Page = 50;

@@ -15,6 +15,7 @@ namespace Web.Organisation;
 /// anything goes through its grain; what is read comes from the database.
 /// </summary>
 [Tags("VirtualBranches")]
+[OpenToUnconfirmed]
 public sealed class VirtualRoutes : IRoutes
 {
     private const int CountiesShown = 20;

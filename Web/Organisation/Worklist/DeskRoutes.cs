@@ -11,6 +11,7 @@ public sealed record OutsideDecisionsView(IReadOnlyList<OutsideDecisionLine> Dec
 
 /// <summary>What waits for an officer, whatever the feature; whoever may decide nothing finds nothing.</summary>
 [Tags("Desks")]
+[OpenToUnconfirmed]
 public sealed class DeskRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -8,6 +8,7 @@ namespace Web.Registry;
 
 /// <summary>Activity cards: the member asks, the home branch gives, the host's records endorse.</summary>
 [Tags("Cards")]
+[OpenToUnconfirmed]
 public sealed class CardRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -11,6 +11,7 @@ namespace Web.Registry;
 
 /// <summary>Censuses: opened, filled in and decided on by officers, answered by each member for themselves.</summary>
 [Tags("Censuses")]
+[OpenToUnconfirmed]
 public sealed class CensusRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -9,6 +9,7 @@ namespace Web.Registry;
 
 /// <summary>Members ask for their data to be put right; the desk that decides.</summary>
 [Tags("Corrections")]
+[OpenToUnconfirmed]
 public sealed class CorrectionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

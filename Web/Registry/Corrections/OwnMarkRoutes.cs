@@ -10,6 +10,7 @@ namespace Web.Registry;
 
 /// <summary>A member's own attendance at a meeting, with any dispute about it.</summary>
 [Tags("Minutes")]
+[OpenToUnconfirmed]
 public sealed class OwnMarkRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapGet("/gatherings/{id}/mark", Mark).Shows(Shown.Request);

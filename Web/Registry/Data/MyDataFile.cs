@@ -24,20 +24,19 @@ public sealed class MyDataFile(
     public async Task WriteAsync(Stream stream, string member, CancellationToken cancellation)
     {
         await data.Flush(member);
+        var isUnconfirmed = await accounts.Find(member) is not null;
         var parts = data
-            .Parts.Select(part => new Part(part.Key, part.Title, () => data.ReadAsync(part, member, cancellation)))
+            .Parts.Select(part =>
+                Visible(
+                    new(part.Key, part.Title, () => data.ReadAsync(part, member, cancellation)),
+                    part.IsOpenToUnconfirmed
+                )
+            )
             .ToList();
         foreach (var part in computed)
         {
             var rows = await part.Rows(member, cancellation);
-            parts.Add(new Part(part.Key, part.Title, rows.ToAsyncEnumerable));
-        }
-
-        if (await accounts.Find(member) is not null)
-        {
-            parts = parts.ConvertAll(static it =>
-                OpenRoutes.HasPart(it.Key) ? it : it with { Rows = () => it.Rows().Take(1) }
-            );
+            parts.Add(Visible(new(part.Key, part.Title, rows.ToAsyncEnumerable), part.IsOpenToUnconfirmed));
         }
 
         using var zip = new ZipArchive(stream, ZipArchiveMode.Create, leaveOpen: true);
@@ -52,6 +51,10 @@ public sealed class MyDataFile(
         spool.Position = 0;
         await using var book = zip.CreateEntry("my-data.xlsx", CompressionLevel.NoCompression).Open();
         await spool.CopyToAsync(book, cancellation);
+
+        // A closed list keeps only the names of its columns.
+        Part Visible(Part part, bool isOpen) =>
+            isUnconfirmed && !isOpen ? part with { Rows = () => part.Rows().Take(1) } : part;
     }
 
     private async Task WriteJsonAsync(Stream stream, List<Part> parts, CancellationToken cancellation)

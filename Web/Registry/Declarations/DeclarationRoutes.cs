@@ -13,6 +13,7 @@ namespace Web.Registry;
 /// whether the hub knows a person of this name or not.
 /// </summary>
 [Tags("Declarations")]
+[OpenToUnconfirmed]
 public sealed class DeclarationRoutes : IRoutes
 {
     private const int CountiesMost = 500;

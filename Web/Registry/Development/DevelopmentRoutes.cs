@@ -10,6 +10,7 @@ namespace Web.Registry;
 
 /// <summary>The development of members: a board for who keeps the files, one's own way for the member.</summary>
 [Tags("Development")]
+[OpenToUnconfirmed]
 public sealed class DevelopmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -12,6 +12,7 @@ namespace Web.Registry;
 /// Bringing pocket members back: invitations and their answers, who was found again, the cards of grids, and namesakes.
 /// </summary>
 [Tags("Pockets")]
+[OpenToUnconfirmed]
 public sealed class OutreachRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

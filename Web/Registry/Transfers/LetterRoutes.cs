@@ -8,6 +8,7 @@ namespace Web.Registry;
 
 /// <summary>Letters and receipts between installations, and whose signatures count.</summary>
 [Tags("Transfers")]
+[OpenToUnconfirmed]
 public sealed class LetterRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

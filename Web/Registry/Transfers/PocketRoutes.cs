@@ -13,6 +13,7 @@ namespace Web.Registry;
 /// record; names by the one rule that says who sees whom, while the line stays, so that the sums can be checked (ADR 14).
 /// </summary>
 [Tags("Transfers")]
+[OpenToUnconfirmed]
 public sealed class PocketRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -9,6 +9,7 @@ namespace Web.Registry;
 
 /// <summary>Transfers of relations, of one member or of a whole unit.</summary>
 [Tags("Transfers")]
+[OpenToUnconfirmed]
 public sealed class TransferRoutes : IRoutes
 {
     private const int TargetsMost = 20;

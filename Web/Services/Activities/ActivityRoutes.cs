@@ -11,6 +11,7 @@ namespace Web.Services;
 /// <summary>Activities: proposing them, finding a host, places, and the live part.</summary>
 [Tags("Activities")]
 [PartOf(OptionalPart.Activities)]
+[OpenToUnconfirmed]
 public sealed class ActivityRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

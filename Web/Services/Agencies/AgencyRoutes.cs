@@ -10,6 +10,7 @@ namespace Web.Services;
 /// <summary>The directory of the service desk: everybody reads it, and the committee keeps it.</summary>
 [Tags("Agencies")]
 [PartOf(OptionalPart.Services)]
+[OpenToUnconfirmed]
 public sealed class AgencyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

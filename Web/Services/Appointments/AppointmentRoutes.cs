@@ -9,6 +9,7 @@ namespace Web.Services;
 /// <summary>预约, for the person who books.</summary>
 [Tags("Appointments")]
 [PartOf(OptionalPart.Services)]
+[OpenToUnconfirmed]
 public sealed class AppointmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

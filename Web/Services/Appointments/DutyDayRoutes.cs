@@ -15,6 +15,7 @@ public sealed record ByLink<T>(string? Code, [Optional] string? Id, T? Asked);
 /// <summary>值班: the same steps for officers, and for an agency's contact by a personal link.</summary>
 [Tags("Appointments")]
 [PartOf(OptionalPart.Services)]
+[OpenToUnconfirmed]
 public sealed class DutyDayRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

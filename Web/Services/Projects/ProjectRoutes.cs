@@ -13,6 +13,7 @@ namespace Web.Services;
 /// <summary>Projects that units claim, and their progress.</summary>
 [Tags("Projects")]
 [PartOf(OptionalPart.Activities)]
+[OpenToUnconfirmed]
 public sealed class ProjectRoutes : IRoutes
 {
     private const string Bytes = "application/octet-stream";

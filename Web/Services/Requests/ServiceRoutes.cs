@@ -13,6 +13,7 @@ namespace Web.Services;
 /// </summary>
 [Tags("Services")]
 [PartOf(OptionalPart.Services)]
+[OpenToUnconfirmed]
 public sealed class ServiceRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

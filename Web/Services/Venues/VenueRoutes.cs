@@ -9,6 +9,7 @@ namespace Web.Services;
 /// <summary>Venues, their bookings, and the 15-minute circle. No route takes the position of a phone.</summary>
 [Tags("Venues")]
 [PartOf(OptionalPart.Activities)]
+[OpenToUnconfirmed]
 public sealed class VenueRoutes : IRoutes
 {
     private const int FileMost = 1 << 20;

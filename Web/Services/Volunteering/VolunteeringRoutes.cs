@@ -10,6 +10,7 @@ namespace Web.Services;
 /// <summary>Stints, their certificates, and the yearly quota.</summary>
 [Tags("Volunteering")]
 [PartOf(OptionalPart.Activities)]
+[OpenToUnconfirmed]
 public sealed class VolunteeringRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -13,6 +13,7 @@ namespace Web.Study;
 /// </summary>
 [Tags("Forum")]
 [PartOf(OptionalPart.Study)]
+[OpenToUnconfirmed]
 public sealed class TopicRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

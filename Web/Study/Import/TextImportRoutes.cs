@@ -11,6 +11,7 @@ namespace Web.Study;
 /// <summary>Takes a file, a picture or pasted HTML for an item.</summary>
 [Tags("Study.Import")]
 [PartOf(OptionalPart.Study)]
+[OpenToUnconfirmed]
 public sealed class TextImportRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>

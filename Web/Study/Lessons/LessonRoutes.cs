@@ -12,6 +12,7 @@ namespace Web.Study;
 /// <summary>Lessons that members record. The recording arrives first, through <see cref="UploadRoutes"/>.</summary>
 [Tags("Lessons")]
 [PartOf(OptionalPart.Study)]
+[OpenToUnconfirmed]
 public sealed class LessonRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -15,6 +15,7 @@ public sealed record ReplayLesson(string? Id, [Text(StudyRules.TitleCodePoints)]
 /// <summary>A lecturer publishes what they said in a gathering, with its slides, as a 微党课.</summary>
 [Tags("Lessons")]
 [PartOf(OptionalPart.Study)]
+[OpenToUnconfirmed]
 public sealed class ReplayLessonRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapPost("/gatherings/{id}/replay/lesson", Publish);

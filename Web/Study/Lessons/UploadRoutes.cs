@@ -13,6 +13,7 @@ namespace Web.Study;
 /// </summary>
 [Tags("Media")]
 [PartOf(OptionalPart.Study)]
+[OpenToUnconfirmed]
 public sealed class UploadRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -12,6 +12,7 @@ namespace Web.Study;
 /// A member's own month; what organisations received of all, as sums; and one line for who decides a dispute about it.
 /// </summary>
 [Tags("Months")]
+[OpenToUnconfirmed]
 public sealed class MonthRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -8,6 +8,7 @@ namespace Web.Study;
 
 /// <summary>Reads questions from a table. It belongs to no optional part, because three of them have questions.</summary>
 [Tags("Study.Import")]
+[OpenToUnconfirmed]
 public sealed class QuestionBankRoutes : IRoutes
 {
     private const long FileMost = 4L << 20;

@@ -9,6 +9,7 @@ namespace Web.Study;
 /// <summary>An item's copies on other platforms.</summary>
 [Tags("Study")]
 [PartOf(OptionalPart.Study)]
+[OpenToUnconfirmed]
 public sealed class PlatformRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

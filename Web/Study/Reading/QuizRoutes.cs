@@ -9,6 +9,7 @@ namespace Web.Study;
 /// <summary>Five questions a day. Nobody else is shown how a member answers.</summary>
 [Tags("Study")]
 [PartOf(OptionalPart.Study)]
+[OpenToUnconfirmed]
 public sealed class QuizRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

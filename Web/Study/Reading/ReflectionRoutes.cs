@@ -13,6 +13,7 @@ namespace Web.Study;
 /// </summary>
 [Tags("Study")]
 [PartOf(OptionalPart.Study)]
+[OpenToUnconfirmed]
 public sealed class ReflectionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -12,6 +12,7 @@ namespace Web.Study;
 /// </summary>
 [Tags("Study")]
 [PartOf(OptionalPart.Study)]
+[OpenToUnconfirmed]
 public sealed class StudyDeskRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

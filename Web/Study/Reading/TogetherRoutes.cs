@@ -10,6 +10,7 @@ namespace Web.Study;
 /// <summary>Studying an item together.</summary>
 [Tags("Study")]
 [PartOf(OptionalPart.Study)]
+[OpenToUnconfirmed]
 public sealed class TogetherRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

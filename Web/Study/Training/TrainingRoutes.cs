@@ -13,6 +13,7 @@ namespace Web.Study;
 /// <summary>Hours, classes, online courses, certificates and training bases.</summary>
 [Tags("Training")]
 [PartOf(OptionalPart.Training)]
+[OpenToUnconfirmed]
 public sealed class TrainingRoutes : IRoutes
 {
     /// <summary>A plan with fifty questions is larger than other requests.</summary>

@@ -12,6 +12,7 @@ namespace Web.Supervision;
 
 /// <summary>Members who were not seen: the branch's list, and the member's own page.</summary>
 [Tags("Absences")]
+[OpenToUnconfirmed]
 public sealed class UnseenRoutes : IRoutes
 {
     private static readonly ExportFile Workbook = ExportFile.Xlsx("unseen");
@@ -37,7 +38,7 @@ public sealed class UnseenRoutes : IRoutes
             async (string id, TakeStepBack asked, Acting by, UnseenService unseen) =>
                 Answers.Done(await unseen.WithdrawLeave(by, id, asked))
         );
-        api.MapGet("/me/life", Own).Shows(Shown.TalkNote | Shown.Office);
+        api.MapGet("/me/life", Own).Shows(Shown.TalkNote | Shown.Office).GuardsPrivateTexts();
         api.MapPost("/me/life/contact", async (AskContact asked, Acting by, UnseenService unseen) =>
             Answers.Done(await unseen.AskContact(by, asked))
         );

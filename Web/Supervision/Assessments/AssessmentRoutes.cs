@@ -12,6 +12,7 @@ namespace Web.Supervision;
 /// </summary>
 [Tags("Assessments")]
 [PartOf(OptionalPart.Assessment)]
+[OpenToUnconfirmed]
 public sealed class AssessmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -10,6 +10,7 @@ namespace Web.Supervision;
 /// <summary>Audits of organisations and their findings.</summary>
 [Tags("Assessments")]
 [PartOf(OptionalPart.Assessment)]
+[OpenToUnconfirmed]
 public sealed class BranchAuditRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

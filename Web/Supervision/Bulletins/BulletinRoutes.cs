@@ -11,6 +11,7 @@ namespace Web.Supervision;
 /// <summary>党务公开: written by officers, read by the members of the organisation.</summary>
 [Tags("Bulletins")]
 [PartOf(OptionalPart.Records)]
+[OpenToUnconfirmed]
 public sealed class BulletinRoutes : IRoutes
 {
     /// <summary>A bulletin may be of any length. This is some 300,000 characters.</summary>

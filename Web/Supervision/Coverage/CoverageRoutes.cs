@@ -14,6 +14,7 @@ namespace Web.Supervision;
 /// </summary>
 [Tags("Coverage")]
 [PartOf(OptionalPart.Enterprises)]
+[OpenToUnconfirmed]
 public sealed class CoverageRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -11,6 +11,7 @@ namespace Web.Supervision;
 /// <summary>Effective coverage, and the lists of what it lacks.</summary>
 [Tags("Gaps")]
 [PartOf(OptionalPart.Enterprises)]
+[OpenToUnconfirmed]
 public sealed class GapRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -11,6 +11,7 @@ namespace Web.Supervision;
 /// <summary>A branch's duties. No route marks one as done.</summary>
 [Tags("Duties")]
 [PartOf(OptionalPart.Records)]
+[OpenToUnconfirmed]
 public sealed class DutyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -12,11 +12,14 @@ namespace Web.Supervision;
 /// <summary>A year's 谈心谈话, and their notes.</summary>
 [Tags("Duties")]
 [PartOf(OptionalPart.Records)]
+[OpenToUnconfirmed]
 public sealed class TalkRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/talks", Read).Shows(Shown.YearEnd | Shown.TalkNote, DutyActions.Look, DutyIds.Talks);
+        api.MapGet("/nodes/{id}/talks", Read)
+            .Shows(Shown.YearEnd | Shown.TalkNote, DutyActions.Look, DutyIds.Talks)
+            .GuardsPrivateTexts();
         api.MapPost("/me/talks/{id}/note", async (string id, CorrectTalkNote request, Acting by, TalkNotes notes) =>
                 Answers.Done(await notes.Correct(by, id, request))
             )

@@ -10,6 +10,7 @@ namespace Web.Supervision;
 /// <summary>Attestations: for the secretary, for the contact, and for the bank that scans one.</summary>
 [Tags("EnterpriseContacts")]
 [PartOf(OptionalPart.Enterprises)]
+[OpenToUnconfirmed]
 public sealed class AttestationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

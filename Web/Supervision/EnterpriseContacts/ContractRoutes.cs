@@ -11,6 +11,7 @@ namespace Web.Supervision;
 /// <summary>Filings of changes to a secretary's contract.</summary>
 [Tags("EnterpriseContacts")]
 [PartOf(OptionalPart.Enterprises)]
+[OpenToUnconfirmed]
 public sealed class ContractRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

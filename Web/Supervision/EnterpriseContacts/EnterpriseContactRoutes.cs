@@ -11,6 +11,7 @@ namespace Web.Supervision;
 /// <summary>An enterprise's contact: officers give and revoke the link, and its holder reads one page by it.</summary>
 [Tags("EnterpriseContacts")]
 [PartOf(OptionalPart.Enterprises)]
+[OpenToUnconfirmed]
 public sealed class EnterpriseContactRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -14,6 +14,7 @@ public sealed record HandbookPackView(HandbookJob? Job);
 /// <summary>支部工作手册: what it lacks, a branch's own file, and a committee's zip.</summary>
 [Tags("Handbooks")]
 [PartOf(OptionalPart.Records)]
+[OpenToUnconfirmed]
 public sealed class HandbookRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

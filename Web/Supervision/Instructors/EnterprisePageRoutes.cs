@@ -12,6 +12,7 @@ namespace Web.Supervision;
 /// <summary>An enterprise's page, for its officers and instructors.</summary>
 [Tags("Enterprises")]
 [PartOf(OptionalPart.Enterprises)]
+[OpenToUnconfirmed]
 public sealed class EnterprisePageRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>

@@ -11,6 +11,7 @@ namespace Web.Supervision;
 /// <summary>Full-time workers, and the instructors and committee members who look after enterprises.</summary>
 [Tags("Instructors")]
 [PartOf(OptionalPart.Enterprises)]
+[OpenToUnconfirmed]
 public sealed class InstructorRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -11,6 +11,7 @@ namespace Web.Supervision;
 /// <summary>台账, to read and as a workbook.</summary>
 [Tags("Ledgers")]
 [PartOf(OptionalPart.Records)]
+[OpenToUnconfirmed]
 public sealed class LedgerRoutes : IRoutes
 {
     private static readonly ExportFile Workbook = ExportFile.Xlsx("ledger");

@@ -11,6 +11,7 @@ namespace Web.Supervision;
 /// <summary>成果: entered by members and units, confirmed by the secretary.</summary>
 [Tags("Ledgers")]
 [PartOf(OptionalPart.Records)]
+[OpenToUnconfirmed]
 public sealed class ResultRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -9,6 +9,7 @@ namespace Web.Supervision;
 /// <summary>Forms and the branches' reports, for those who keep the files.</summary>
 [Tags("Reports")]
 [PartOf(OptionalPart.Records)]
+[OpenToUnconfirmed]
 public sealed class ReportRoutes : IRoutes
 {
     private static readonly ExportFile Workbook = ExportFile.Xlsx("answers");

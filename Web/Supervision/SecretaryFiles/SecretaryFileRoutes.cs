@@ -12,6 +12,7 @@ namespace Web.Supervision;
 /// </summary>
 [Tags("SecretaryFiles")]
 [PartOf(OptionalPart.Assessment)]
+[OpenToUnconfirmed]
 public sealed class SecretaryFileRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

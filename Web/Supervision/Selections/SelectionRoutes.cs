@@ -11,6 +11,7 @@ namespace Web.Supervision;
 /// <summary>双荐双考双选: the public page, the candidates, and those who choose among them.</summary>
 [Tags("Selections")]
 [PartOf(OptionalPart.Recruitment)]
+[OpenToUnconfirmed]
 public sealed class SelectionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -11,6 +11,7 @@ namespace Web.Supervision;
 /// <summary>Task books, their measures, and their import from a workbook.</summary>
 [Tags("Tasks")]
 [PartOf(OptionalPart.Assessment)]
+[OpenToUnconfirmed]
 public sealed class TaskRoutes : IRoutes
 {
     private const long FileMost = 2L << 20;

@@ -23,6 +23,7 @@ public sealed record OwnRectificationsView(Rectification[] Lines);
 /// <summary>整改清单</summary>
 [Tags("YearEnds")]
 [PartOf(OptionalPart.Records)]
+[OpenToUnconfirmed]
 public sealed class RectificationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

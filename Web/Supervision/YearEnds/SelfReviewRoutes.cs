@@ -17,11 +17,12 @@ public sealed record SelfReviewReminders(int Count);
 /// <summary>对照检查材料</summary>
 [Tags("YearEnds")]
 [PartOf(OptionalPart.Records)]
+[OpenToUnconfirmed]
 public sealed class SelfReviewRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/self-review", Own).Shows(Shown.SelfReview | Shown.Office);
+        api.MapGet("/me/self-review", Own).Shows(Shown.SelfReview | Shown.Office).GuardsPrivateTexts();
         api.MapPost("/me/self-review", async (SaveSelfReview asked, Acting by, SelfReviewService service) =>
             Answers.Done(await service.Save(by, asked))
         );
@@ -33,9 +34,11 @@ public sealed class SelfReviewRoutes : IRoutes
         );
         api.MapGet("/self-reviews/{id}/file", File)
             .Shows(Shown.SelfReview, YearEndActions.ReadReviews)
+            .GuardsPrivateTexts()
             .Produces<Stream>(contentType: "application/octet-stream");
         api.MapGet("/nodes/{id}/self-reviews", List)
-            .Shows(Shown.YearEnd | Shown.SelfReview, YearEndActions.ReadReviews);
+            .Shows(Shown.YearEnd | Shown.SelfReview, YearEndActions.ReadReviews)
+            .GuardsPrivateTexts();
         api.MapPost("/nodes/{id}/self-reviews/remind", Remind);
     }
 

@@ -36,6 +36,7 @@ public sealed record YearEndRow(string Id, string Name, string ParentName, YearE
 /// <summary>年度收尾: how far a branch is with closing a year.</summary>
 [Tags("YearEnds")]
 [PartOf(OptionalPart.Records)]
+[OpenToUnconfirmed]
 public sealed class YearEndRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapGet("/nodes/{id}/year-end", Read).Shows(Shown.Office);

@@ -33,6 +33,7 @@ public sealed record YearPeopleView(
 /// <summary>Who came to a branch, left it and led it, also before Hub.</summary>
 [Tags("YearEnds")]
 [PartOf(OptionalPart.Records)]
+[OpenToUnconfirmed]
 public sealed class YearPeopleRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

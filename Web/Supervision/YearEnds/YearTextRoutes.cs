@@ -13,6 +13,7 @@ public sealed record YearTextsView(string Node, string Name, int Year, YearFact[
 /// <summary>A branch's summary, 述职 and plan: the year's facts, and what people have written.</summary>
 [Tags("YearEnds")]
 [PartOf(OptionalPart.Records)]
+[OpenToUnconfirmed]
 public sealed class YearTextRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -10,6 +10,7 @@ namespace Web.Supervision;
 /// <summary>A branch's meetings for a whole year.</summary>
 [Tags("Duties")]
 [PartOf(OptionalPart.Records)]
+[OpenToUnconfirmed]
 public sealed class YearPlanRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
