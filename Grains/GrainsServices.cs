@@ -13,7 +13,11 @@ public static class GrainsServices
     public static IServiceCollection AddHubGrains(this IServiceCollection services)
     {
         services.TryAddSingleton(ProcessClock.Current);
-        services.AddFeatures(typeof(GrainsServices).Assembly);
+        services.AddFeatures(
+            Features
+                .Implementing<IFeature>(HubModules.Types)
+                .Where(static it => !it.IsAssignableTo(typeof(IWebFeature)))
+        );
         services.TryAddSingleton<HubCalendar>();
         services.TryAddSingleton(static provider =>
         {
@@ -29,7 +33,7 @@ public static class GrainsServices
         });
         services.AddKeyedSingleton<Orleans.Storage.IGrainStorage, ReadingStorage>(ReadingStorage.Name);
         services.TryAddSingleton<IFilingPort, FilingInbox>();
-        services.AddSections(typeof(GrainsServices).Assembly);
+        services.AddSections(HubModules.Types);
         services.TryAddSingleton<ServerSettings>();
         return services;
     }

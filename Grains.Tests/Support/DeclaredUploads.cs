@@ -10,7 +10,7 @@ internal static class DeclaredUploads
     public static readonly IUploadUse[] All =
     [
         .. Features
-            .Implementing<IFeature>(typeof(IUploadUse).Assembly)
+            .Implementing<IFeature>(HubModules.Types)
             .Where(typeof(IUploadUse).IsAssignableFrom)
             .Select(Activator.CreateInstance)
             .Cast<IUploadUse>(),

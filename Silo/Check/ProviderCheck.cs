@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Security.Authentication;
+using Grains;
 using Grains.Core;
 using Grains.Notifications;
 using Silo.Settings;
@@ -133,11 +134,9 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
 
     // By name, because the other features need a database to be made.
     private ITriable? Provider(string section) =>
-        typeof(ITriable)
-            .Assembly.GetTypes()
-            .FirstOrDefault(type =>
-                (type.Name == section || type.Name == $"{section}Trial") && type.IsAssignableTo(typeof(ITriable))
-            )
+        HubModules.Types.FirstOrDefault(type =>
+            (type.Name == section || type.Name == $"{section}Trial") && type.IsAssignableTo(typeof(ITriable))
+        )
             is { } type
             ? (ITriable)services.GetRequiredService(type)
             : null;

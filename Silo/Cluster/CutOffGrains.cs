@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Grains;
 using Grains.Core;
 using Orleans.Metadata;
 using Orleans.Runtime;
@@ -55,5 +56,5 @@ internal sealed class CutOffGrains(Peers peers, GrainClassMap classes)
         }
     }
 
-    private static bool IsHubs(Type grain) => grain.Assembly == typeof(SpareKeys).Assembly;
+    private static bool IsHubs(Type grain) => HubModules.Assemblies.Contains(grain.Assembly);
 }

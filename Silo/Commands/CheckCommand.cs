@@ -10,6 +10,7 @@ using Silo.Check;
 using Silo.Hosting;
 using Silo.Settings;
 using Web.Core;
+using Web.Hosting;
 using Web.Live;
 
 namespace Silo.Commands;
@@ -188,8 +189,8 @@ internal static class CheckCommand
             .AddHubGrains();
         // It needs the database, and a check sends nothing that it could hold back.
         services.RemoveAll<RestoreHold>();
-        services.AddSections(typeof(UploadOptions).Assembly);
-        services.AddSections(typeof(CheckCommand).Assembly);
+        services.AddSections(typeof(WebHosting).Assembly.GetTypes());
+        services.AddSections(typeof(CheckCommand).Assembly.GetTypes());
         return services.BuildServiceProvider();
     }
 }

@@ -11,11 +11,7 @@ namespace Silo.Settings;
 internal sealed partial class SettingKeys(Command root)
 {
     private static readonly Lazy<List<Section>> Found = new(static () =>
-        [
-            .. new[] { typeof(GrainsServices), typeof(WebHosting), typeof(SettingKeys) }.SelectMany(static type =>
-                Section.In(type.Assembly)
-            ),
-        ]
+        [.. Section.In(WebHosting.Types.Concat(typeof(SettingKeys).Assembly.GetTypes()))]
     );
 
     private readonly List<Option> _options = [.. OptionsBelow(root)];

@@ -31,7 +31,7 @@ internal static class SettingLayers
                 .AddInMemoryCollection(Values(server ?? new ServerSettings(), SettingHistory.Empty.Values()))
                 .Build()
         );
-        services.AddSections(typeof(T).Assembly);
+        services.AddSections([typeof(T)]);
         using var provider = services.BuildServiceProvider();
         return provider.GetRequiredService<IOptions<T>>().Value;
     }

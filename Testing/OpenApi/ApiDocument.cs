@@ -44,6 +44,7 @@ public static partial class ApiDocument
         options.ShouldInclude = static route => route.RelativePath!.StartsWith("api/", StringComparison.Ordinal);
         options.AddSchemaTransformer(Schema);
         options.AddOperationTransformer(Operation);
+        options.AddOperationTransformer(RequestBodies.Describe);
         options.AddDocumentTransformer(Document);
     }
 
@@ -175,7 +176,7 @@ public static partial class ApiDocument
             responses["200"] = new OpenApiResponse
             {
                 Description = "The file.",
-                Content = RouteBodies.Content(
+                Content = RequestBodies.Content(
                     file,
                     new OpenApiSchema { Type = JsonSchemaType.String, Format = "binary" }
                 ),
@@ -266,7 +267,7 @@ public static partial class ApiDocument
                 new OpenApiResponse
                 {
                     Description = meaning,
-                    Content = RouteBodies.Content(Json, new OpenApiSchemaReference(nameof(RefusalView), document)),
+                    Content = RequestBodies.Content(Json, new OpenApiSchemaReference(nameof(RefusalView), document)),
                 }
             );
         }

@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Text.RegularExpressions;
 using Grains.Core;
 using Web.Core;
+using Web.Hosting;
 
 namespace Web.Tests.Core;
 
@@ -10,9 +11,8 @@ public sealed class RegexesTests
     [Fact]
     public void Every_pattern_that_the_build_does_not_read_is_valid()
     {
-        var patterns = new[] { typeof(Regexes), typeof(WebSettings) }
-            .SelectMany(static it => it.Assembly.GetTypes())
-            .SelectMany(static type =>
+        var patterns = WebHosting
+            .Types.SelectMany(static type =>
                 type.GetProperties(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic)
             )
             .Where(static property => property.PropertyType == typeof(Regex))

@@ -9,6 +9,7 @@ using Grains.Organisation;
 using Grains.Study;
 using Web.Core;
 using Web.Gatherings;
+using Web.Hosting;
 using Web.Live;
 
 namespace Web.Tests.Live;
@@ -644,7 +645,7 @@ public sealed class GoldenTests
     // What routes answer and take. They are found by their types: Answer<T>, and records among what they are handed.
     private static IEnumerable<Type> Wire()
     {
-        var types = typeof(ApiJson).Assembly.GetTypes();
+        var types = WebHosting.Types;
         const BindingFlags all =
             BindingFlags.Public
             | BindingFlags.NonPublic

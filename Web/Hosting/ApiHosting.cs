@@ -32,7 +32,7 @@ public static class ApiHosting
         // The API document describes a shared schema as the first route uses it, so this order is part of the document.
         foreach (
             var routes in Features
-                .Implementing<IRoutes>(typeof(IRoutes).Assembly)
+                .Implementing<IRoutes>(WebHosting.Types)
                 .OrderByDescending(TagOf, StringComparer.Ordinal)
         )
         {

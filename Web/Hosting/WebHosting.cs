@@ -1,3 +1,5 @@
+using System.Reflection;
+using Grains;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
@@ -34,6 +36,11 @@ public static class WebHosting
     /// <summary>How long a connection may stay without a request, or with half of one.</summary>
     private static readonly TimeSpan IdleMost = TimeSpan.FromSeconds(12);
 
+    /// <summary>The modules' assemblies, and this one.</summary>
+    public static IEnumerable<Assembly> Assemblies => [.. HubModules.Assemblies, typeof(WebHosting).Assembly];
+
+    public static IEnumerable<Type> Types => HubModules.Types.Concat(typeof(WebHosting).Assembly.GetTypes());
+
     public static IServiceCollection AddHubWeb(this IServiceCollection services, WebSettings settings)
     {
         services.AddSingleton(settings);
@@ -43,8 +50,8 @@ public static class WebHosting
         services.AddSingleton<ClientFiles>();
         services.AddSingleton<HubReadiness>();
         services.AddHubSignIn();
-        services.AddFeatures(typeof(WebHosting).Assembly);
-        services.AddSections(typeof(WebHosting).Assembly);
+        services.AddFeatures(Features.Implementing<IWebFeature>(Types));
+        services.AddSections(typeof(WebHosting).Assembly.GetTypes());
         services.AddSingleton(static provider =>
             CountyTable.Of(provider.GetRequiredService<IOptions<CountyOptions>>().Value)
         );

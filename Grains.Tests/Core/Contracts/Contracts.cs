@@ -4,13 +4,11 @@ using Grains.Gatherings;
 namespace Grains.Tests.Core;
 
 /// <summary>
-/// What the hub's grains say to each other and to the web nodes, read from the assembly itself: nothing new is
-/// forgotten.
+/// What the hub's grains say to each other and to the web nodes, read from the assemblies, so that
+/// nothing new is forgotten.
 /// </summary>
 internal static class Contracts
 {
-    private static readonly Assembly Hub = typeof(IGatheringGrain).Assembly;
-
     // Of an interface such as IReadOnlyList nobody knows what will be behind it, and a serializer has to.
     private static readonly Type[] Containers =
     [
@@ -38,18 +36,18 @@ internal static class Contracts
     /// <summary>Interfaces of grains and of those who listen to them.</summary>
     public static readonly Type[] Interfaces =
     [
-        .. Hub.GetTypes()
-            .Where(static t =>
-                t.IsInterface && (t.IsAssignableTo(typeof(IGrain)) || t.IsAssignableTo(typeof(IGrainObserver)))
-            ),
+        .. HubModules.Types.Where(static t =>
+            t.IsInterface && (t.IsAssignableTo(typeof(IGrain)) || t.IsAssignableTo(typeof(IGrainObserver)))
+        ),
     ];
 
     public static readonly MethodInfo[] Methods = [.. Interfaces.SelectMany(static t => t.GetMethods())];
 
     public static readonly Type[] GrainClasses =
     [
-        .. Hub.GetTypes()
-            .Where(static t => t is { IsClass: true, IsAbstract: false } && t.IsAssignableTo(typeof(IGrainBase))),
+        .. HubModules.Types.Where(static t =>
+            t is { IsClass: true, IsAbstract: false } && t.IsAssignableTo(typeof(IGrainBase))
+        ),
     ];
 
     /// <summary>
@@ -77,7 +75,7 @@ internal static class Contracts
 
     /// <summary>Classes of the hub that stand for a type: itself, or whatever derives from it.</summary>
     public static Type[] Concrete(Type type) =>
-        [.. Hub.GetTypes().Where(t => t.IsAssignableTo(type) && t is { IsAbstract: false, IsInterface: false })];
+        [.. HubModules.Types.Where(t => t.IsAssignableTo(type) && t is { IsAbstract: false, IsInterface: false })];
 
     /// <summary>
     /// What a type is made of: elements of arrays, lists, dictionaries and tuples, else the type itself.
@@ -95,7 +93,7 @@ internal static class Contracts
     {
         var seen = new HashSet<Type>();
         var open = new Queue<Type>(
-            Hub.GetTypes().Where(static t => t.IsDefined(typeof(GenerateSerializerAttribute), inherit: false))
+            HubModules.Types.Where(static t => t.IsDefined(typeof(GenerateSerializerAttribute), inherit: false))
         );
         foreach (var method in Methods)
         {
@@ -121,7 +119,7 @@ internal static class Contracts
                 foreach (
                     var type in Fields(part)
                         .Select(static f => f.Field.FieldType)
-                        .Concat(part.Assembly == Hub ? Concrete(part) : [])
+                        .Concat(HubModules.Assemblies.Contains(part.Assembly) ? Concrete(part) : [])
                         .Append(part.BaseType ?? typeof(void))
                 )
                 {
@@ -134,7 +132,7 @@ internal static class Contracts
         }
 
         // An interface of the hub's own only stands for its implementations, which are all here.
-        seen.RemoveWhere(static type => type.IsInterface && type.Assembly == Hub);
+        seen.RemoveWhere(static type => type.IsInterface && HubModules.Assemblies.Contains(type.Assembly));
         return seen;
     }
 

@@ -59,12 +59,12 @@ public sealed class RightsMatrixTests
     // Whatever a grain or a feature takes that says who asks or names the request: commands, and methods that are handed an actor.
     private static IEnumerable<string> Found()
     {
-        var types = typeof(RoomCommand).Assembly.GetTypes();
+        var types = HubModules.Types;
         foreach (
             var method in types
                 .Where(static t =>
                     (t.IsInterface && t.IsAssignableTo(typeof(IGrainWithStringKey)))
-                    || (t.IsClass && t.IsAssignableTo(typeof(IFeature)))
+                    || (t.IsClass && t.IsAssignableTo(typeof(IFeature)) && !t.IsAssignableTo(typeof(IWebFeature)))
                 )
                 .SelectMany(static t => t.GetMethods())
         )
@@ -85,7 +85,7 @@ public sealed class RightsMatrixTests
                     && type != typeof(ListReader)
                     // Its RequestId is the provider's.
                     && type != typeof(ProviderError)
-                    && asked.Any(of => of.Assembly == type.Assembly && type.IsAssignableTo(of))
+                    && asked.Any(of => HubModules.Assemblies.Contains(of.Assembly) && type.IsAssignableTo(of))
                     && type.GetProperties().Any(static p => p.PropertyType == typeof(Actor) || p.Name == "RequestId")
                 )
                 .ToList();
@@ -173,14 +173,7 @@ public sealed class RightsMatrixTests
             typeof(ReplyToOpinion)
         ),
         .. Of("its owner, else Lead", typeof(SettlePromise)),
-        .. Of(
-            "Lead",
-            [
-                .. typeof(RoomCommand)
-                    .Assembly.GetTypes()
-                    .Where(static type => type.IsClass && type.IsAssignableTo(typeof(IOrder))),
-            ]
-        ),
+        .. Of("Lead", [.. HubModules.Types.Where(static type => type.IsClass && type.IsAssignableTo(typeof(IOrder)))]),
         .. Of("Lead; one's own 离场", typeof(MarkOnSite)),
         .. Of("the hall's code, or for a guest the link", typeof(CheckIn), typeof(AdmitGuest)),
         .. Of("a guest who has entered", typeof(GuestHere)),

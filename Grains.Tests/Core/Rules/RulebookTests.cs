@@ -9,8 +9,8 @@ public sealed class RulebookTests
     [Fact]
     public void Every_rule_has_an_id_of_its_own_and_a_sentence_in_both_languages()
     {
-        Assert.Distinct(Rulebook.All.Select(static refusal => refusal.Rule));
-        Assert.All(Rulebook.All, rule =>
+        Assert.Distinct(HubModules.Refusals.Select(static refusal => refusal.Rule));
+        Assert.All(HubModules.Refusals, rule =>
         {
             Assert.Matches("^[a-z-]+\\.[a-z-]+$", rule.Rule);
             Assert.EndsWith("。", rule.Zh, StringComparison.Ordinal);
@@ -25,7 +25,10 @@ public sealed class RulebookTests
             .Of("Grains", "Web")
             .SelectMany(static file => Regex.Matches(file.Text, @"Refusal \w+ =\s*new\(\s*""([^""]+)"))
             .Select(static match => match.Groups[1].Value);
-        Assert.Contains(DuesRefusals.Channel, Rulebook.All);
-        Assert.Equal(declared.Order(StringComparer.Ordinal), Rulebook.All.Select(static refusal => refusal.Rule));
+        Assert.Contains(DuesRefusals.Channel, HubModules.Refusals);
+        Assert.Equal(
+            declared.Order(StringComparer.Ordinal),
+            HubModules.Refusals.Select(static refusal => refusal.Rule)
+        );
     }
 }

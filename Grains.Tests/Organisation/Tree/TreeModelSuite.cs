@@ -78,7 +78,7 @@ public abstract class TreeModelSuite(GrainsOverStorage hub, int steps)
             }
             else
             {
-                Assert.Contains(answer.Refusal, Rulebook.All);
+                Assert.Contains(answer.Refusal, HubModules.Refusals);
                 refused++;
             }
 

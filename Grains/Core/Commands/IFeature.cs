@@ -1,40 +1,35 @@
-using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Grains.Core;
 
-/// <summary>
-/// A class of which the hub has one, whoever asks for it: a feature's service, or a part of it. The hub finds it by this
-/// mark and also offers it under the interfaces it implements. There is no list to keep.
-/// </summary>
+/// <summary>Marks a singleton service. Hub registers it under its own type and under each interface that it implements.</summary>
 public interface IFeature;
+
+/// <summary>Marks a feature that needs the web server's services. The command line leaves it out.</summary>
+public interface IWebFeature : IFeature;
 
 public static class Features
 {
-    /// <summary>In the order of their names, so that moving a file changes nothing.</summary>
-    public static IEnumerable<Type> Implementing<T>(Assembly assembly) =>
-        assembly
-            .GetTypes()
+    /// <summary>The classes that implement <typeparamref name="T"/>, ordered by name so that a move changes nothing.</summary>
+    public static IEnumerable<Type> Implementing<T>(IEnumerable<Type> types) =>
+        types
             .Where(static type => type is { IsClass: true, IsAbstract: false } && type.IsAssignableTo(typeof(T)))
             .OrderBy(static type => type.Name, StringComparer.Ordinal);
 
-    /// <summary>Registers every feature of an assembly.</summary>
-    public static void AddFeatures(this IServiceCollection services, Assembly assembly)
+    public static void AddFeatures(this IServiceCollection services, IEnumerable<Type> features)
     {
-        foreach (var feature in Implementing<IFeature>(assembly))
+        foreach (var feature in features)
         {
             services.AddSingleton(feature);
-            foreach (
-                var port in feature
-                    .GetInterfaces()
-                    .Where(static port =>
-                        port != typeof(IFeature)
-                        && port.Namespace?.StartsWith("System", StringComparison.Ordinal) != true
-                    )
-            )
+            foreach (var contract in feature.GetInterfaces().Where(IsContract))
             {
-                services.AddSingleton(port, provider => provider.GetRequiredService(feature));
+                services.AddSingleton(contract, provider => provider.GetRequiredService(feature));
             }
         }
     }
+
+    private static bool IsContract(Type type) =>
+        type != typeof(IFeature)
+        && type != typeof(IWebFeature)
+        && type.Namespace?.StartsWith("System", StringComparison.Ordinal) != true;
 }

@@ -14,7 +14,7 @@ public sealed class MyDataQueries(HubDatabase database, IEnumerable<IPersonalDat
     /// <summary>The profile comes first, and the parts of an area stay together.</summary>
     public IEnumerable<MyDataPart> Parts =>
         features
-            .OrderBy(static feature => feature.GetType().Namespace, StringComparer.Ordinal)
+            .OrderBy(static feature => feature.GetType().Namespace!.Split('.')[^1], StringComparer.Ordinal)
             .SelectMany(static feature => feature.Parts)
             .OrderBy(static part => part.Key != "profile");
 

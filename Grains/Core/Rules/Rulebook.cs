@@ -144,17 +144,6 @@ public static class Rulebook
         "Things have changed, so the decision cannot be undone: somebody else may hold the post, or a new request may be running. Send it back instead."
     );
 
-    /// <summary>Every refusal of every feature, ordered by id. <c>GET /api/rules</c> answers it.</summary>
-    public static IReadOnlyList<Refusal> All =>
-        field ??= [
-            .. typeof(Rulebook)
-                .Assembly.GetExportedTypes()
-                .SelectMany(static type => type.GetFields(BindingFlags.Public | BindingFlags.Static))
-                .Where(static member => member.FieldType == typeof(Refusal))
-                .Select(static member => (Refusal)member.GetValue(null)!)
-                .OrderBy(static refusal => refusal.Rule, StringComparer.Ordinal),
-        ];
-
     public static Refusal TextTooLongIn(string field, int maxLength, int excess) =>
         TextTooLong with
         {

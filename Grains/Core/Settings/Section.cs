@@ -62,9 +62,8 @@ public abstract class Section
 
     public IReadOnlyList<Setting> Settings { get; }
 
-    public static IEnumerable<Section> In(Assembly assembly) =>
-        assembly
-            .GetTypes()
+    public static IEnumerable<Section> In(IEnumerable<Type> types) =>
+        types
             .Where(static type =>
                 type is { IsClass: true, IsNested: false } && type.IsDefined(typeof(SectionAttribute), inherit: false)
             )
@@ -136,10 +135,10 @@ internal sealed class Section<T>() : Section(typeof(T))
 
 public static class Sections
 {
-    /// <summary>Binds every options class of an assembly.</summary>
-    public static void AddSections(this IServiceCollection services, Assembly assembly)
+    /// <summary>Binds every options class among the types.</summary>
+    public static void AddSections(this IServiceCollection services, IEnumerable<Type> types)
     {
-        foreach (var section in Section.In(assembly))
+        foreach (var section in Section.In(types))
         {
             section.AddTo(services);
         }

@@ -76,7 +76,7 @@ public sealed class PersonShape
                 .Aggregate(PersonalContent.None, static (all, property) => all | ContentOf(property))
         );
 
-    /// <summary>Hub's own types that a value of this type can hold, itself included.</summary>
+    /// <summary>The types that a value of this type can hold, itself included, except those of .NET.</summary>
     public static HashSet<Type> Reachable(Type type)
     {
         var (found, waiting) = (new HashSet<Type>(), new Stack<Type>([type]));
@@ -86,7 +86,7 @@ public sealed class PersonShape
             {
                 waiting.Push(item);
             }
-            else if (next.Namespace?.Split('.') is ["Grains" or "Web", ..] && found.Add(next))
+            else if (!IsOfFramework(next) && found.Add(next))
             {
                 Array.ForEach(PropertiesOf(next), it => waiting.Push(it.PropertyType));
             }
@@ -103,6 +103,9 @@ public sealed class PersonShape
         type.IsArray ? type.GetElementType()
         : type.GenericTypeArguments is [var item] && type.IsAssignableTo(typeof(System.Collections.IEnumerable)) ? item
         : null;
+
+    // Everything else is searched for marks, so that no new project or namespace can escape the filter.
+    private static bool IsOfFramework(Type type) => type.Namespace?.Split('.') is ["System" or "Microsoft", ..];
 
     // A computed property follows from the others.
     private static PropertyInfo[] PropertiesOf(Type type) =>

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Grains;
 using Grains.Admin;
 using Grains.Cases;
 using Grains.Core;
@@ -260,7 +261,7 @@ public sealed class SettingsConsoleTests(HubServer hub) : IClassFixture<HubServe
             .AddSingleton<JobStore>()
             .AddSingleton(hub.GrainFactory)
             .AddSingleton(hub.Services.GetRequiredService<Microsoft.AspNetCore.Hosting.Server.IServer>())
-            .AddSections(typeof(Section).Assembly);
+            .AddSections(HubModules.Types);
         return builder.Build();
     }
 

@@ -8,6 +8,7 @@ using Microsoft.Extensions.Options;
 using Silo.Hosting;
 using Storage;
 using Web.Admin;
+using Web.Hosting;
 using Web.Tests.Releases;
 using Web.Tests.Support;
 
@@ -75,8 +76,8 @@ public sealed class EveryJobTests(HubServer hub) : IClassFixture<HubServer>
     public void A_loop_of_its_own_is_only_for_what_has_to_go_on_without_the_database() =>
         Assert.Equal(
             ["BackupMeter", "ClockTimer", "CutOffWatch", "GatewayNode", "NodeGauges", "Peers", "PurgeAtStop"],
-            new[] { typeof(Job), typeof(JobRoutes), typeof(ClockTimer) }
-                .SelectMany(static it => Features.Implementing<IHostedService>(it.Assembly))
+            Features
+                .Implementing<IHostedService>(WebHosting.Types.Concat(typeof(ClockTimer).Assembly.GetTypes()))
                 .Select(static it => it.Name)
                 .Order(StringComparer.Ordinal)
         );

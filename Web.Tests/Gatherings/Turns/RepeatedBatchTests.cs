@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Grains;
 using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
@@ -34,9 +35,8 @@ public sealed class RepeatedBatchTests(FaultyHub hub) : IClassFixture<FaultyHub>
     {
         var (room, chair) = (await hub.OpenAsync(), await hub.ActorAsync(Tenant.Officer));
         var (gate, sent) = GateThatLosesFirstAnswers(room);
-        var kinds = typeof(RoomCommand)
-            .Assembly.GetTypes()
-            .Where(static it => it.IsSubclassOf(typeof(RoomCommand)) && !it.IsAbstract)
+        var kinds = HubModules
+            .Types.Where(static it => it.IsSubclassOf(typeof(RoomCommand)) && !it.IsAbstract)
             .OrderBy(static it => it == typeof(Close));
         var stepsOfRepeats = 0;
         hub.ThrowIn(room, (step, _) =>

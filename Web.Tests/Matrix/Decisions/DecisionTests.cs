@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Grains;
 using Grains.Core;
 using Grains.Organisation;
 
@@ -79,7 +80,7 @@ public sealed class DecisionTests(ScriptedHubs hubs) : IClassFixture<ScriptedHub
     public void Every_feature_with_approvals_has_a_scene() =>
         Assert.Empty(
             Features
-                .Implementing<IApprovals>(typeof(IApprovals).Assembly)
+                .Implementing<IApprovals>(HubModules.Types)
                 .Select(static it => it.Name)
                 .Except(Approvals.Keys.Select(static it => it.Split(' ')[0]))
         );

@@ -5,6 +5,7 @@ using Grains.Organisation;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing.Patterns;
 using Web.Core;
+using Web.Hosting;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;
@@ -44,9 +45,9 @@ public sealed partial class ShownDeclarationTests(HubServer hub) : IClassFixture
     {
         Type[] marked =
         [
-            .. new[] { typeof(Actor).Assembly, typeof(Shown).Assembly }
-                .SelectMany(static it => it.GetExportedTypes())
-                .Where(static it => !it.IsGenericTypeDefinition && PersonShape.ContentOf(it) != PersonalContent.None),
+            .. WebHosting.Types.Where(static it =>
+                !it.IsGenericTypeDefinition && PersonShape.ContentOf(it) != PersonalContent.None
+            ),
         ];
 
         Assert.True(marked.Length > 50);

@@ -1,4 +1,5 @@
 using System.Net;
+using Grains;
 using Grains.Core;
 using Grains.Gatherings;
 using Grains.Organisation;
@@ -141,9 +142,9 @@ public sealed class OwnPagesTests(HubServer hub) : IClassFixture<HubServer>
     {
         using var caller = hub.Anonymous();
         var rules = (await caller.GetAsync("/api/rules")).Expect(HttpStatusCode.OK).Json;
-        Assert.Equal(Rulebook.All.Count, rules.GetArrayLength());
+        Assert.Equal(HubModules.Refusals.Count, rules.GetArrayLength());
         Assert.Equal(500, TurnRefusals.Fault.Status);
-        Assert.All(Rulebook.All.Except([TurnRefusals.Fault]), static rule =>
+        Assert.All(HubModules.Refusals.Except([TurnRefusals.Fault]), static rule =>
             Assert.Contains(rule.Status, new[] { 400, 401, 403, 404, 409, 413, 415, 429, 503 })
         );
     }

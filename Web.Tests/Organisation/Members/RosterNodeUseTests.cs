@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Reflection.Emit;
 using Grains.Core;
 using Web.Core;
+using Web.Hosting;
 
 namespace Web.Tests.Organisation;
 
@@ -23,9 +24,8 @@ public sealed class RosterNodeUseTests
         var listed = File.ReadLines(
             Path.Combine(Repository.Root(), "Web.Tests/Organisation/Members/roster-node-readers.txt")
         );
-        var readers = new[] { typeof(Actor), typeof(IRoutes) }
-            .SelectMany(static it => it.Assembly.GetTypes())
-            .Where(static it => it.Namespace?.StartsWith("OrleansCodeGen", StringComparison.Ordinal) != true)
+        var readers = WebHosting
+            .Types.Where(static it => it.Namespace?.StartsWith("OrleansCodeGen", StringComparison.Ordinal) != true)
             .Where(static it => it.GetMethods(Own).Concat<MethodBase>(it.GetConstructors(Own)).Any(Reads))
             .Select(Outermost)
             .ToHashSet();

@@ -2,14 +2,16 @@ using System.Collections.Concurrent;
 using System.Reflection;
 using System.Reflection.Emit;
 using System.Runtime.CompilerServices;
+using Grains.Core;
 using Web.Core;
+using Web.Hosting;
 
 namespace Web.Tests.Releases;
 
 /// <summary>Reads from the compiled hub which texts, methods and static fields a method can come to use.</summary>
 internal static class CompiledCode
 {
-    private static readonly Type[] WebTypes = typeof(Download).Assembly.GetTypes();
+    private static readonly Type[] WebTypes = [.. Features.Implementing<IWebFeature>(WebHosting.Types)];
     private static readonly ConcurrentDictionary<MemberInfo, object[]> Uses = new();
     private static readonly Dictionary<short, OpCode> Codes = typeof(OpCodes)
         .GetFields()

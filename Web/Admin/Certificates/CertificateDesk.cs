@@ -24,7 +24,7 @@ public sealed class CertificateDesk(
     OwnAddress address,
     WebSettings settings,
     TimeProvider clock
-) : IFeature
+) : IWebFeature
 {
     public HttpsState State(HttpRequest request)
     {

@@ -10,7 +10,7 @@ public sealed class StoredCertificates(
     SelfMadeCertificate selfMade,
     OwnHttps https,
     WebSettings settings
-) : IFeature, IDisposable
+) : IWebFeature, IDisposable
 {
     private readonly SemaphoreSlim _turn = new(1);
     private string? _version;

@@ -22,7 +22,7 @@ public sealed class OperatorDesk(
     PasswordPolicy policy,
     SignInThrottle throttle,
     TimeProvider clock
-) : IFeature
+) : IWebFeature
 {
     private const int NameMost = 100;
 

@@ -8,7 +8,7 @@ namespace Web.Cases;
 /// Lets people without an account into their case. A code is made like a <see cref="Receipt"/>, by the device of whoever hands it
 /// out, and tries of both count together.
 /// </summary>
-public sealed class CaseCodes(CaseService cases, CodeTries tries) : IFeature
+public sealed class CaseCodes(CaseService cases, CodeTries tries) : IWebFeature
 {
     /// <summary>For <see cref="CaseParty.Secret"/>; null where what was typed is no code.</summary>
     public static string? SecretOf(string? typed) =>

@@ -8,7 +8,7 @@ namespace Web.Cases;
 /// Counts the tries of codes and personal links together with those of receipts. A page that is open asks again and again with a
 /// code that has let it in, and that is no new try.
 /// </summary>
-public sealed class CodeTries(DeclarationThrottle throttle) : IFeature, IDisposable
+public sealed class CodeTries(DeclarationThrottle throttle) : IWebFeature, IDisposable
 {
     private static readonly MemoryCacheEntryOptions WhileOpen = new()
     {

@@ -11,7 +11,7 @@ public sealed class ConsultationMedia(
     IOrganisationStore organisation,
     MediaStore media,
     TimeProvider clock
-) : IFeature, IMediaOwner
+) : IWebFeature, IMediaOwner
 {
     public bool TakesFiles => true;
 

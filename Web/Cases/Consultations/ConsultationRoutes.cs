@@ -263,7 +263,7 @@ public sealed class OwnConsultations(
     ConsultationQueries consultations,
     IOptions<ConsultationOptions> options,
     TimeProvider clock
-) : IFeature
+) : IWebFeature
 {
     public async Task<OwnConsultationsView> Read(string member, CancellationToken cancellation)
     {

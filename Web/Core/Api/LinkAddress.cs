@@ -8,7 +8,7 @@ namespace Web.Core;
 /// network only a browser knows that address, so the hub keeps the one at which a top officer last invited people.
 /// </summary>
 public sealed class LinkAddress(LinkAddressStore store, OwnAddress own, OwnHttps https, IOptions<InboxOptions> links)
-    : IFeature
+    : IWebFeature
 {
     /// <summary>Where the hub listens. Null if Url is set or the port is not open yet, and then links are left alone.</summary>
     public Uri? Listening { get; set; }

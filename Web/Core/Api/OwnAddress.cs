@@ -15,7 +15,7 @@ public sealed record PublicAddress(string Origin, bool IsLocal);
 /// <summary>
 /// Chooses the address that is printed for others. Whoever sits at the hub's own machine may have opened it as 127.0.0.1.
 /// </summary>
-public sealed class OwnAddress(WebSettings settings, OwnHttps https, IServer server) : IFeature
+public sealed class OwnAddress(WebSettings settings, OwnHttps https, IServer server) : IWebFeature
 {
     private Uri? Listening =>
         settings.Url is null && server.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() is { } own

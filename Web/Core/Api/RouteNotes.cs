@@ -1,6 +1,8 @@
+using System.Reflection;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Web.Hosting;
 
 namespace Web.Core;
 
@@ -15,16 +17,17 @@ namespace Web.Core;
 internal static partial class RouteNotes
 {
     public static IEnumerable<(string Route, string Text)> All() =>
-        from name in typeof(RouteNotes).Assembly.GetManifestResourceNames()
+        from assembly in WebHosting.Assemblies
+        from name in assembly.GetManifestResourceNames()
         where name.EndsWith("routes.md", StringComparison.Ordinal)
-        from note in Note().Matches(ReadResource(name))
+        from note in Note().Matches(ReadResource(assembly, name))
         from route in note.Groups["route"].Captures
         select (route.Value.Trim(), note.Groups["text"].Value.Trim());
 
     /// <summary>The API document, with each note at the start of its operation's description.</summary>
     public static byte[] AnnotateDocument()
     {
-        var document = JsonNode.Parse(ReadResource("openapi.json"))!;
+        var document = JsonNode.Parse(ReadResource(typeof(RouteNotes).Assembly, "openapi.json"))!;
         var operations = Operations(document);
         foreach (var (route, text) in All())
         {
@@ -45,9 +48,9 @@ internal static partial class RouteNotes
             select KeyValuePair.Create($"{method.Key.ToUpperInvariant()} {path.Key}", method.Value!)
         );
 
-    private static string ReadResource(string name)
+    private static string ReadResource(Assembly assembly, string name)
     {
-        using var reader = new StreamReader(typeof(RouteNotes).Assembly.GetManifestResourceStream(name)!);
+        using var reader = new StreamReader(assembly.GetManifestResourceStream(name)!);
         return reader.ReadToEnd();
     }
 

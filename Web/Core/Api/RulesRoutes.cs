@@ -1,3 +1,4 @@
+using Grains;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -8,7 +9,7 @@ namespace Web.Core;
 [Tags("Api")]
 public sealed class RulesRoutes : IRoutes
 {
-    private static readonly RuleView[] All = [.. Rulebook.All.Select(RuleView.Of)];
+    private static readonly RuleView[] All = [.. HubModules.Refusals.Select(RuleView.Of)];
 
     public void Map(IEndpointRouteBuilder api) => api.MapGet("/rules", static () => Answers.Ok(All)).AllowAnonymous();
 }

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Web.Core;
 
 /// <summary>How this node speaks HTTPS, and which addresses follow from that.</summary>
-public sealed class OwnHttps(WebSettings settings) : IFeature
+public sealed class OwnHttps(WebSettings settings) : IWebFeature
 {
     private static readonly string[] ProxyHeaders = ["X-Forwarded-For", "X-Forwarded-Proto", "X-Real-IP", "Forwarded"];
 

@@ -11,7 +11,7 @@ public sealed class MediaConverter(
     IOptions<UploadOptions> options,
     TimeProvider clock,
     ILogger<MediaConverter> log
-) : IFeature, IDisposable
+) : IWebFeature, IDisposable
 {
     private const int PictureSeconds = 60;
     private const int SecondsMost = 3600;

@@ -28,7 +28,7 @@ public sealed class UploadOptions
 
 /// <summary>Says before a byte is read whether a member may upload now.</summary>
 public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<UploadOptions> options, TimeProvider clock)
-    : IFeature,
+    : IWebFeature,
         IDiskReserve
 {
     /// <summary>

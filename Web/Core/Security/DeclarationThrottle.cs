@@ -6,4 +6,4 @@ namespace Web.Core;
 /// </summary>
 public sealed class DeclarationThrottle(WebSettings settings)
     : AddressThrottle(() => settings.DeclarationsPerAddress),
-        IFeature;
+        IWebFeature;

@@ -7,7 +7,7 @@ namespace Web.Core;
 /// Makes Word files that have pictures. The Open XML SDK holds a whole package in memory and compresses every part, so it
 /// gets only each picture's hash (<see cref="WordPictures"/>), and the pictures are streamed into their places afterwards.
 /// </summary>
-public sealed class WordFiles(MediaStore media, Spool spool) : IFeature
+public sealed class WordFiles(MediaStore media, Spool spool) : IWebFeature
 {
     private const int HashLength = 64;
 

@@ -46,7 +46,7 @@ public sealed class CallbackRoutes : IRoutes
 /// <summary>
 /// Only refused callbacks count against an address, so a provider can report any number of real payments.
 /// </summary>
-public sealed class CallbackThrottle : IFeature, IDisposable
+public sealed class CallbackThrottle : IWebFeature, IDisposable
 {
     private readonly PartitionedRateLimiter<string> _refused = PartitionedRateLimiter.Create<string, string>(
         static address =>

@@ -64,7 +64,7 @@ public sealed class DiscussionReader(
     MinutesService minutes,
     UnitTurnouts turnouts,
     ShownPeople shown
-) : IFeature
+) : IWebFeature
 {
     public async Task<DiscussionView> Read(Entrance entrance, CancellationToken cancellation)
     {

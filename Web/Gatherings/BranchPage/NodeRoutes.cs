@@ -116,7 +116,7 @@ public sealed class NodeRoutes : IRoutes
 
 /// <summary>A member's gatherings, with the own branch.</summary>
 public sealed class OwnGatherings(GatheringDoor gatherings, GatheringQueries queries, NodeDoor door, NodeReader nodes)
-    : IFeature
+    : IWebFeature
 {
     private const int Recent = 10;
 
@@ -159,7 +159,7 @@ public sealed class NodeReader(
     GatheringDoor gatherings,
     IGrainFactory grains,
     TimeProvider clock
-) : IFeature
+) : IWebFeature
 {
     public Task<NodeView> Read(NodePlace place, CancellationToken cancellation) =>
         Reads.Together(() =>

@@ -6,7 +6,7 @@ namespace Web.Gatherings;
 
 /// <summary>Pictures, recordings and files in chats.</summary>
 public sealed class ChatMedia(ChatQueries chats, LogQueries log, IOrganisationStore organisation, TimeProvider clock)
-    : IFeature,
+    : IWebFeature,
         IMediaOwner
 {
     public bool TakesVideo => true;

@@ -126,7 +126,7 @@ public sealed class ChatRoutes : IRoutes
 }
 
 /// <summary>A member's chats, each with its last messages.</summary>
-public sealed class OwnChats(ChatQueries chats, IGrainFactory grains) : IFeature
+public sealed class OwnChats(ChatQueries chats, IGrainFactory grains) : IWebFeature
 {
     private const int Latest = 3;
 

@@ -12,7 +12,7 @@ namespace Web.Gatherings;
 /// time, so that a slow PDF holds up no download of photos.
 /// </summary>
 public sealed class PrintMaker(RecordPrints prints, MediaStore media, Spool spool, ILogger<PrintMaker> log)
-    : IFeature,
+    : IWebFeature,
         IDueSource,
         IDisposable
 {

@@ -6,7 +6,7 @@ namespace Web.Gatherings;
 internal sealed record DrawnPhoto(string Text, MediaRow? Picture);
 
 /// <summary>What a Word file shows of a record's photos and scans.</summary>
-public sealed class PrintedPhotos(PrintMaker maker) : IFeature
+public sealed class PrintedPhotos(PrintMaker maker) : IWebFeature
 {
     /// <summary>In one Word file. They take at most 400 MB, and Word opens no file above 512 MB.</summary>
     internal const int MaxPictures = 1_000;

@@ -13,7 +13,7 @@ public sealed class SignInSheet(
     NamesakeHints namesakes,
     Backfills backfills,
     HubCalendar calendar
-) : IFeature
+) : IWebFeature
 {
     private const int PeopleMost = 5_000;
 

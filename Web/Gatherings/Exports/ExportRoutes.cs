@@ -75,7 +75,7 @@ public sealed class GatheringExports(
     LogQueries log,
     HubCalendar calendar,
     Spool spools
-) : IFeature
+) : IWebFeature
 {
     /// <param name="table">The rows; null where there is no such thing.</param>
     public async Task<IResult> Answer(

@@ -14,7 +14,7 @@ public sealed record FilmPlan(string Film, FilmQuality Quality, FilmQuality Hall
 
 /// <summary>Plans a room's pictures before they are sent. The presenter is shown the plan by which a film is then played.</summary>
 public sealed class TrafficPlanner(IRoomTraffic traffic, IGrainFactory grains, FilmDoor door, MediaStore media)
-    : IFeature
+    : IWebFeature
 {
     /// <summary>Bytes a second: one voice on its way to one listener, and scrolling text.</summary>
     private const double VoiceRate = 3_125;

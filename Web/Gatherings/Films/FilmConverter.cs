@@ -7,7 +7,7 @@ namespace Web.Gatherings;
 
 /// <summary>This node's ffmpeg for films. It converts one at a time.</summary>
 public sealed class FilmConverter(IOptions<UploadOptions> options, TimeProvider clock, ILogger<FilmConverter> log)
-    : IFeature,
+    : IWebFeature,
         IDisposable
 {
     /// <summary>The name of the file in its folder.</summary>

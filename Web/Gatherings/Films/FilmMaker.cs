@@ -23,7 +23,7 @@ public sealed class FilmMaker(
     IHostApplicationLifetime lifetime,
     TimeProvider clock,
     UnfinishedWork work
-) : IFeature, IDueSource
+) : IWebFeature, IDueSource
 {
     private const string Prefix = "f-";
     private const int IdLength = 24;

@@ -4,7 +4,7 @@ using Web.Core;
 namespace Web.Gatherings;
 
 /// <summary>Brings a request about a group to the room that decides it, for members and guests alike.</summary>
-public sealed class GroupCommands(ILiveRooms rooms, Breakouts breakouts, IGrainFactory grains) : IFeature
+public sealed class GroupCommands(ILiveRooms rooms, Breakouts breakouts, IGrainFactory grains) : IWebFeature
 {
     public static bool IsGroup(string id) => Shape.Id(id) && RoomId.IsGroup(id);
 

@@ -170,7 +170,7 @@ public sealed class HallReader(
     HallScreens screens,
     HallCodes codes,
     TimeProvider clock
-) : IFeature
+) : IWebFeature
 {
     /// <param name="officer">Null for a paired screen.</param>
     public async Task<HallView> Read(GatheringSummary meeting, string? officer)

@@ -164,7 +164,7 @@ public sealed class MinutesReader(
     PastPeople past,
     LeaveKinds leaveKinds,
     Backfills backfills
-) : IFeature
+) : IWebFeature
 {
     private const int MaxNamesInText = 300;
     private const int AnnexPage = 1_000;

@@ -23,7 +23,7 @@ public sealed class RecordDoor(
     GatheringQueries gatherings,
     IOrganisationStore organisation,
     NodeArchive archive
-) : IFeature
+) : IWebFeature
 {
     /// <param name="usual">What <see cref="GatheringDoor"/> gives the member.</param>
     public async Task<Entrance?> Open(string id, string member, Entrance? usual, CancellationToken cancellation)

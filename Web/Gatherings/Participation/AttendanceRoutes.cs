@@ -135,7 +135,7 @@ public sealed record AttendanceRow(
 }
 
 /// <summary>Reads the table for those who keep the organisation's roster.</summary>
-public sealed class AttendanceSheets(NodeDoor door, YearAttendance attendance) : IFeature
+public sealed class AttendanceSheets(NodeDoor door, YearAttendance attendance) : IWebFeature
 {
     public async Task<(Refusal? Refusal, AttendanceSheet? Sheet)> Read(
         Actor caller,

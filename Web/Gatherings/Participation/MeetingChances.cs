@@ -11,7 +11,7 @@ public sealed class MeetingChances(
     IOptions<RoomOptions> options,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IPointChances
+) : IWebFeature, IPointChances
 {
     public async Task<IReadOnlyList<PointChance>> Today(Actor by, DateOnly today, CancellationToken cancellation)
     {

@@ -67,7 +67,7 @@ public sealed class MemberFiles(
     NameRule names,
     Showing showing,
     TimeProvider clock
-) : IFeature
+) : IWebFeature
 {
     public async Task<Answer<MemberFileView>> Read(Actor by, string id, int? askedYear, CancellationToken cancellation)
     {

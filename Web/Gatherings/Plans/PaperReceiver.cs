@@ -7,7 +7,7 @@ using Web.Core;
 namespace Web.Gatherings;
 
 /// <summary>Takes a document that is the body of a request, and checks it by its content.</summary>
-public sealed class PaperReceiver(UploadAllowance allowance, MediaConverter converter, Spool spool) : IFeature
+public sealed class PaperReceiver(UploadAllowance allowance, MediaConverter converter, Spool spool) : IWebFeature
 {
     /// <summary>More than the limit, so that the sender of a larger file can still read the refusal.</summary>
     public static void AllowSize(HttpContext context)

@@ -4,7 +4,7 @@ using Grains.Gatherings;
 namespace Web.Gatherings;
 
 /// <summary>A recording as one Ogg Opus file. It is written as it is read, a few seconds at a time.</summary>
-public sealed class ReplayFile(Recordings recordings) : IFeature
+public sealed class ReplayFile(Recordings recordings) : IWebFeature
 {
     public const string ContentType = "audio/ogg";
 

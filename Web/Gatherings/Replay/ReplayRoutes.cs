@@ -219,7 +219,7 @@ public sealed class ReplayRoutes : IRoutes
 }
 
 /// <summary>A replay is for those who may read the log, once the gathering is over.</summary>
-public sealed class ReplayDoor(Recordings recordings, RecordingCuts cuts, MeetingLogs logs) : IFeature
+public sealed class ReplayDoor(Recordings recordings, RecordingCuts cuts, MeetingLogs logs) : IWebFeature
 {
     /// <summary>Where no lecturer was named, the chair gave the talk.</summary>
     public static bool IsLecturer(Entrance entrance) =>

@@ -12,7 +12,7 @@ public sealed class ScreenEncoder(
     Spool spool,
     TimeProvider clock,
     ILogger<ScreenEncoder> log
-) : IFeature, IScreenEncoder, IDisposable
+) : IWebFeature, IScreenEncoder, IDisposable
 {
     private const string Input = "in";
 

@@ -11,7 +11,7 @@ namespace Web.Gatherings;
 /// For officers: the one place where the text of a hidden message is still read. Whoever asks again and again tells what is
 /// known already: only a look that shows something new is one, and on record.
 /// </summary>
-public sealed class FlagReader(LogQueries log, MeetingLogs logs, Showing showing) : IFeature
+public sealed class FlagReader(LogQueries log, MeetingLogs logs, Showing showing) : IWebFeature
 {
     /// <param name="place">The gathering or study item.</param>
     /// <param name="officer">Whether the reader judges there; null: for them it is not there.</param>

@@ -62,7 +62,7 @@ public sealed class GatheringDoor(
     IOrganisationStore organisation,
     Backfills backfills,
     IGrainFactory grains
-) : IFeature
+) : IWebFeature
 {
     public async Task<Entrance?> Open(string gathering, string member, CancellationToken cancellation) =>
         await organisation.Actor(member, cancellation) is { } actor

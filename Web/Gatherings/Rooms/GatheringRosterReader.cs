@@ -15,7 +15,7 @@ public sealed class GatheringRosterReader(
     FigureQueries figures,
     ShownPeople shown,
     NotJoinedQueries notJoined
-) : IFeature
+) : IWebFeature
 {
     /// <param name="search">Part of a name, or its pinyin or initials; whose name is withheld is found by none.</param>
     public async Task<RosterPage> Page(

@@ -6,7 +6,7 @@ namespace Web.Gatherings;
 public sealed record LogReader(string Room, string Member, bool Officer = false, long From = 0);
 
 /// <summary>Pages of the log of a meeting, chat or group, with each message as it stands now.</summary>
-public sealed class LogPages(IGatheringStore store, TalkQueries talk) : IFeature
+public sealed class LogPages(IGatheringStore store, TalkQueries talk) : IWebFeature
 {
     /// <param name="replyTo">Only the replies to this message.</param>
     /// <param name="head">As it was read before the page.</param>

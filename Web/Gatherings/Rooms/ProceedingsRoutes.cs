@@ -138,7 +138,7 @@ public sealed class ProceedingsRoutes : IRoutes
 /// The checks of an agenda, a 记录人 and a 主讲人 that need the database, which a room doesn't read while it decides.
 /// </summary>
 public sealed class ProceedingsChecks(IOrganisationStore organisation, Summoning summoning, IStudyMaterial readers)
-    : IFeature
+    : IWebFeature
 {
     /// <summary>Null unless the person belongs to the organisation or is invited.</summary>
     public async Task<NamedPerson?> Invited(GatheringCharter charter, string? member) =>

@@ -5,7 +5,7 @@ namespace Web.Gatherings;
 
 /// <summary>Pictures, recordings and files in gatherings.</summary>
 public sealed class RoomMedia(GatheringDoor door, LogQueries log, MeetingLogs logs, CatchUps catchUps)
-    : IFeature,
+    : IWebFeature,
         IMediaOwner
 {
     public bool TakesVideo => true;

@@ -20,7 +20,7 @@ public sealed class DeckMaker(
     Spool spool,
     UnfinishedWork work,
     TimeProvider clock
-) : IFeature, IDueSource
+) : IWebFeature, IDueSource
 {
     private const string Prefix = "k-";
     private const int IdLength = 24;

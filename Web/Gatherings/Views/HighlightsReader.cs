@@ -52,7 +52,7 @@ public sealed record QuestionView(
         );
 }
 
-public sealed class HighlightsReader(TalkQueries talk, LogPages pages) : IFeature
+public sealed class HighlightsReader(TalkQueries talk, LogPages pages) : IWebFeature
 {
     // More than a page shows, so that it can follow the counts for a while without asking again.
     private const int MaxLiked = 10;

@@ -99,7 +99,7 @@ public sealed class PolledSoundRoutes : IRoutes
         );
 }
 
-public sealed class PolledSound(ILiveRooms rooms, Throttle throttle) : IFeature
+public sealed class PolledSound(ILiveRooms rooms, Throttle throttle) : IWebFeature
 {
     /// <summary>Counted by listener and apart from their other requests, because a whole hall may share one address.</summary>
     /// <param name="gathering">Null if the caller has none to hear.</param>

@@ -15,7 +15,7 @@ public sealed class FeedDoor(
     GatheringDoor gatherings,
     MeetingLogs logs,
     HallScreens screens
-) : IFeature
+) : IWebFeature
 {
     private static readonly Func<RelaySeat?> NoSeat = static () => null;
 

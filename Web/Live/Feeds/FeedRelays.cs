@@ -13,7 +13,7 @@ public sealed class FeedRelays(
     IHostApplicationLifetime lifetime,
     TimeProvider time,
     ILogger<FeedRelays> log
-) : IFeature
+) : IWebFeature
 {
     public const string ContentType = "application/octet-stream";
 

@@ -62,7 +62,7 @@ public sealed class FilmFileRoutes : IRoutes
 }
 
 /// <summary>Sends films within the node's budget for traffic.</summary>
-public sealed class FilmFiles(MediaStore media, TrafficBudget budget, TimeProvider time) : IFeature
+public sealed class FilmFiles(MediaStore media, TrafficBudget budget, TimeProvider time) : IWebFeature
 {
     public async Task<IResult> Serve(Film? film, FilmQuality quality, bool isHall, HttpContext context)
     {

@@ -25,7 +25,7 @@ public enum Traffic
 /// off first, and never waits here. The rooms that send have equal shares of the rest, and borrow what the others leave.
 /// Thread-safe.
 /// </summary>
-public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProvider time) : IFeature, IRoomTraffic
+public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProvider time) : IWebFeature, IRoomTraffic
 {
     public static readonly TimeSpan Retry = TimeSpan.FromMilliseconds(10);
 

@@ -6,7 +6,7 @@ namespace Web.Live;
 /// Tells the connected members of a chat that something was posted. All chats share one pass over the node's
 /// connections: the first at once, then one a second while there is news.
 /// </summary>
-public sealed class ChatActivity(HubConnections connections) : IFeature
+public sealed class ChatActivity(HubConnections connections) : IWebFeature
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 

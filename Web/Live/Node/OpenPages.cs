@@ -4,7 +4,7 @@ namespace Web.Live;
 /// Pages of places, slots, claims and marks that are open on this node, whoever has them open. A notice holds a kind and
 /// an id and nothing else, so anybody may listen; what they may see is decided when they read.
 /// </summary>
-public sealed class OpenPages(HubConnections connections) : IFeature
+public sealed class OpenPages(HubConnections connections) : IWebFeature
 {
     /// <summary>In a rush, pages hear of the first change at once and of the others this often.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(400);

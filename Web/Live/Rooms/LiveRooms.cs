@@ -4,7 +4,7 @@ using Web.Gatherings;
 namespace Web.Live;
 
 /// <summary>Lets HTTP routes use the relays of this node.</summary>
-public sealed class LiveRooms(RelayDirectory relays, HubConnections connections) : IFeature, ILiveRooms
+public sealed class LiveRooms(RelayDirectory relays, HubConnections connections) : IWebFeature, ILiveRooms
 {
     public Task<RoomAnswer> Submit(string gathering, RoomCommand command) => relays.Gate(gathering).Submit(command);
 

@@ -6,7 +6,7 @@ namespace Web.Live;
 /// Hears the beats of the pages that are open here, and hands on once a minute what came together for each reader.
 /// </summary>
 public sealed class ReadingReports(Readership readers, LessonPlayback lessons, IGrainFactory grains, TimeProvider clock)
-    : IFeature
+    : IWebFeature
 {
     private readonly ReadingBeats _beats = new();
 

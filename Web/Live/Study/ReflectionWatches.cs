@@ -7,7 +7,7 @@ namespace Web.Live;
 /// Items that are open on this node. One small question for all of them tells whether somebody has written below one; what is
 /// new is read and encoded once, however many look on. It asks the database, so nothing is missed that a message could lose.
 /// </summary>
-public sealed class ReflectionWatches(Reflections reflections) : IFeature
+public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
 {
     /// <summary>Of more at once the latest are told; the others stand on the page when it is read again.</summary>
     private const int ToldMost = 20;

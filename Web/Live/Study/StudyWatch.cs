@@ -5,7 +5,7 @@ namespace Web.Live;
 
 /// <summary>Twice a second, tells those who are connected here what has appeared, changed or gone for them.</summary>
 public sealed class StudyWatch(HubDatabase database, Readership readers, HubConnections connections, TimeProvider clock)
-    : IFeature
+    : IWebFeature
 {
     private readonly StudyFeed _feed = new(database);
 

@@ -22,7 +22,7 @@ public sealed record Highlighted(byte[] Json) : IHubAnswer
 }
 
 /// <summary>One reading of a room's 重点 serves everybody on this node who asks at about the same time.</summary>
-public sealed class SharedHighlights(HighlightsReader reader, TimeProvider time) : IFeature
+public sealed class SharedHighlights(HighlightsReader reader, TimeProvider time) : IWebFeature
 {
     private const long KeptMilliseconds = 2_000;
 

@@ -30,7 +30,7 @@ public sealed class PeopleSearch(
     MemberQueries members,
     Showing showing,
     TimeProvider clock
-) : IFeature
+) : IWebFeature
 {
     public async Task<Answer<MemberLine[]>> Find(Actor by, FindPeople asked, CancellationToken cancellation)
     {

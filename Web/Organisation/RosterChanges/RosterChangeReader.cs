@@ -16,7 +16,7 @@ public sealed class RosterChangeReader(
     RosterChangeQueries changes,
     ImportUndo imports,
     Showing showing
-) : IFeature
+) : IWebFeature
 {
     public async Task<Answer<RosterChangeView[]>> Waiting(Actor by)
     {

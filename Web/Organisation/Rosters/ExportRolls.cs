@@ -15,7 +15,7 @@ public sealed class ExportRolls(
     ShownPeople shown,
     Showing showing,
     Spool spools
-) : IFeature
+) : IWebFeature
 {
     /// <summary>People whose choices are read together.</summary>
     private const int Together = 1_000;

@@ -17,7 +17,7 @@ public sealed class ImportDesk(
     CommandStore commands,
     IGrainFactory grains,
     TimeProvider clock
-) : IDisposable, IFeature
+) : IDisposable, IWebFeature
 {
     /// <summary>More problems are counted, not sent.</summary>
     private const int ProblemsMost = 2_000;

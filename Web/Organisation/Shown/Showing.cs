@@ -17,7 +17,7 @@ public interface IReadsPeople
 /// takes it as a service where its declaration does not say enough, or where it writes a file.
 /// </summary>
 public sealed class Showing(ShownPeople people, UnconfirmedAccounts accounts, NodeArchive archive, Looks looks)
-    : IFeature
+    : IWebFeature
 {
     private readonly AsyncLocal<Call?> _running = new();
 

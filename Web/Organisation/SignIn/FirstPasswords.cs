@@ -7,7 +7,7 @@ namespace Web.Organisation;
 /// <summary>
 /// Judges and hashes the password of somebody who has no session yet. That takes the processor, so it is bounded like a sign-in.
 /// </summary>
-public sealed class FirstPasswords(Passwords passwords, PasswordPolicy policy, SignInThrottle throttle) : IFeature
+public sealed class FirstPasswords(Passwords passwords, PasswordPolicy policy, SignInThrottle throttle) : IWebFeature
 {
     /// <summary>The hash, or why there is none.</summary>
     /// <param name="advise">Asks the policy about the password, with what is known of its owner.</param>

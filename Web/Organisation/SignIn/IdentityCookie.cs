@@ -12,7 +12,7 @@ namespace Web.Organisation;
 /// Remembers in the browser, for some minutes, who a provider says this is, until they have signed in with the password. Sealed
 /// with the app's secret, so that nobody can name another's identity.
 /// </summary>
-public sealed class IdentityCookie(IEnumerable<IProvider> providers, TimeProvider clock) : IFeature
+public sealed class IdentityCookie(IEnumerable<IProvider> providers, TimeProvider clock) : IWebFeature
 {
     private const string Name = "hub-outside";
     private static readonly TimeSpan Life = TimeSpan.FromMinutes(10);

@@ -119,7 +119,7 @@ public sealed class MeReader(
     SessionCache sessions,
     PartSwitches parts,
     TimeProvider clock
-) : IFeature
+) : IWebFeature
 {
     /// <summary>What a sign-in answers.</summary>
     public async Task<Answer<MeView>> AnswerAsync(SignInOutcome outcome, CancellationToken cancellation)

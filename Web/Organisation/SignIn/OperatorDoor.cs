@@ -8,7 +8,7 @@ namespace Web.Organisation;
 /// <summary>
 /// Who may see how the hub itself runs: operators with the system duty, and officers of the root committee.
 /// </summary>
-public sealed class OperatorDoor(IOrganisationStore organisation) : IFeature
+public sealed class OperatorDoor(IOrganisationStore organisation) : IWebFeature
 {
     /// <summary>Null: may look. Else the rule that refuses.</summary>
     public async Task<Refusal?> AskAsync(HttpContext context, CancellationToken cancellation) =>

@@ -5,7 +5,7 @@ using Web.Core;
 namespace Web.Organisation;
 
 /// <summary>Reads the standing and the offices of whoever is signed in.</summary>
-public sealed class SessionCallers(IRecentActors actors, AccountService accounts) : IFeature, ICallers
+public sealed class SessionCallers(IRecentActors actors, AccountService accounts) : IWebFeature, ICallers
 {
     public async Task<Actor?> ActorOf(HttpContext context) =>
         await actors.Now(context.User.Member(), context.RequestAborted) is { } actor

@@ -14,7 +14,7 @@ public sealed class StatisticsTable(
     IEnumerable<IStatisticsSection> sections,
     Looks looks,
     HubCalendar calendar
-) : IFeature
+) : IWebFeature
 {
     private const string Sheet = "组织统计";
 

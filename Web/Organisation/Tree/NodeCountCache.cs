@@ -11,7 +11,7 @@ public sealed record NodeHeads(IReadOnlyList<Headcount> Heads, IReadOnlyList<Nod
 /// what took long (a province) is believed for a multiple of that, so that its page never costs more than a share of
 /// one core.
 /// </summary>
-public sealed class NodeCountCache(NodeQueries nodes, TimeProvider time) : IFeature
+public sealed class NodeCountCache(NodeQueries nodes, TimeProvider time) : IWebFeature
 {
     private const int TrustTimes = 20;
     private static readonly TimeSpan Quick = TimeSpan.FromMilliseconds(20);

@@ -19,7 +19,7 @@ public sealed class MyDataFile(
     HubCalendar calendar,
     TimeProvider clock,
     Spool spools
-) : IFeature
+) : IWebFeature
 {
     public async Task WriteAsync(Stream stream, string member, CancellationToken cancellation)
     {

@@ -120,7 +120,7 @@ public sealed class DevelopmentFiles(
     IOrganisationStore organisation,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature
+) : IWebFeature
 {
     public async Task<DevelopmentFileView> Read(Actor reader, Actor person, CancellationToken cancellation)
     {

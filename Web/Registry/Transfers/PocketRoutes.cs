@@ -97,7 +97,7 @@ public sealed class PocketRoutes : IRoutes
 }
 
 /// <summary>Opens the lists of one's own nodes and those below, and puts each look on record.</summary>
-public sealed class PocketDoor(IOrganisationStore organisation, Showing showing) : IFeature
+public sealed class PocketDoor(IOrganisationStore organisation, Showing showing) : IWebFeature
 {
     /// <param name="node">Null: the highest on which the officer may act.</param>
     public async Task<(NodeRow? Top, Refusal? Refusal)> Open(

@@ -6,7 +6,7 @@ namespace Web.Registry;
 
 /// <summary>The pictures of a transfer's dossier, for its parties.</summary>
 public sealed class TransferMedia(TransferQueries transfers, IOrganisationStore organisation, MediaStore media)
-    : IFeature,
+    : IWebFeature,
         IMediaOwner
 {
     public bool Owns(MediaPlace place) => place.Transfer is not null;

@@ -192,7 +192,7 @@ public sealed class OwnTransfers(
     Invitations invitations,
     IOrganisationStore organisation,
     TimeProvider clock
-) : IFeature
+) : IWebFeature
 {
     /// <summary>A stay that ends within so many days is long enough to propose a transfer.</summary>
     private const int ProposeDays = 14;

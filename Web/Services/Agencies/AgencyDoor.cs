@@ -10,7 +10,7 @@ namespace Web.Services;
 /// Lets an agency's contact in by a personal link. Its code travels in the body, and tries count with those of other
 /// codes.
 /// </summary>
-public sealed class AgencyDoor(AgencyLinks links, CodeTries tries) : IFeature
+public sealed class AgencyDoor(AgencyLinks links, CodeTries tries) : IWebFeature
 {
     public async Task<Answer<T>> Read<T>(HttpContext context, string? typed, Func<LinkedContact, Task<T?>> read)
         where T : class =>

@@ -13,7 +13,7 @@ namespace Web.Study;
 /// <see cref="TextImport"/>'s. Throws <see cref="ImportRefusedException"/> for a file that it cannot read.
 /// </summary>
 public sealed class DocumentConverter(OfficeConverter office, Spool spools, ILogger<DocumentConverter> log)
-    : IFeature,
+    : IWebFeature,
         IDisposable
 {
     private static readonly TimeSpan MaxReadingTime = TimeSpan.FromSeconds(30);

@@ -6,7 +6,7 @@ namespace Web.Study;
 
 /// <summary>The pictures of study items, and the voice messages below them.</summary>
 public sealed class StudyMedia(IOrganisationStore organisation, Reflections reflections, StudyPictures illustrations)
-    : IFeature,
+    : IWebFeature,
         IMediaOwner
 {
     public bool Owns(MediaPlace place) => RoomId.IsStudyItem(place.Gathering);

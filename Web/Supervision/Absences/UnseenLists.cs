@@ -8,7 +8,7 @@ namespace Web.Supervision;
 
 /// <summary>A branch's list of members who were not seen.</summary>
 public sealed class UnseenLists(DutyBooks books, UnseenQueries queries, UnseenService service, TimeProvider clock)
-    : IFeature
+    : IWebFeature
 {
     public async Task<UnseenView> Read(Acting by, NodeRow node)
     {

@@ -6,7 +6,7 @@ using Web.Organisation;
 namespace Web.Supervision;
 
 /// <summary>Coverage targets and demonstration units in the export of figures.</summary>
-public sealed class CoverageSection(CoverageService coverage, HubCalendar calendar) : IFeature, IStatisticsSection
+public sealed class CoverageSection(CoverageService coverage, HubCalendar calendar) : IWebFeature, IStatisticsSection
 {
     public async Task<IEnumerable<object[]>> Rows(StatisticsPlace place, CancellationToken cancellation) =>
         await coverage.Targets(place.Actor, place.Node, cancellation) is { } targets

@@ -40,7 +40,7 @@ public sealed class TalkSheetReader(
     NameRule names,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature
+) : IWebFeature
 {
     public async Task<Answer<TalkSheet>> Read(Actor by, NodeRow branch, int? year)
     {

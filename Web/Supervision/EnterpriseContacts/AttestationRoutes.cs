@@ -80,4 +80,4 @@ public sealed class AttestationRoutes : IRoutes
 }
 
 /// <summary>An address may try 30 attestation links a minute, with or without a session.</summary>
-public sealed class AttestationThrottle() : AddressThrottle(static () => 30), IFeature;
+public sealed class AttestationThrottle() : AddressThrottle(static () => 30), IWebFeature;

@@ -29,7 +29,7 @@ public sealed record HandbookView(
 
 /// <summary>Says what is missing before a handbook is made.</summary>
 public sealed class HandbookCheck(HandbookReader reader, HandbookGaps gaps, HandbookJobs jobs, HubCalendar calendar)
-    : IFeature
+    : IWebFeature
 {
     public async Task<HandbookView> Read(
         Actor caller,

@@ -28,7 +28,7 @@ public sealed class HandbookPacker(
     HubCalendar calendar,
     TimeProvider clock,
     ILogger<HandbookPacker> log
-) : IFeature, IDueSource, IDisposable
+) : IWebFeature, IDueSource, IDisposable
 {
     private const int MaxParts = 80;
 

@@ -33,7 +33,7 @@ public sealed class HandbookReader(
     UnconfirmedAccounts accounts,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature
+) : IWebFeature
 {
     public static bool IsBranch(NodeRow node) => node.Kind is NodeKind.Branch or NodeKind.JointBranch;
 

@@ -58,7 +58,7 @@ public sealed class LedgerReader(
     Showing showing,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature
+) : IWebFeature
 {
     public async Task<(Refusal? Refusal, YearLedger? Ledger)> Read(Actor caller, string id, string? year)
     {

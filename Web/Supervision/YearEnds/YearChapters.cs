@@ -26,7 +26,7 @@ public sealed class YearChapterReader(
     RectificationQueries rectifications,
     PaidUntilQueries dues,
     HubCalendar calendar
-) : IFeature
+) : IWebFeature
 {
     /// <param name="outline">Of exactly that year.</param>
     internal async Task<YearChapters> Read(OpenYear year, Handbook outline)

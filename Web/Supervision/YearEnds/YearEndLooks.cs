@@ -6,7 +6,7 @@ using Web.Organisation;
 namespace Web.Supervision;
 
 /// <summary>Opens a branch's year for reading, as a look at that year.</summary>
-public sealed class YearEndLooks(YearEndDoor door, Showing showing) : IFeature
+public sealed class YearEndLooks(YearEndDoor door, Showing showing) : IWebFeature
 {
     public async Task<(Refusal? Refusal, OpenYear? Year)> Open(Actor by, string node, int? year)
     {

@@ -64,7 +64,7 @@ public sealed class YearEndReader(
     BranchTable table,
     NodeArchive archive,
     HubCalendar calendar
-) : IFeature
+) : IWebFeature
 {
     public async Task<YearEndView> Read(OpenYear year, string? after)
     {

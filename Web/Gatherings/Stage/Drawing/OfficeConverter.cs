@@ -7,7 +7,7 @@ namespace Web.Gatherings;
 
 /// <summary>Saves PowerPoint and Word files in other formats with LibreOffice, where it is installed.</summary>
 public sealed class OfficeConverter(IOptions<UploadOptions> options, ILogger<OfficeConverter> log)
-    : IFeature,
+    : IWebFeature,
         IDisposable
 {
     /// <summary>As <see cref="UploadOptions.LibreOffice"/>: it is not used.</summary>

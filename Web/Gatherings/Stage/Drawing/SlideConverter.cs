@@ -15,7 +15,7 @@ public sealed class SlideConverter(
     Spool spool,
     TimeProvider clock,
     ILogger<SlideConverter> log
-) : IFeature, IDisposable
+) : IWebFeature, IDisposable
 {
     public static readonly TimeSpan MaxTime = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(2);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Reflection;
 using Grains.Gatherings;
 using SkiaSharp;
 using Web.Core;
@@ -39,10 +40,13 @@ public static class SlideDrawer
         return 0;
     }
 
+    /// <summary>The font comes with the browser client's packages, so <c>Web</c> embeds it. Null in a build without them.</summary>
+    internal static Stream? OpenFont() => Assembly.Load("Web").GetManifestResourceStream("slides.otf");
+
     /// <summary>Puts the Chinese font that the hub carries into a folder.</summary>
     internal static string UnpackFont(string folder)
     {
-        using var font = typeof(SlideDrawer).Assembly.GetManifestResourceStream("slides.otf");
+        using var font = OpenFont();
         using var file = File.Create(Path.Combine(Directory.CreateDirectory(folder).FullName, "slides.otf"));
         font?.CopyTo(file);
         return Path.GetFullPath(folder);
