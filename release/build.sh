@@ -31,7 +31,7 @@ for processor in "$@"; do
   cp -r "$root"/{LICENSE,CHANGELOG.md,SECURITY.md,deploy,docs} "$root"/release/README*.md "$folder"
   rm -r "$folder/docs/images"
   # Links to what is only in the sources become plain words.
-  find "$folder" -name '*.md' -exec sed -i.old -E 's#\[([^]]+)\]\((\.\./)*(Bench|Demo|Grains|Silo|Storage|Testing|Web|CONTRIBUTING|samples|release)[./][^)]*\)#\1#g' {} +
+  find "$folder" -name '*.md' -exec sed -i.old -E 's#\[([^]]+)\]\((\.\./)*(Bench|Demo|Grains|Modules|Platform|Silo|Testing|Web|CONTRIBUTING|samples|release)[./][^)]*\)#\1#g' {} +
   find "$folder" -name '*.md.old' -delete
   node "$root/release/components.mjs" "$root" "linux-$processor" "$version" "$folder"
   (cd "$folder" && find . -type f | cut -c 3- | sort | tr '\n' '\0' | xargs -0 "${sum[@]}" >"$out/sums" && mv "$out/sums" SHA256SUMS)

@@ -45,7 +45,7 @@ function npm() {
 }
 
 // Tables that were derived from others' data say so in their first lines.
-const tables = ['Grains/Elections/CommitteeElections/strokes.txt', 'Grains/Core/Text/folds.txt'].map((file) => `${file}\n\n${read(root, file).match(/^(#.*\n)+/)[0].replace(/^# ?/gm, '').trim()}`)
+const tables = ['Modules/Elections/CommitteeElections/strokes.txt', 'Platform/Core/Text/folds.txt'].map((file) => `${file}\n\n${read(root, file).match(/^(#.*\n)+/)[0].replace(/^# ?/gm, '').trim()}`)
 const components = [...new Map([...nuget(), ...npm()].map((it) => [it.purl, it])).values()].sort((one, other) => (one.purl < other.purl ? -1 : 1))
 
 writeFileSync(join(out, 'sbom.cdx.json'), JSON.stringify({

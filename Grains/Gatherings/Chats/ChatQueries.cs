@@ -246,7 +246,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     }
 
     /// <summary>Everybody who takes part now, by name.</summary>
-    internal Task<IReadOnlyList<(string Member, string Name)>> Names(string node) =>
+    public Task<IReadOnlyList<(string Member, string Name)>> Names(string node) =>
         database.Query<(string, string)>(
             $"""
             select distinct m.id as member, m.name

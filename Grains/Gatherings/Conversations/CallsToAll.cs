@@ -14,7 +14,7 @@ public enum ToAll
 }
 
 /// <summary>Decides whether an @所有人 notifies anybody. The message is posted either way, and carries the result.</summary>
-internal sealed partial class CallsToAll(string room)
+public sealed partial class CallsToAll(string room)
 {
     /// <summary>In one room within <see cref="Window"/>, by all officers together.</summary>
     public const int Limit = 5;

@@ -4,7 +4,7 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>Messages: said, changed, reacted to and kept in order. Its host has checked that an order is an officer's.</summary>
-internal sealed class Conversation : ITalk
+public sealed class Conversation : ITalk
 {
     private readonly EntryLog _log;
     private readonly IConversationHost _host;

@@ -1,7 +1,7 @@
 namespace Grains.Gatherings;
 
 /// <summary>What a <see cref="Conversation"/> asks of the meeting, chat or group that holds it.</summary>
-internal interface IConversationHost
+public interface IConversationHost
 {
     /// <summary>Whether the room exists for this person at all.</summary>
     bool Knows(Actor actor);

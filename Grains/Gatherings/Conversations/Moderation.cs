@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 /// <summary>
 /// Where people say something that others may find out of place: a gathering, or the thread below a study item.
 /// </summary>
-internal interface ITalk
+public interface ITalk
 {
     string Id { get; }
     PostingBook Posting { get; }
@@ -21,7 +21,7 @@ internal interface ITalk
 }
 
 /// <summary>Flag, hide, appeal: members tell officers, officers tell the author, another officer looks again.</summary>
-internal sealed class Moderation(ITalk talk)
+public sealed class Moderation(ITalk talk)
 {
     public FlagBook Flags { get; } = new();
 

@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 /// Who takes part, by name: finds whom a text mentions as <c>@姓名</c>. Namesakes are all meant, unless
 /// the author chose among them.
 /// </summary>
-internal sealed partial class NameBook
+public sealed partial class NameBook
 {
     /// <summary>Members whom one message can mention by name.</summary>
     public const int Most = 10;

@@ -2,7 +2,7 @@ namespace Grains.Gatherings;
 
 /// <summary>What a room remembers of a message or question.</summary>
 /// <param name="Excerpts">What a reply may have quoted: one for each version, the latest last.</param>
-internal sealed record PostedMessage(
+public sealed record PostedMessage(
     string Author,
     string Name,
     string[] Excerpts,

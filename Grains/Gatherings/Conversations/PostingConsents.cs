@@ -4,7 +4,7 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>Who has not accepted the posting rules that hold here cannot post yet.</summary>
-internal sealed class PostingConsents(EntryLog log)
+public sealed class PostingConsents(EntryLog log)
 {
     private readonly HashSet<(string Node, int Version, string Member)> _consents = [];
     private PostingRules? _standing;

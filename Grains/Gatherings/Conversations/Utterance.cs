@@ -4,7 +4,7 @@ namespace Grains.Gatherings;
 /// What the sender chose of a log's entry. A log remembers its hash code for each client id and stores nothing more, so
 /// erased words leave no fingerprint.
 /// </summary>
-internal readonly record struct Utterance(
+public readonly record struct Utterance(
     EntryKind Kind,
     string Text,
     long? Target = null,
@@ -49,7 +49,7 @@ internal readonly record struct Utterance(
 }
 
 /// <summary>The client ids that a log has taken, each with the entry that it made.</summary>
-internal sealed class TakenIds
+public sealed class TakenIds
 {
     private readonly Dictionary<(string Author, string ClientId), (long Seq, int? Hash)> _taken = [];
 

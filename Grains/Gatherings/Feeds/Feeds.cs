@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 /// Who is seen in a meeting. The log tells whose screen is shared. Of cameras it tells only that some are open, so that
 /// pages know when to ask for pictures.
 /// </summary>
-internal sealed class Feeds(Room room)
+public sealed class Feeds(Room room)
 {
     /// <summary>Since when the log names a screen whose page has not come back after a restart.</summary>
     private DateTimeOffset? _awaitedSince;

@@ -1,7 +1,7 @@
 namespace Grains.Gatherings;
 
 /// <summary>An open feed: when its next frame may come, and whether that has to be a key frame.</summary>
-internal sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedAt)
+public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedAt)
 {
     /// <summary>Calls and bytes a second. Hub's own page, which waits for each answer, stays below half of both.</summary>
     private const int MaxCalls = 40;

@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 /// The film or music on a meeting's stage. Play, pause and seek are entries of the log, from which every page works out where
 /// it is now.
 /// </summary>
-internal sealed class FilmShow(Room room)
+public sealed class FilmShow(Room room)
 {
     /// <summary>What may go on beside slides or a screen.</summary>
     public StageFilm? Music => room.Proceedings.Film is { Video: false } music ? music : null;

@@ -133,5 +133,5 @@ public sealed class Films(HubDatabase database, TimeProvider clock) : IFeature, 
         );
 
     /// <summary>Their files go with the gathering's other media.</summary>
-    internal static Sql Erase(string gathering) => $"delete from film where gathering = {gathering}";
+    public static Sql Erase(string gathering) => $"delete from film where gathering = {gathering}";
 }

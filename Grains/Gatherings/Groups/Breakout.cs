@@ -17,7 +17,7 @@ public static class Breakout
 
 /// <summary>Somebody who belongs to a group.</summary>
 /// <param name="Muted">In the hall, and so here.</param>
-internal sealed record GroupSeat(string Member, string Name, bool Muted = false)
+public sealed record GroupSeat(string Member, string Name, bool Muted = false)
 {
     public static string Write(GroupSeat[] seats) => JsonSerializer.Serialize(seats, StoredJson.Compact.GroupSeatArray);
 

@@ -156,7 +156,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
         static Sql Among(string[] members) => $"and r.member in {members}";
     }
 
-    internal static Sql[] Erase(string gathering)
+    public static Sql[] Erase(string gathering)
     {
         Sql groups = $"select id from breakout where gathering = {gathering}";
         Sql messages = $"delete from message where gathering in ({groups})";

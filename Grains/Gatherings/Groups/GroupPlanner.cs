@@ -11,10 +11,10 @@ public enum SplitBy
 }
 
 /// <summary>A branch or 党小组.</summary>
-internal sealed record SplitUnit(string Id, string Name);
+public sealed record SplitUnit(string Id, string Name);
 
 /// <param name="Unit">The id of the unit that it stands for, or empty.</param>
-internal sealed record PlannedGroup(string Name, string Unit, GroupSeat[] Seats);
+public sealed record PlannedGroup(string Name, string Unit, GroupSeat[] Seats);
 
 /// <summary>Deals at least two people into groups. None has more than fifty, and nobody is alone.</summary>
 internal static class GroupPlanner

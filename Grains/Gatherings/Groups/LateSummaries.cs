@@ -3,7 +3,7 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>Takes a 小结 after the recall. The group's room has ended, so the hall decides while it is open.</summary>
-internal sealed class LateSummaries(Room room)
+public sealed class LateSummaries(Room room)
 {
     private readonly Dictionary<string, BreakoutRow> _rows = [];
 

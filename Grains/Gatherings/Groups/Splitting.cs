@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 /// <summary>
 /// The hall's side of 分组讨论. Everybody keeps their seat here while they also sit in a group, so attendance never breaks.
 /// </summary>
-internal sealed class Splitting(Room room)
+public sealed class Splitting(Room room)
 {
     /// <summary>Null unless the groups are out.</summary>
     public GroupBook? Groups { get; set; }

@@ -58,7 +58,7 @@ public sealed record MinutesBody(
 )
 {
     /// <summary>
-    /// With the two that follow, only in minutes that the first release drafted. For others <see cref="MinutesTalk"/>
+    /// With the two that follow, only in minutes that the first release drafted. For others <c>MinutesTalk</c>
     /// reads the log.
     /// </summary>
     [Id(3)]

@@ -4,7 +4,7 @@ namespace Grains.Gatherings;
 /// Writes the draft of the minutes from what the room knows: who came, in figures, and what was decided. Who spoke how
 /// much stays out.
 /// </summary>
-internal static class MinutesDraft
+public static class MinutesDraft
 {
     public const int RemarksCodePoints = 2_000;
 

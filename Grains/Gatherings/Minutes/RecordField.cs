@@ -30,7 +30,7 @@ public sealed record RecordField(
 }
 
 /// <summary>The keys of a record's fields, and what each may hold. The keys are stored; never rename one.</summary>
-internal static partial class RecordKeys
+public static partial class RecordKeys
 {
     public const string Place = "place";
     public const string Recorder = "recorder";

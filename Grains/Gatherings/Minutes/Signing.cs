@@ -1,7 +1,7 @@
 namespace Grains.Gatherings;
 
 /// <summary>Signs or amends the minutes during one turn of a meeting.</summary>
-internal sealed class Signing(Room room, Draft draft)
+public sealed class Signing(Room room, Draft draft)
 {
     public SignAnswer Sign(Actor by, int version, string remarks, string? reason, MinutesRecord? record)
     {

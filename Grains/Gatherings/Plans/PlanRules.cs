@@ -17,7 +17,7 @@ public static class PlanRules
     public const int MaxOpenProposals = 5;
 
     /// <summary>The live event that makes a meeting's page reload.</summary>
-    internal const string Changed = "plan";
+    public const string Changed = "plan";
 
     public static readonly TimeSpan WaitForChair = TimeSpan.FromMinutes(30);
 

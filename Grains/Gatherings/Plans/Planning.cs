@@ -4,7 +4,7 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>A planned meeting is moved, brought forward to now, cancelled, or not held for lack of a chair.</summary>
-internal sealed class Planning(Room room)
+public sealed class Planning(Room room)
 {
     public RoomAnswer DecideReschedule(Reschedule to, Draft draft)
     {

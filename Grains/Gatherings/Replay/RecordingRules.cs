@@ -3,7 +3,7 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>When sound and screen are kept.</summary>
-internal sealed class RecordingRules(Room room)
+public sealed class RecordingRules(Room room)
 {
     /// <summary>What only the database knows: the branch that meets is evaluating its members.</summary>
     public bool IsEvaluating { get; set; }

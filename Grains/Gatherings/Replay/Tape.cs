@@ -33,7 +33,7 @@ public enum TakeSource
 /// Sound on its way to storage. A packet's place follows from its number, so the network's jitter is not recorded.
 /// Guarded by the grain's turn.
 /// </summary>
-internal sealed class Tape
+public sealed class Tape
 {
     /// <summary>A speaker whose numbers are off by more packets than this is placed by the clock again.</summary>
     private const int MaxDrift = 75;

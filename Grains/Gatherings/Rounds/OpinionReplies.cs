@@ -13,7 +13,7 @@ public sealed record PromisedOpinion(string Opinion, string Text, [property: Sai
 public sealed class OpinionReplies(HubDatabase database) : IFeature
 {
     /// <summary>Whether the reply <c>r</c> is the one that holds, and promises something that has no final outcome yet.</summary>
-    internal static Sql IsOpenPromise =>
+    public static Sql IsOpenPromise =>
         $"r.owner is not null and (r.outcome is null or r.outcome = 'Planned') and {IsLatest}";
 
     private static Sql IsLatest =>
@@ -23,7 +23,7 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
     /// Whether somebody belonged to a meeting's organisation when it opened, by a membership or a post there or above, and no
     /// longer does. It is read from the roster, so it covers every way of leaving, and ends when that is taken back.
     /// </summary>
-    internal static Sql HasLeft(Sql member, Sql gathering) =>
+    public static Sql HasLeft(Sql member, Sql gathering) =>
         $"""
             exists (select 1 from gathering held join node host on host.id = held.node
                 join node org on org.id = case when host.kind = 'Group' then host.parent else host.id end
@@ -63,16 +63,16 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
         (await Read($"r.gathering = {gathering}")).ToDictionary(static it => it.Opinion, static it => it.Reply);
 
     /// <summary>The reply whose promise this suggestion is, unless a newer one has replaced it.</summary>
-    internal async Task<ReplyRow?> OfCase(string file) => (await Read($"r.file = {file}")).SingleOrDefault();
+    public async Task<ReplyRow?> OfCase(string file) => (await Read($"r.file = {file}")).SingleOrDefault();
 
-    internal Task<IReadOnlyList<ReplyRow>> OpenPromises(string gathering) =>
+    public Task<IReadOnlyList<ReplyRow>> OpenPromises(string gathering) =>
         Read($"r.gathering = {gathering} and {IsOpenPromise}");
 
-    internal async Task<ReplyRow?> Of(string gathering, string opinion) =>
+    public async Task<ReplyRow?> Of(string gathering, string opinion) =>
         (await Read($"r.gathering = {gathering} and r.opinion = {opinion}")).SingleOrDefault();
 
     /// <param name="isOver">The meeting has ended, so its people no longer see the reply arrive.</param>
-    internal static Changes Add(string gathering, string opinion, OpinionReply reply, bool isOver)
+    public static Changes Add(string gathering, string opinion, OpinionReply reply, bool isOver)
     {
         var changes = new Changes()
             .Must(
@@ -90,7 +90,7 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
     }
 
     /// <summary>A correction of the wording tells nobody again.</summary>
-    internal async Task<Changes> Settle(ReplyRow promise, PromiseResult result)
+    public async Task<Changes> Settle(ReplyRow promise, PromiseResult result)
     {
         var (gathering, opinion) = (promise.Gathering, promise.Opinion);
         var attended = await database.Query<string>(PromiseNotices.Attended(gathering));
@@ -137,7 +137,7 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
 }
 
 [method: ExplicitConstructor]
-internal sealed record ReplyRow(
+public sealed record ReplyRow(
     string Gathering,
     string Opinion,
     int Version,

@@ -3,7 +3,7 @@ namespace Grains.Gatherings;
 /// <summary>All that is kept of an opinion's judgments when its round closes.</summary>
 /// <param name="Standing">From 1. Equal opinions share it. With few judges an order would tell how they judged, so it is 0 for all.</param>
 /// <param name="Judged">With those who joined it. Null, like <paramref name="Agreed"/>, if they are too few to be told.</param>
-internal sealed record OpinionResult(string Id, int Joined, int Seen, int Standing, int? Judged, int? Agreed)
+public sealed record OpinionResult(string Id, int Joined, int Seen, int Standing, int? Judged, int? Agreed)
 {
     /// <summary>The order is decided here, because counts that are too small to be stored still belong in it.</summary>
     public static IEnumerable<OpinionResult> Of(RoundBox box)

@@ -4,7 +4,7 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>大家说 as a part of a meeting: it opens, times and closes rounds, and lets in who may take part.</summary>
-internal sealed class OpinionRounds(Room room)
+public sealed class OpinionRounds(Room room)
 {
     /// <summary>In a smaller room everybody can judge nearly everything, so no judgments need to be saved.</summary>
     private const int LargeRoom = 50;

@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 
 /// <summary>A row of <c>opinion_round</c>.</summary>
 [method: ExplicitConstructor]
-internal sealed record RoundRow(
+public sealed record RoundRow(
     int Number,
     string Request,
     long Seq,
@@ -44,7 +44,7 @@ internal sealed record RoundRow(
 }
 
 /// <summary>What the room stores of one round's opinions.</summary>
-internal sealed class OpinionRows(string gathering, int round)
+public sealed class OpinionRows(string gathering, int round)
 {
     /// <summary>No poll's id has a dot.</summary>
     public string SealName => $"round.{round}";

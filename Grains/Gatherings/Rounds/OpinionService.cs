@@ -146,7 +146,7 @@ public sealed class OpinionService(
     }
 
     /// <summary>A command on one opinion. Of two at once in one round, one is decided again.</summary>
-    internal Task<Refusal?> Change(
+    public Task<Refusal?> Change(
         Actor by,
         string gathering,
         string id,
@@ -167,7 +167,7 @@ public sealed class OpinionService(
                 .AfterCommit(grains => grains.Known<IGatheringGrain>(gathering).Tick().Ignore());
         });
 
-    internal static Refusal? CheckStands(RoundSheet sheet, string id) =>
+    public static Refusal? CheckStands(RoundSheet sheet, string id) =>
         sheet.Round.IsRunning ? RoundRefusals.Running
         : sheet.Stands(id) ? null
         : RoundRefusals.Gone;

@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 
 /// <summary>An opinion of a running round.</summary>
 /// <param name="place">Its number in the seal, from 1.</param>
-internal sealed class OpinionCard(long key, int place)
+public sealed class OpinionCard(long key, int place)
 {
     public long Key => key;
     public int Place => place;
@@ -49,7 +49,7 @@ internal sealed class OpinionCard(long key, int place)
 }
 
 /// <summary>A person in a running round. Of their judgments, only the last is known.</summary>
-internal sealed class RoundPlayer
+public sealed class RoundPlayer
 {
     /// <summary>The places of what they have judged, in ascending order.</summary>
     private readonly List<ushort> _seen = [];
@@ -99,7 +99,7 @@ internal sealed class RoundPlayer
 /// All that a running round knows of its people, with the counts. It is stored as one seal, and destroyed at the close (ADR 9).
 /// Every field has a fixed width, so that a seal's length tells nothing about a judgment or a text.
 /// </summary>
-internal sealed class RoundBox
+public sealed class RoundBox
 {
     private const byte Format = 1;
     private const int TextBytes = 4 * RoundLimits.MaxOpinionLength;

@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 /// <summary>A row of <c>opinion</c>. Its counts include those who joined it.</summary>
 /// <param name="Standing">Its rank at the close: 0 if the round has no order, and null if no ranks are stored.</param>
 [method: ExplicitConstructor]
-internal sealed record OpinionRow(
+public sealed record OpinionRow(
     string Id,
     string Text,
     string? Author,
@@ -39,7 +39,7 @@ internal sealed record OpinionRow(
 }
 
 /// <summary>One round's stored opinions in Hub's order: by the lower bound of agreement. It never changes.</summary>
-internal sealed class RoundSheet
+public sealed class RoundSheet
 {
     /// <summary>An opinion divides people if the smaller side has this share.</summary>
     private const double DivisiveFrom = 0.4;

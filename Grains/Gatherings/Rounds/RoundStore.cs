@@ -5,10 +5,10 @@ namespace Grains.Gatherings;
 /// <summary>The rounds of a gathering as they are stored.</summary>
 /// <param name="Box">Of the running round; null if none runs, or its seal can't be opened.</param>
 /// <param name="Unanswered">Opinions whose rows were committed, but whose seal was not kept. Nobody was told that they are stored.</param>
-internal sealed record StoredRounds(IReadOnlyList<RoundRow> Rounds, RoundBox? Box, string[] Unanswered);
+public sealed record StoredRounds(IReadOnlyList<RoundRow> Rounds, RoundBox? Box, string[] Unanswered);
 
 /// <summary>What officers have done outside the room.</summary>
-internal sealed record RoundChanges(long Revision, HashSet<string> Hidden);
+public sealed record RoundChanges(long Revision, HashSet<string> Hidden);
 
 /// <summary>Reads rounds for their room.</summary>
 internal sealed class RoundStore(HubDatabase database)

@@ -55,7 +55,7 @@ public sealed record OpinionReply(
     [Id(9)]
     public PromiseLapse? Lapse { get; init; }
 
-    internal bool IsPromise => Kind is ReplyKind.Adopted or ReplyKind.Later;
+    public bool IsPromise => Kind is ReplyKind.Adopted or ReplyKind.Later;
 }
 
 /// <param name="Due">The new date of a rescheduled promise.</param>

@@ -4,7 +4,7 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>The link to the company's own video conference.</summary>
-internal sealed partial class Conference(Room room)
+public sealed partial class Conference(Room room)
 {
     public RoomAnswer DecideConference(SetConference set, Draft draft)
     {

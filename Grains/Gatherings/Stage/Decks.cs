@@ -128,7 +128,7 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
     }
 
     /// <summary>Their pictures go with the gathering's other media.</summary>
-    internal static Sql[] Erase(string gathering)
+    public static Sql[] Erase(string gathering)
     {
         Sql slides = $"delete from slide where deck in (select id from deck where gathering = {gathering})";
         Sql decks = $"delete from deck where gathering = {gathering}";

@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 /// Who is heard in a meeting, and which page is shown. A page turn is an entry of the log, so latecomers, the hall's
 /// screen and the replay agree.
 /// </summary>
-internal sealed class Stage(Room room) : IMicrophoneHost
+public sealed class Stage(Room room) : IMicrophoneHost
 {
     public Microphones Microphones => field ??= new Microphones(this, room, room.Log.Fence);
 

@@ -7,14 +7,14 @@ namespace Grains.Gatherings;
 /// <summary>A rare fact of a gathering that stands beside its log: it knows the statement that stores it.</summary>
 public interface IRoomFact
 {
-    internal RowWrite Row(string gathering);
+    public RowWrite Row(string gathering);
 }
 
 /// <summary>
 /// What a turn is about to commit. Filled while commands are decided, handed to the journal once, then dropped.
 /// </summary>
 /// <param name="node">The web node whose commands are decided.</param>
-internal sealed class Draft(string gathering, long fence, long head, DateTimeOffset at, string node = "")
+public sealed class Draft(string gathering, long fence, long head, DateTimeOffset at, string node = "")
 {
     private readonly List<Entry> _entries = [];
     private readonly List<AttendanceMark> _marks = [];

@@ -2,7 +2,7 @@ namespace Grains.Gatherings;
 
 /// <summary>The log of a meeting, a chat or a group, which all its parts write to and follow.</summary>
 /// <param name="from">The state before the first entry that will be loaded.</param>
-internal sealed class EntryLog(string id, string epoch, long fence, RoomState from)
+public sealed class EntryLog(string id, string epoch, long fence, RoomState from)
 {
     private static readonly Counts Uncounted = new(0, 0, 0, 0, 0, 0);
 

@@ -3,7 +3,7 @@ using Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>What a grain tells its <see cref="RoomTurn{TState, TDraft}"/> about its kind of log.</summary>
-internal interface ILogOwner<TState, TDraft> : IGrainBase
+public interface ILogOwner<TState, TDraft> : IGrainBase
     where TState : class
 {
     /// <summary>Reads what is stored. Null if there is no such log.</summary>

@@ -4,7 +4,7 @@ using Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>A change to a plan that the room does not keep in memory.</summary>
-internal sealed record PlanFact(RowWrite Write) : IRoomFact
+public sealed record PlanFact(RowWrite Write) : IRoomFact
 {
     public static PlanFact May(Sql statement) => new(Sql.May(statement));
 

@@ -12,7 +12,7 @@ namespace Grains.Gatherings;
 /// is not known to be done the activation ends, because another may own the log. On a full disk it stays, so that people keep
 /// their seats and go on reading.
 /// </summary>
-internal sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> owner, IJournal journal, ILogger log)
+public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> owner, IJournal journal, ILogger log)
     where TState : class
 {
     /// <summary>Each fault costs a reload. After so many, the rest of a batch is answered as busy.</summary>

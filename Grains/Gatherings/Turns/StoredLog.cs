@@ -1,6 +1,6 @@
 namespace Grains.Gatherings;
 
-internal static class StoredLog
+public static class StoredLog
 {
     private const int Page = 1_000;
 

@@ -3,7 +3,7 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>What <see cref="Steering"/> asks of its meeting.</summary>
-internal interface ISteeredRoom
+public interface ISteeredRoom
 {
     string Id { get; }
     Proceedings Proceedings { get; }
@@ -19,7 +19,7 @@ internal interface ISteeredRoom
 }
 
 /// <summary>How the chair steers the talk: pins, and a pause.</summary>
-internal sealed class Steering(ISteeredRoom room, PostingBook posting)
+public sealed class Steering(ISteeredRoom room, PostingBook posting)
 {
     public const int MaxPins = 3;
 

@@ -4,7 +4,7 @@ namespace Grains.Gatherings;
 
 /// <summary>The open microphones of one activation, at most one for each person. Guarded by the grain's turn.</summary>
 /// <param name="fence">Keeps numbers apart from those of the activation before.</param>
-internal sealed class MicrophoneBook(long fence)
+public sealed class MicrophoneBook(long fence)
 {
     private const int NumbersPerFence = 4_099;
 
@@ -213,7 +213,7 @@ internal sealed class MicrophoneBook(long fence)
 }
 
 /// <summary>Who keeps a microphone when more people want one than there are places.</summary>
-internal enum Precedence
+public enum Precedence
 {
     Member,
 
@@ -224,7 +224,7 @@ internal enum Precedence
     Stage,
 }
 
-internal sealed record HeldMicrophone(Microphone Shown, Actor Owner, string Node, string Device, string Tap)
+public sealed record HeldMicrophone(Microphone Shown, Actor Owner, string Node, string Device, string Tap)
 {
     public DateTimeOffset HeardAt { get; set; }
 

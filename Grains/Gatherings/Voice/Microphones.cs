@@ -3,7 +3,7 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>What <see cref="Microphones"/> ask of a meeting's stage or of a group.</summary>
-internal interface IMicrophoneHost
+public interface IMicrophoneHost
 {
     bool IsAt(string member, string node, string device);
 
@@ -19,7 +19,7 @@ internal interface IMicrophoneHost
 }
 
 /// <summary>Who is heard. None of it is stored: after a restart, the pages that hold a microphone resume it.</summary>
-internal sealed class Microphones(IMicrophoneHost host, IConversationHost people, long fence)
+public sealed class Microphones(IMicrophoneHost host, IConversationHost people, long fence)
 {
     public MicrophoneBook Book { get; private set; } = new(fence);
 

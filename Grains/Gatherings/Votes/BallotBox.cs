@@ -9,7 +9,7 @@ namespace Grains.Gatherings;
 /// <param name="Base">Frozen at the opening, so that no ballot can be worked out from a change.</param>
 /// <param name="Granted">非在册 members who may vote too.</param>
 /// <param name="Electable">The people who may be written in.</param>
-internal sealed record VoteRolls(
+public sealed record VoteRolls(
     HashSet<string> Base,
     HashSet<string> Granted,
     Candidate[] Electable,
@@ -32,7 +32,7 @@ internal sealed record VoteRolls(
 public sealed record EnteredCount([property: Id(0)] long Version, [property: Id(1)] PaperCount Count);
 
 /// <summary>One vote and its ballots. Those of a secret vote are stored only in its seal (ADR 9).</summary>
-internal sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
+public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
 {
     /// <summary>Ballots share their tables with polls, whose ids have no dot.</summary>
     public const string Prefix = "vote.";

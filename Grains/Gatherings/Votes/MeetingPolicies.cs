@@ -68,7 +68,7 @@ public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database
 
     public Task<MeetingPolicy> On(DateOnly day) => On(database, day);
 
-    internal static async Task<MeetingPolicy> On(HubDatabase database, DateOnly day) =>
+    public static async Task<MeetingPolicy> On(HubDatabase database, DateOnly day) =>
         await database.First<string>(
             $"select body from meeting_policy where since <= {day} order by version desc limit 1"
         )

@@ -1,7 +1,7 @@
 namespace Grains.Gatherings;
 
 /// <summary>Business that takes several votes keeps a meeting open between them, also past its planned end.</summary>
-internal sealed class Overtime(Room room)
+public sealed class Overtime(Room room)
 {
     private (VoteRecord? Vote, DateTimeOffset OpenedAt, DateTimeOffset ChangedAt) _lastVote;
 

@@ -1,7 +1,7 @@
 namespace Grains.Gatherings;
 
 /// <summary>What each person may know of the room's votes. <see cref="Voting"/> runs them.</summary>
-internal sealed class VoteAccess(Room room)
+public sealed class VoteAccess(Room room)
 {
     private const int MostElectableListed = 300;
 

@@ -8,11 +8,11 @@ namespace Grains.Gatherings;
 public sealed class VoteQueries(HubDatabase database) : IFeature
 {
     /// <summary>The vote <c>v</c> was not annulled on appeal.</summary>
-    internal static Sql Stands =>
+    public static Sql Stands =>
         $"not exists (select 1 from annulled_vote a where a.subject = v.subject and a.gathering = v.gathering and a.vote = v.id)";
 
     /// <param name="vote">The gathering and the vote's id, with a slash between.</param>
-    internal static Sql Annul(string subject, string vote) =>
+    public static Sql Annul(string subject, string vote) =>
         $"""
             insert into annulled_vote (subject, gathering, vote) select subject, gathering, id from vote
             where subject = {subject} and gathering || '/' || id = {vote}

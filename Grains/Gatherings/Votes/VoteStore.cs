@@ -5,7 +5,7 @@ using Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>What is stored of a meeting's votes, apart from the ballots.</summary>
-internal sealed record VoteRows(BallotBox[] Boxes, VoteOffer[] Announced, bool Late);
+public sealed record VoteRows(BallotBox[] Boxes, VoteOffer[] Announced, bool Late);
 
 /// <summary>What a room reads to know its votes and voters.</summary>
 internal interface IVoteStore
@@ -127,12 +127,12 @@ internal sealed class VoteStore(
     /// <summary>Destroys written opinions on a vote that the meeting never held.</summary>
     private sealed record UnusedOpinions(string Gathering, string Key) : RelationWrite
     {
-        internal override IEnumerable<RowWrite> Rows() => [];
+        public override IEnumerable<RowWrite> Rows() => [];
 
-        internal override void Write(FactWriter writer) =>
+        public override void Write(FactWriter writer) =>
             PollSeals.Of(writer.Database).Write(writer, Gathering, new BallotCount(Key, Counts: null));
 
-        internal override void Committed(HubDatabase database) =>
+        public override void Committed(HubDatabase database) =>
             PollSeals.Of(database).Committed(Gathering, Key, ended: true);
     }
 }

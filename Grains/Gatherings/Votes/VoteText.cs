@@ -6,7 +6,7 @@ using System.Text.Unicode;
 namespace Grains.Gatherings;
 
 /// <summary>Stored JSON of votes.</summary>
-internal static class VoteText
+public static class VoteText
 {
     private static readonly JsonSerializerOptions Stored = new(JsonSerializerDefaults.Web)
     {

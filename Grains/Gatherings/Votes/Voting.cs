@@ -4,7 +4,7 @@ namespace Grains.Gatherings;
 /// Runs votes during one turn of a room. It changes only the room and the draft; <see cref="VoteClerk"/> does the
 /// reading.
 /// </summary>
-internal sealed class Voting(Room room, Draft draft)
+public sealed class Voting(Room room, Draft draft)
 {
     public const int FewestScrutineers = 2;
     private const int MostScrutineers = 10;

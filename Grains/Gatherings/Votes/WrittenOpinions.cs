@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 /// The 书面意见 on one announced vote. Each must stay with its voter until the vote ends, because it lapses if the voter comes.
 /// So they are stored only inside a seal, whose key is destroyed with the result.
 /// </summary>
-internal sealed class WrittenOpinions(VoteOffer vote)
+public sealed class WrittenOpinions(VoteOffer vote)
 {
     public const string Prefix = "opinion.";
 

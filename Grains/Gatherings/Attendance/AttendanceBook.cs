@@ -1,0 +1,326 @@
+namespace Grains.Gatherings;
+
+/// <summary>
+/// Who is expected, who came, who is inside. Counts are kept as they change, so that 应到 = 实到 + 请假 + 缺席 holds at
+/// every moment, and no message or beat costs a walk over the roster. Guarded by the grain's turn.
+/// </summary>
+/// <param name="inLifeGroup">Only Party members earn points there.</param>
+public sealed class AttendanceBook(bool inLifeGroup = false)
+{
+    private readonly SortedDictionary<string, Attendee> _people = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _changed = [];
+
+    /// <summary>
+    /// Everybody who is <see cref="Attendee.Lost"/>, and those who have come back since the last beat.
+    /// </summary>
+    private readonly HashSet<Attendee> _lingering = [];
+    private int _expected,
+        _present,
+        _excused,
+        _inside,
+        _eligible,
+        _eligibleInside;
+    public Counts Counts => new(_expected, _present, _excused, _inside, _eligible, _eligibleInside);
+    public IReadOnlyCollection<Attendee> People => _people.Values;
+
+    /// <summary>How long a member stays present without a device. Null until the meeting opens.</summary>
+    public TimeSpan? Grace { get; set; }
+
+    /// <summary>How many Party members of the roster are inside.</summary>
+    public int MembersInside { get; private set; }
+
+    /// <summary>Somebody is new on the roster, or their devices, 现场 or marks have changed.</summary>
+    public event Action<Attendee>? Moved;
+
+    public Attendee? Find(string member) => _people.GetValueOrDefault(member);
+
+    /// <summary>Adds roster lines of people the room has not seen yet.</summary>
+    public void Load(IReadOnlyList<RosterLine> lines)
+    {
+        foreach (var line in lines)
+        {
+            var who = _people[line.Member] = new Attendee(line.Member, line.Name, line, inLifeGroup);
+            Moved?.Invoke(who);
+            _expected += line.Expected ? 1 : 0;
+            _eligible += line.Eligible ? 1 : 0;
+        }
+    }
+
+    /// <summary>Someone without a roster line who may be here: an officer from above.</summary>
+    public Attendee Observer(Actor actor)
+    {
+        var observer = new Attendee(actor.Member, actor.Name, line: null);
+        _people[actor.Member] = observer;
+        return observer;
+    }
+
+    public void SitIn(NamedPerson observer)
+    {
+        var who = Find(observer.Member)
+            ?? (_people[observer.Member] = new Attendee(observer.Member, observer.Name, line: null));
+        _inside -= who is { Inside: true, SitsIn: false } ? 1 : 0;
+        who.SitsIn = true;
+    }
+
+    /// <summary>Sets or clears 现场. Answers the mark to commit if an interval opens or ends.</summary>
+    public AttendanceMark? SetOnSite(Attendee who, bool on, DateTimeOffset now)
+    {
+        (who.OnSite, who.Lost) = (on, null);
+        Touch(who.Member);
+        Moved?.Invoke(who);
+        return Mark(who, inside: on || who.Connected, now);
+    }
+
+    /// <summary>Forgets what was marked by mistake, and answers when that began.</summary>
+    public DateTimeOffset Unseat(Attendee who)
+    {
+        var (inside, presence) = (who.Inside, who.Presence);
+        var since = who.ForgetStays();
+        Touch(who.Member);
+        Recount(who, inside, presence);
+        return since;
+    }
+
+    /// <summary>Keeps the seat of somebody inside who goes on in another app.</summary>
+    public void FollowConference(Attendee who, DateTimeOffset now)
+    {
+        (who.ConferenceAt, who.Lost) = (now, null);
+        Touch(who.Member);
+        Moved?.Invoke(who);
+    }
+
+    public void Apply(AttendanceMark mark)
+    {
+        if (!_people.TryGetValue(mark.Member, out var who))
+        {
+            who = _people[mark.Member] = new Attendee(mark.Member, "", line: null);
+        }
+
+        var (inside, presence) = (who.Inside, who.Presence);
+        who.Apply(mark);
+        Moved?.Invoke(who);
+        Recount(who, inside, presence);
+    }
+
+    public void Apply(Excuse excuse)
+    {
+        if (_people.TryGetValue(excuse.Member, out var who))
+        {
+            var (inside, presence) = (who.Inside, who.Presence);
+            who.Excuse = excuse.IsWithdrawn ? null : excuse;
+            Recount(who, inside, presence);
+        }
+    }
+
+    /// <summary>A device came in; answers the mark to commit where an interval opens.</summary>
+    public AttendanceMark? Enter(Attendee who, string node, string device, DateTimeOffset now, string? session = null)
+    {
+        who.AddDevice(node, device, session);
+        if (who.IsInGrace)
+        {
+            Touch(who.Member);
+        }
+
+        (who.Lost, who.LeftAt) = (null, null);
+        Moved?.Invoke(who);
+        return Mark(who, inside: true, now);
+    }
+
+    /// <summary>A device went; answers the mark to commit where the interval ends at once.</summary>
+    public AttendanceMark? Exit(Attendee who, string node, string device, bool lost, DateTimeOffset now)
+    {
+        // One that only watched took no seat and leaves none.
+        var had = who.RemoveDevice(node, device);
+        who.LeftAt = had && !lost ? now : who.LeftAt;
+        Moved?.Invoke(who);
+        if (!had || who.Connected || !who.Inside)
+        {
+            return null;
+        }
+
+        who.LastSeen = now;
+        if (who.OnSite)
+        {
+            return null;
+        }
+
+        // The dead connection from before a change of network must not bring back somebody who has left.
+        var hasLeft = now - who.LeftAt <= RoomLimits.DeadUnnoticed;
+        if (!hasLeft)
+        {
+            Linger(who, now);
+            return null;
+        }
+
+        return Mark(who, inside: false, now);
+    }
+
+    /// <summary>Somebody leaves without their connection; answers the mark to commit where the interval ends.</summary>
+    public AttendanceMark? Depart(Attendee who, Departure departure, DateTimeOffset now)
+    {
+        if (!departure.SignedOut)
+        {
+            // A connection that is still here may be another tab. If it is the dead one, it now gets no grace.
+            who.LeftAt = now;
+        }
+        else if (who.RemoveSessions(departure.Sessions))
+        {
+            Moved?.Invoke(who);
+        }
+
+        if (who.Connected)
+        {
+            return null;
+        }
+
+        who.LastSeen = who.Lost?.At ?? now;
+        return who.OnSite ? null : Mark(who, inside: false, who.LastSeen.Value);
+    }
+
+    /// <summary>All devices of a web node are lost: it stopped or fell silent.</summary>
+    public void LoseNode(string node, DateTimeOffset now)
+    {
+        foreach (var who in _people.Values.Where(w => w.RemoveNode(node)))
+        {
+            Moved?.Invoke(who);
+            if (!who.Connected && who.Inside)
+            {
+                who.LastSeen = now;
+                Linger(who, now);
+            }
+        }
+    }
+
+    /// <summary>
+    /// After a restart nobody's device is known: whoever was inside has a while to come back, else left at
+    /// <paramref name="alive"/>.
+    /// </summary>
+    public void LoseAll(DateTimeOffset alive, DateTimeOffset until)
+    {
+        foreach (var who in _people.Values.Where(w => w.Inside))
+        {
+            who.LastSeen = alive;
+            Linger(who, alive, atLeastUntil: until);
+        }
+    }
+
+    /// <summary>After a reload in the same activation, the devices of those who are inside are still known.</summary>
+    public void TakeOver(AttendanceBook discarded, DateTimeOffset now)
+    {
+        _changed.UnionWith(discarded._changed);
+        foreach (var who in _people.Values.Where(static who => who.Inside))
+        {
+            var before = discarded.Find(who.Member);
+            if (before is not null)
+            {
+                who.TakeOver(before);
+                Moved?.Invoke(who);
+            }
+
+            if (!who.Connected)
+            {
+                Linger(who, before?.Lost?.At ?? now);
+            }
+        }
+    }
+
+    /// <summary>Marks that end the intervals of those who did not come back, at the moment they were lost.</summary>
+    public IEnumerable<AttendanceMark> EndLingering(DateTimeOffset now)
+    {
+        _lingering.RemoveWhere(static w => w.Lost is null);
+        return
+        [
+            .. _lingering
+                .Where(w => w.Lost!.Value.Until <= now)
+                .OrderBy(static w => w.Member, StringComparer.Ordinal)
+                .Select(w => Mark(w, inside: false, w.Lost!.Value.At)!),
+        ];
+    }
+
+    /// <summary>Marks that end every open interval: the gathering closes.</summary>
+    public IEnumerable<AttendanceMark> EndAll(DateTimeOffset now) =>
+        [.. _people.Values.Where(w => w.Inside).Select(w => Mark(w, inside: false, w.Lost?.At ?? now)!)];
+
+    public void Touch(string member) => _changed.Add(member);
+
+    /// <summary>Notes that somebody was called once more, or with null all who are absent.</summary>
+    public void Remind(string? member, DateTimeOffset at)
+    {
+        foreach (
+            var who in member is null
+                ? _people.Values.Where(static w => w.Presence == Presence.Absent)
+                : [_people[member]]
+        )
+        {
+            who.RemindedAt = who.RemindedAt > at ? who.RemindedAt : at;
+        }
+    }
+
+    /// <summary>Roster lines that changed since the last call.</summary>
+    public RosterStatus[] TakeChanges(DateTimeOffset now)
+    {
+        if (_changed.Count == 0)
+        {
+            return [];
+        }
+
+        var changes = _changed
+            .Select(Find)
+            .OfType<Attendee>()
+            .Where(w => w.Line is not null)
+            .Select(w => w.ToStatus(now))
+            .ToArray();
+        _changed.Clear();
+        return changes;
+    }
+
+    private void Linger(Attendee who, DateTimeOffset lostAt, DateTimeOffset atLeastUntil = default)
+    {
+        if (who.OnSite || who.IsInConference)
+        {
+            return;
+        }
+
+        var until = lostAt + (Grace ?? RoomLimits.Linger);
+        who.Lost = (lostAt, until > atLeastUntil ? until : atLeastUntil);
+        // After an outage that has used up the grace, only those who are back make a quorum.
+        // A guest is lost between any two polls, and so never shown as dropped.
+        who.IsInGrace = Grace is not null && who.Line?.Category != Category.Guest && until >= atLeastUntil;
+        _lingering.Add(who);
+        if (who.IsInGrace)
+        {
+            Touch(who.Member);
+            Moved?.Invoke(who);
+        }
+    }
+
+    private AttendanceMark? Mark(Attendee who, bool inside, DateTimeOffset at)
+    {
+        if (who.Inside == inside)
+        {
+            return null;
+        }
+
+        var mark = new AttendanceMark(who.Member, inside, at);
+        Apply(mark);
+        return mark;
+    }
+
+    private void Recount(Attendee who, bool wasInside, Presence was)
+    {
+        var step =
+            who.Inside == wasInside ? 0
+            : who.Inside ? 1
+            : -1;
+        _inside += who.SitsIn ? 0 : step;
+        _eligibleInside += who.Eligible ? step : 0;
+        MembersInside += who.IsPartyMember ? step : 0;
+        if (who.Expected && was != who.Presence)
+        {
+            _present += (who.Presence == Presence.Present ? 1 : 0) - (was == Presence.Present ? 1 : 0);
+            _excused += (who.Presence == Presence.Excused ? 1 : 0) - (was == Presence.Excused ? 1 : 0);
+        }
+
+        _changed.Add(who.Member);
+    }
+}

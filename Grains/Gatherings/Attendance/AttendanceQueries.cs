@@ -1,0 +1,372 @@
+using Dapper;
+using Storage;
+using Storage.Queries;
+
+namespace Grains.Gatherings;
+
+/// <summary>A member's own attendance at one gathering; <paramref name="Share"/> is 0–1 of its length.</summary>
+public sealed record OwnAttendance(
+    string Gathering,
+    string Topic,
+    DateTimeOffset OpenedAt,
+    int Seconds,
+    double Share,
+    Presence Presence,
+    bool Disputed
+);
+
+/// <summary>How a gathering went, a row a minute.</summary>
+public sealed record Timeline(
+    DateTimeOffset From,
+    DateTimeOffset To,
+    TimelineMinute[] Minutes,
+    Speakers Speakers,
+    IReadOnlyList<CategoryAttendance> ByCategory
+);
+
+/// <summary>One minute: what was said, who was inside at its end, who came and went.</summary>
+public sealed record TimelineMinute(DateTimeOffset At, int Messages, int Inside, int Joined, int Left);
+
+/// <summary>Members on the roster by how often they spoke: not at all, once, more than once.</summary>
+[method: ExplicitConstructor]
+public sealed record Speakers(int None, int One, int More);
+
+/// <summary>Expected and present of one category and relation.</summary>
+[method: ExplicitConstructor]
+public sealed record CategoryAttendance(Category Category, Relation Relation, int Expected, int Present);
+
+/// <summary>Who attended, and for how long.</summary>
+public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes disputes) : IFeature
+{
+    private const long Minute = 60_000;
+
+    /// <summary>A gathering lasts four hours at most; a day is a bound nobody meets.</summary>
+    private const int MostMinutes = 24 * 60;
+
+    /// <summary>
+    /// Lines of a frozen roster after the first <paramref name="after"/>, and where the next page starts.
+    /// </summary>
+    public async Task<(RosterStatus[] Lines, int? Next)> Roster(
+        GatheringSummary gathering,
+        int after,
+        int count,
+        Presence? only,
+        CancellationToken cancellation = default
+    )
+    {
+        var (id, wanted) = (gathering.Charter.Id, only?.ToString() ?? "");
+        var lines = await database.Query<LineRow>(
+            $"""
+            select r.member, r.name, r.unit, r.category, r.relation, r.expected, r.eligible, r.granted,
+                (select e.reason from excuse e where e.gathering = r.gathering and e.member = r.member) as reason,
+                (select count(*) from message m
+                    where m.gathering = r.gathering and m.author = r.member and m.client_id is not null
+                        and m.kind = 'Message' and not {LogQueries.IsRecalled}) as messages
+            from roster_line r
+            where r.gathering = {id} and r.unmarked = 0
+                and r.member >= (select member from roster_line where gathering = {id} order by member limit 1 offset {after})
+                and ({wanted} = '' or (r.expected = 1 and {wanted} =
+                    case when (select 1 from attendance_mark a
+                            where a.gathering = r.gathering and a.member = r.member and a.inside = 1 limit 1) = 1 then 'Present'
+                        when (select 1 from excuse e where e.gathering = r.gathering and e.member = r.member) = 1 then 'Excused'
+                        else 'Absent' end))
+            order by r.member limit {Paging.Clamp(count)}
+            """,
+            cancellation
+        );
+        if (lines.Count == 0)
+        {
+            return ([], null);
+        }
+
+        var marks = (
+            await database.Query<AttendanceMark>(
+                $"""
+                select member, inside, at from attendance_mark
+                where gathering = {id} and member in {lines.Select(static line => line.Member).ToArray()}
+                order by id
+                """,
+                cancellation
+            )
+        ).ToLookup(static mark => mark.Member);
+        var isFolded = await database.First<bool>($"select case when {IsFolded(id)} then 1 else 0 end", cancellation);
+        var (disputed, corrected) = (await disputes.OfMeeting(id), await disputes.FirstMarks(id));
+        var marked = (
+            await database.Query<string>(
+                $"select detail from audit where subject = {id} and action || '' = {MinutesActions.Mark}",
+                cancellation
+            )
+        ).ToHashSet();
+        var (opened, ended) = (
+            gathering.Terms.OpenedAt ?? gathering.Charter.OpensAt,
+            gathering.Terms.ClosedAt ?? gathering.Terms.ClosesAt
+        );
+        return (
+            [
+                .. lines.Select(line =>
+                {
+                    var stay = Stay.Of(marks[line.Member], opened, ended);
+                    MeetingMark? was = corrected.TryGetValue(line.Member, out var first) ? first : null;
+                    // A correction counts somebody in from the opening, and does not say when they came.
+                    var isTimed =
+                        !isFolded && (stay.FirstIn != opened || (was is null && !marked.Contains(line.Member)));
+                    return new RosterStatus(
+                        new RosterLine(
+                            line.Member,
+                            line.Name,
+                            line.Unit,
+                            line.Category,
+                            line.Relation,
+                            line.Expected,
+                            line.Eligible
+                        )
+                        {
+                            Granted = line.Granted,
+                        },
+                        stay.ToPresence(line.Reason is not null),
+                        stay.Inside,
+                        isTimed ? stay.FirstIn : null,
+                        stay.Seconds,
+                        line.Messages,
+                        line.Reason
+                    )
+                    {
+                        Disputed = disputed.Contains(line.Member),
+                        CorrectedFrom = was,
+                    };
+                }),
+            ],
+            lines.Count == Paging.Clamp(count)
+                ? await database.First<int>(
+                    $"select count(*) from roster_line where gathering = {id} and member <= {lines[^1].Member}",
+                    cancellation
+                )
+                : null
+        );
+    }
+
+    /// <summary>
+    /// A condition: only totals are left of the gathering's attendance, so the moments of its marks mean nothing.
+    /// </summary>
+    public static Sql IsFolded(string gathering) =>
+        $"exists (select 1 from gathering f where f.id = {gathering} and f.folded_to is not null)";
+
+    /// <summary>The member's last gatherings, the latest first.</summary>
+    public async Task<OwnAttendance[]> Own(string member, CancellationToken cancellation = default)
+    {
+        var gatherings = await database.Query<OwnRow>(
+            $"""
+            select g.id, g.topic, g.opens_at, coalesce(g.opened_at, g.opens_at) as opened,
+                coalesce(g.closed_at, g.alive_at) as ended,
+                case when e.member is null then 0 else 1 end as excused
+            from roster_line r
+            join gathering g on g.id = r.gathering
+            left join excuse e on e.gathering = g.id and e.member = r.member
+            where r.member = {member} and r.unmarked = 0 and g.trial = 0 and g.voided = 0
+            order by g.opens_at desc, g.id limit {Paging.Most}
+            """,
+            cancellation
+        );
+        var marks = (
+            gatherings.Count == 0
+                ? []
+                : await database.Query<OwnMark>(
+                    $"""
+                    select gathering, member, inside, at from attendance_mark
+                    where member = {member} and gathering in {gatherings.Select(static row => row.Id).ToArray()}
+                    order by id
+                    """,
+                    cancellation
+                )
+        ).ToLookup(static mark => mark.Gathering, static mark => new AttendanceMark(mark.Member, mark.Inside, mark.At));
+        var disputed = await disputes.MeetingsOf(member);
+        return
+        [
+            .. gatherings.Select(row =>
+            {
+                var (stay, length) = (
+                    Stay.Of(marks[row.Id], row.Opened, row.Ended),
+                    (int)(row.Ended - row.Opened).TotalSeconds
+                );
+                var share = length <= 0 ? 0 : Math.Round(Math.Clamp((double)stay.Seconds / length, 0, 1), 3);
+                return new OwnAttendance(
+                    row.Id,
+                    row.Topic,
+                    row.OpensAt,
+                    stay.Seconds,
+                    share,
+                    stay.ToPresence(row.Excused),
+                    disputed.Contains(row.Id)
+                );
+            }),
+        ];
+    }
+
+    /// <summary>
+    /// Every minute from opening to closing (or to the last sign of life), empty ones too; figures only, no names.
+    /// </summary>
+    public async Task<Timeline?> Timeline(string gathering, CancellationToken cancellation = default)
+    {
+        if (
+            await database.First<SpanRow>(
+                $"""
+                select coalesce(opened_at, opens_at) as opened, closed_at as closed, alive_at as alive, proceedings
+                    from gathering where id = {gathering}
+                """,
+                cancellation
+            )
+            is not { } span
+        )
+        {
+            return null;
+        }
+
+        string[] observers = [.. Proceedings.Parse(span.Proceedings).Observers.Select(static it => it.Member)];
+        // Marks are the union over devices, so ins and outs of a member alternate and their difference is who is inside.
+        var moves = (
+            await database.Query<MinuteRow>(
+                $"""
+                select e.at / 60000 as minute, cast(sum(e.said) as bigint) as messages,
+                    cast(sum(e.came) as bigint) as joined, cast(sum(e.went) as bigint) as gone
+                from (
+                    select at, 1 as said, 0 as came, 0 as went from message m where gathering = {gathering}
+                        and kind = 'Message' and not {LogQueries.IsRecalled}
+                    union all
+                    select at, 0, case when inside = 1 then 1 else 0 end, case when inside = 1 then 0 else 1 end
+                    from attendance_mark
+                    where gathering = {gathering} and not (member in {observers}) and not {IsFolded(gathering)}) e
+                group by e.at / 60000
+                """,
+                cancellation
+            )
+        ).ToDictionary(static row => row.Minute);
+        var first = span.Opened / Minute;
+        var last = Math.Min(Math.Max((span.Closed ?? span.Alive) / Minute, first), first + MostMinutes - 1);
+        var inside = moves.Values.Where(row => row.Minute < first).Sum(static row => row.Joined - row.Gone);
+        var minutes = new TimelineMinute[last - first + 1];
+        for (var i = 0; i < minutes.Length; i++)
+        {
+            var move = moves.GetValueOrDefault(first + i) ?? new MinuteRow(0, 0, 0, 0);
+            inside += move.Joined - move.Gone;
+            minutes[i] = new TimelineMinute(
+                ((first + i) * Minute).Moment(),
+                move.Messages,
+                inside,
+                move.Joined,
+                move.Gone
+            );
+        }
+
+        var speakers = await database.First<Speakers>(
+            $"""
+            select (select count(*) from roster_line where gathering = {gathering}) - count(*) as none,
+                count(case when p.messages = 1 then 1 end) as one, count(case when p.messages > 1 then 1 end) as more
+            from (select m.author, count(*) as messages from message m
+                where m.gathering = {gathering} and m.client_id is not null and m.kind = 'Message'
+                    and not exists (select 1 from message h where h.gathering = m.gathering and h.target = m.seq and h.kind = 'Hidden')
+                group by m.author) p
+            where (select 1 from roster_line r where r.gathering = {gathering} and r.member = p.author) = 1
+            """,
+            cancellation
+        );
+        var categories = await database.Query<CategoryAttendance>(
+            $"""
+            select r.category, r.relation, count(case when r.expected = 1 then 1 end) as expected,
+                count((select 1 from attendance_mark a
+                    where a.gathering = r.gathering and a.member = r.member and a.inside = 1 limit 1)) as present
+            from roster_line r where r.gathering = {gathering} group by r.category, r.relation
+            """,
+            cancellation
+        );
+        return new Timeline(
+            span.Opened.Moment(),
+            (span.Closed ?? ((last + 1) * Minute)).Moment(),
+            minutes,
+            speakers!,
+            [.. categories.OrderBy(static row => row.Category).ThenBy(static row => row.Relation)]
+        );
+    }
+
+    [method: ExplicitConstructor]
+    private sealed record LineRow(
+        string Member,
+        string Name,
+        string Unit,
+        Category Category,
+        Relation Relation,
+        bool Expected,
+        bool Eligible,
+        bool Granted,
+        string? Reason,
+        int Messages
+    );
+
+    [method: ExplicitConstructor]
+    private sealed record OwnRow(
+        string Id,
+        string Topic,
+        DateTimeOffset OpensAt,
+        DateTimeOffset Opened,
+        DateTimeOffset Ended,
+        bool Excused
+    );
+
+    [method: ExplicitConstructor]
+    private sealed record OwnMark(string Gathering, string Member, bool Inside, DateTimeOffset At);
+
+    [method: ExplicitConstructor]
+    private sealed record SpanRow(long Opened, long? Closed, long Alive, string? Proceedings);
+
+    [method: ExplicitConstructor]
+    private sealed record MinuteRow(long Minute, int Messages, int Joined, int Gone);
+}
+
+/// <summary>
+/// Time inside, from the marks of one member in order: the union of its intervals, clipped to the session (rules §3).
+/// An interval without an end runs to the session's end, or to the last sign of life of a gathering that still runs.
+/// </summary>
+/// <param name="Seconds">Whole seconds inside.</param>
+public readonly record struct Stay(DateTimeOffset? FirstIn, bool Inside, int Seconds)
+{
+    public static Stay Of(IEnumerable<AttendanceMark> marks, DateTimeOffset opened, DateTimeOffset ended)
+    {
+        DateTimeOffset? first = null;
+        DateTimeOffset? since = null;
+        var time = TimeSpan.Zero;
+        foreach (var mark in marks)
+        {
+            if (mark.Inside)
+            {
+                first ??= mark.At;
+                // A second "in" without an "out" between continues the interval.
+                since ??= mark.At;
+            }
+            else if (since is { } start)
+            {
+                time += Within(start, mark.At);
+                since = null;
+            }
+        }
+
+        time += since is { } open ? Within(open, ended) : TimeSpan.Zero;
+        return new Stay(first, since is not null, (int)time.TotalSeconds);
+
+        TimeSpan Within(DateTimeOffset from, DateTimeOffset to)
+        {
+            from = from < opened ? opened : from;
+            to = to > ended ? ended : to;
+            return to > from ? to - from : TimeSpan.Zero;
+        }
+    }
+
+    public Presence ToPresence(bool excused) =>
+        FirstIn is not null ? Presence.Present
+        : excused ? Presence.Excused
+        : Presence.Absent;
+}
+
+/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+public static class RosterActions
+{
+    public const string Look = "roster.look";
+}

@@ -1,0 +1,134 @@
+using System.Text;
+using Grains.Organisation;
+
+namespace Grains.Gatherings;
+
+/// <summary>The points that people earn by speaking and by staying.</summary>
+public sealed class Earnings(Room room)
+{
+    private readonly Dictionary<string, int> _earned = [];
+
+    /// <summary>What each has said, by letters and digits alone: the same again earns nothing.</summary>
+    private readonly Dictionary<(string Member, int Gist), long> _said = [];
+    private readonly HashSet<long> _spoke = [];
+
+    /// <summary>Not awaited: an award that is lost here is still due in the database, and is paid later.</summary>
+    public static void Pay(IGrainFactory grains, IEnumerable<Award> awards)
+    {
+        foreach (var own in awards.GroupBy(static award => award.Member))
+        {
+            grains.Known<IMemberGrain>(own.Key).Award([.. own]).Ignore();
+        }
+    }
+
+    /// <inheritdoc cref="ITalk.EarnedBy"/>
+    public (string Rule, string Source)? EarnedBy(long seq) =>
+        _spoke.Contains(seq) ? (PointRules.Spoke, SourceOf(seq)) : null;
+
+    public void Apply(Entry entry)
+    {
+        if (entry is { Kind: EntryKind.Hidden or EntryKind.Restored, Target: { } target } && _spoke.Contains(target))
+        {
+            Count(target, entry.Kind == EntryKind.Hidden ? -1 : 1);
+        }
+    }
+
+    /// <summary>An entry of the stored log.</summary>
+    public void Recall(Entry entry)
+    {
+        if (entry is { Kind: EntryKind.Message, Author: { } author })
+        {
+            NoteIfNew(author, entry);
+        }
+    }
+
+    /// <summary>Which messages of the log, which has been applied before, earned points.</summary>
+    public void LoadEarned(IReadOnlyList<long> seqs)
+    {
+        foreach (var seq in seqs.Where(_spoke.Add))
+        {
+            Count(seq, room.Conversation.Posting.IsHidden(seq) ? 0 : 1);
+        }
+    }
+
+    // The first few messages of a member earn points, where there is company to hear them. Which ones is remembered, so
+    // that hiding one takes them back and restoring it gives them again.
+    public void Reward(Draft draft, Entry message, Attendee author)
+    {
+        if (
+            author.Earns
+            && room.Charter.Type.EarnsPoints()
+            && room.Attendance.MembersInside >= PointRules.Company
+            && _earned.GetValueOrDefault(author.Member) < PointRules.SpokeMost
+            && SaysSomething(message)
+            && NoteIfNew(author.Member, message)
+        )
+        {
+            _spoke.Add(message.Seq);
+            Count(message.Seq, 1);
+            draft.Add(new Award(author.Member, PointRules.Spoke, SourceOf(message.Seq), draft.At));
+        }
+    }
+
+    // Opening a room alone, or for a moment, is not a gathering.
+    public void RewardAttendance(Draft draft)
+    {
+        var length = room.Terms.ClosedAt!.Value - room.Terms.OpenedAt!.Value - room.Reopening.Breaks;
+        var stayed = room
+            .Attendance.People.Where(w =>
+                w is { Earns: true, FirstIn: not null } && w.TimeInside(draft.At) >= length * room.Options.AttendedShare
+            )
+            .ToList();
+        if (
+            room.Charter.Type.AttendanceRule() is { } rule
+            && length >= PointRules.ShortestAttended
+            && stayed.Count(static w => w.IsPartyMember) >= PointRules.Company
+        )
+        {
+            stayed.ForEach(who => draft.Add(new Award(who.Member, rule, room.Id, draft.At)));
+        }
+    }
+
+    public string SourceOf(long seq) => $"{room.Charter.Id}/{seq}";
+
+    // "1", "666" and "a" show that somebody is there, and say nothing.
+    private static bool SaysSomething(Entry message) =>
+        message is not { Picture: null, Clip: null, File: null }
+        || message.Text!.EnumerateRunes().Where(Rune.IsLetter).Select(Rune.ToLowerInvariant).Distinct().Skip(1).Any();
+
+    private static int Gist(string? text)
+    {
+        var gist = new HashCode();
+        foreach (var sign in text ?? "")
+        {
+            if (char.IsLetterOrDigit(sign))
+            {
+                gist.Add(char.ToLowerInvariant(sign));
+            }
+        }
+
+        return gist.ToHashCode();
+    }
+
+    // A recalled message loses its point, so saying it again may earn that point back.
+    private bool NoteIfNew(string author, Entry message)
+    {
+        var said = (author, Gist(message.Text));
+        if (
+            _said.TryGetValue(said, out var earlier)
+            && room.Conversation.Posting.Find(earlier) is not { IsTakenBack: true }
+        )
+        {
+            return false;
+        }
+
+        _said[said] = message.Seq;
+        return true;
+    }
+
+    private void Count(long message, int step)
+    {
+        var author = room.Conversation.Posting.AuthorOf(message)!;
+        _earned[author] = _earned.GetValueOrDefault(author) + step;
+    }
+}

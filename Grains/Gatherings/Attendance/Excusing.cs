@@ -1,0 +1,85 @@
+using static Grains.Gatherings.RoomAnswers;
+
+namespace Grains.Gatherings;
+
+/// <summary>请假, and taking it back.</summary>
+public sealed class Excusing(Room room)
+{
+    /// <summary>请假: also decided while the gathering is only planned.</summary>
+    public RoomAnswer DecideExcuse(ExcuseMember excuse, Draft draft)
+    {
+        var reason = PlainText.Clean(excuse.Reason);
+        if (excuse.Member != excuse.By.Member && !room.IsOfficer(excuse.By))
+        {
+            return room.RefuseOrder(excuse.By);
+        }
+
+        var who = room.Attendance.Find(excuse.Member);
+        // A reason can be taken back at any time.
+        var forgets = reason == Excuse.NoReason && who?.Excuse is not null;
+        // Nobody could answer beforehand if the gathering was called on the spot.
+        if (
+            room.Charter.WasPlanned()
+            && !room.Charter.IsAhead(room.Terms, draft.At)
+            && !room.IsOfficer(excuse.By)
+            && !forgets
+        )
+        {
+            return Refuse(GatheringRefusals.ExcuseLate);
+        }
+
+        if (reason.Length == 0 || PlainText.CodePoints(reason) > RoomLimits.ReasonCodePoints)
+        {
+            return Refuse(GatheringRefusals.ExcuseReason);
+        }
+
+        if (room.IsOpen && who is not { Expected: true })
+        {
+            return Refuse(GatheringRefusals.ExcuseNotExpected);
+        }
+
+        if (who?.Presence == Presence.Present && !forgets)
+        {
+            return Refuse(GatheringRefusals.ExcusePresent);
+        }
+
+        if (who?.Excuse?.Reason != reason)
+        {
+            var fact = new Excuse(excuse.Member, reason, excuse.By.Member, draft.At);
+            draft.Add(fact);
+            draft.Audit(excuse.By.Member, AttendanceActions.Excuse, room.Charter.Id, excuse.Member);
+            room.Attendance.Apply(fact);
+        }
+
+        return Done with
+        {
+            At = draft.At,
+        };
+    }
+
+    public RoomAnswer DecideWithdraw(
+        WithdrawExcuse withdraw,
+        Draft draft,
+        string action = AttendanceActions.WithdrawExcuse
+    )
+    {
+        if (withdraw.Member != withdraw.By.Member && !room.IsOfficer(withdraw.By))
+        {
+            return room.RefuseOrder(withdraw.By);
+        }
+
+        // Before the opening nobody is on the roster yet: the row is taken away whether it is there or not.
+        if (!room.IsOpen || room.Attendance.Find(withdraw.Member) is { Presence: Presence.Excused })
+        {
+            var fact = new Excuse(withdraw.Member, "", withdraw.By.Member, draft.At);
+            draft.Add(fact);
+            draft.Audit(withdraw.By.Member, action, room.Charter.Id, withdraw.Member);
+            room.Attendance.Apply(fact);
+        }
+
+        return Done with
+        {
+            At = draft.At,
+        };
+    }
+}

@@ -1,0 +1,274 @@
+using Storage;
+using static Grains.Gatherings.RoomAnswers;
+
+namespace Grains.Gatherings;
+
+/// <summary>Who comes and goes: with a device, on site or as a guest.</summary>
+public sealed class RollCall(Room room)
+{
+    private const string GuestPage = "guest";
+
+    private NameBook? _names;
+
+    /// <summary>Those who can be mentioned.</summary>
+    public NameBook Names =>
+        _names ??= new NameBook(
+            room.Attendance.People.Where(static who => who.Line is not null)
+                .Select(static who => (who.Member, who.Name))
+        );
+
+    /// <summary>Who only looked in from above and has left takes part no more.</summary>
+    public bool TakesPart(string member) => room.Attendance.Find(member) is { Line: not null } or { Inside: true };
+
+    public RosterCall CallAll(Entry message)
+    {
+        var absent = room.Attendance.People.Where(static who => who is { Line: not null, Inside: false });
+        return new RosterCall(message.Seq, message.Author!, message.At, [.. absent.Select(static who => who.Member)]);
+    }
+
+    public RosterPage Page(int after, int count, Presence? only, DateTimeOffset now)
+    {
+        var take = Math.Clamp(count, 1, RoomLimits.RosterPage);
+        var lines = room
+            .Attendance.People.Where(static p => p.Line is not null)
+            .Select(static (p, before) => (Person: p, Place: before + 1))
+            .Skip(after)
+            .Where(at => only is null || (at.Person.Expected && at.Person.Presence == only))
+            .Take(take + 1)
+            .ToArray();
+        return new RosterPage(
+            [.. lines.Take(take).Select(at => at.Person.ToStatus(now))],
+            lines.Length > take ? lines[take - 1].Place : null,
+            room.Counts
+        );
+    }
+
+    public void Apply(Entry entry)
+    {
+        var isRecall =
+            entry is { Kind: EntryKind.Hidden, TakenBack: not null, Target: { } target }
+            && room.Log.Fold.Questions.Find(target) is null;
+        if ((entry.Kind == EntryKind.Message || isRecall) && room.Attendance.Find(entry.Author!) is { } author)
+        {
+            author.Messages += isRecall ? -1 : 1;
+            room.Attendance.Touch(author.Member);
+        }
+    }
+
+    /// <summary>A device that is here already enters again whenever its owner's rights change.</summary>
+    public RoomAnswer DecideEnter(Enter enter, Draft draft)
+    {
+        room.Stage.Microphones.Book.Refresh(enter.By);
+        room.Feeds.Book.Refresh(enter.By);
+        if (enter.Watching && !room.IsOfficer(enter.By))
+        {
+            return room.RefuseOrder(enter.By);
+        }
+
+        var records = enter.By.Member == room.Proceedings.Recorder?.Member;
+        var guest = room.NeedsNoLine(enter.By);
+        var who = room.Attendance.Find(enter.By.Member) ?? (guest ? room.Attendance.Observer(enter.By) : null);
+        if (who is null || (!guest && (who.Line is null || room.HasLapsed(enter.By))))
+        {
+            return RefuseUnlisted(enter.By);
+        }
+
+        if (Rights.AskSigned(enter.By, room.Charter.NodePath) is { } unsigned)
+        {
+            return Refuse(unsigned);
+        }
+
+        var leads = enter.By.Member == room.Charter.Summoner || RosterScope.KeepsAttendance(room.Charter, enter.By);
+        if (who.Line is null && !leads && !records)
+        {
+            room.Chairing.SitIn(enter.By, draft);
+        }
+
+        if (
+            !enter.IsProgram
+            && (leads || !enter.Watching || room.Charter.Type.IsLife())
+            && room.Attendance.Enter(who, draft.Node, enter.Device, draft.At, enter.Session) is { } mark
+        )
+        {
+            draft.Add(mark);
+        }
+
+        var entrance = room.Conversation.EntranceOf(enter.By, who.FirstIn ?? draft.At) with
+        {
+            Expected = who.Expected,
+            Voted = room.Polling.Polls.VotesOf(who.Member),
+            OnSite = who.OnSite,
+        };
+        return Done with { At = draft.At, Entrance = entrance };
+    }
+
+    /// <summary>
+    /// Adds somebody who is welcome but not expected, and so changes no count: a guest, or a member at a 联合活动.
+    /// </summary>
+    public void Admit(RosterLine line, Draft draft)
+    {
+        if (room.Attendance.Find(line.Member) is null)
+        {
+            room.Attendance.Load([line]);
+            _names = null;
+            draft.Add(new Newcomer(line));
+        }
+    }
+
+    public RoomAnswer DecideExit(Exit exit, Draft draft)
+    {
+        if (
+            room.Attendance.Find(exit.By.Member) is { } who
+            && room.Attendance.Exit(who, draft.Node, exit.Device, exit.Lost, draft.At) is { } mark
+        )
+        {
+            draft.Add(mark);
+            room.Floor.LowerHandOf(mark, draft);
+        }
+
+        return Done;
+    }
+
+    public RoomAnswer DecideDeparture(Actor by, Departure departure, Draft draft)
+    {
+        if (room.Attendance.Find(by.Member) is not { } who || !who.IsSeatedUnder(departure.Sessions))
+        {
+            return Refuse(GatheringRefusals.NotInside);
+        }
+
+        if (room.Attendance.Depart(who, departure, draft.At) is { } mark)
+        {
+            draft.Add(mark);
+            room.Floor.LowerHandOf(mark, draft);
+        }
+
+        return Done;
+    }
+
+    public RoomAnswer DecideOnSite(MarkOnSite mark, Draft draft)
+    {
+        var isOfficer = RosterScope.AskRoster(room.Charter, mark.By) is null;
+        if (!isOfficer && (mark.Member != mark.By.Member || mark.On))
+        {
+            return room.RefuseOrder(mark.By);
+        }
+
+        if (
+            isOfficer
+            && mark is { On: false, WasMistaken: true }
+            && room.Attendance.Find(mark.Member) is { Line: not null } who
+        )
+        {
+            // Somebody whose phone was here during that stay did come, so they have only left the hall.
+            if (who is { IsOnlyTicked: true } or { OnSite: true, Connected: false, LastSeen: null })
+            {
+                Forget(mark.By, who, draft);
+            }
+            else if (who is { OnSite: false, Presence: Presence.Present })
+            {
+                return Refuse(GatheringRefusals.DidCome);
+            }
+        }
+
+        return SetOnSite(mark.By, mark.Member, mark.On, draft);
+    }
+
+    public RoomAnswer SetOnSite(Actor by, string member, bool on, Draft draft, bool byCode = false)
+    {
+        if (room.Attendance.Find(member) is not { Line: not null } who)
+        {
+            return byCode ? RefuseUnlisted(by) : Refuse(Rulebook.NotFound);
+        }
+
+        if (who.OnSite != on)
+        {
+            draft.Add(new OnSiteMark(member, on));
+            if (on && !byCode)
+            {
+                draft.Add(new TickedOnSite(member));
+                room.Chairing.NoteRollCall(by, draft);
+            }
+
+            room.Splitting.RefreshGroupOf(who, draft);
+            draft.Audit(by.Member, on ? AttendanceActions.OnSite : AttendanceActions.OffSite, room.Id, member);
+            if (room.Attendance.SetOnSite(who, on, draft.At) is { } mark)
+            {
+                draft.Add(mark);
+            }
+
+            if (!who.Inside)
+            {
+                room.Floor.LowerHandOf(member, draft);
+            }
+        }
+
+        return Done with
+        {
+            At = draft.At,
+        };
+    }
+
+    public RoomAnswer DecideGuest(AdmitGuest admit, Draft draft)
+    {
+        if (!room.Charter.Guests)
+        {
+            return Refuse(GatheringRefusals.NoGuests);
+        }
+
+        var guest = admit.By;
+        if (
+            room.Attendance.People.Count(who => Guests.IsGuest(who.Member) && who.Member != guest.Member) >= Guests.Most
+        )
+        {
+            return Refuse(GatheringRefusals.GuestsFull);
+        }
+
+        Admit(
+            new RosterLine(
+                guest.Member,
+                guest.Name,
+                "",
+                guest.Category,
+                guest.Relation,
+                Expected: false,
+                Eligible: false
+            ),
+            draft
+        );
+        return KeepSeated(guest, draft);
+    }
+
+    // A guest's page holds no connection. It counts as a device that was just lost, so the seat is kept for the grace period.
+    public RoomAnswer KeepSeated(Actor guest, Draft draft)
+    {
+        var answer = DecideEnter(new Enter(guest, GuestPage), draft);
+        DecideExit(new Exit(guest, GuestPage, Lost: true), draft);
+        return answer;
+    }
+
+    private void Forget(Actor by, Attendee who, Draft draft)
+    {
+        Sql own = $"gathering = {room.Id} and member = {who.Member}";
+        var since = room.Attendance.Unseat(who);
+        draft.Add(
+            PlanFact.May(
+                $"delete from attendance_mark where {own} and (at > {since} or (at = {since} and (inside = 1 or {who.FirstIn is null} = 1)))"
+            )
+        );
+        draft.Add(PlanFact.May($"update roster_line set ticked = 0 where {own} and {who.FirstIn is null} = 1"));
+        if (!who.OnSite)
+        {
+            draft.Audit(by.Member, AttendanceActions.OffSite, room.Id, who.Member);
+        }
+    }
+
+    /// <summary>Only somebody whom the meeting would expect if it began now learns that it is there.</summary>
+    private RoomAnswer RefuseUnlisted(Actor actor) =>
+        Refuse(
+            room.Attendance.Find(actor.Member) is null
+            && !room.Charter.InvitesByList()
+            && RosterScope.Covers(room.Charter, actor) is true
+                ? GatheringRefusals.JoinedLater
+                : Rulebook.NotFound
+        );
+}

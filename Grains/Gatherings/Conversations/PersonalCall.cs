@@ -1,0 +1,47 @@
+using Storage;
+using Storage.Journal;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// A message answers or mentions the member: a line for them, if they still take part there. Its author rings nobody's phone
+/// all day.
+/// </summary>
+public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, string Member) : IRoomFact
+{
+    /// <summary>So many messages of one author ring somebody's phone within a day, from one place.</summary>
+    public const int RingsMost = 3;
+
+    /// <summary>Seq of the message that a line <c>i</c> tells of; null: it tells of none.</summary>
+    public static Sql Message =>
+        $"case when i.event like i.place || '/%' then cast(substr(i.event, length(i.place) + 2) as bigint) end";
+
+    /// <summary>
+    /// True if the message behind line <c>i</c> has been hidden or taken back. Nobody is notified about it then.
+    /// </summary>
+    public static Sql IsHidden => LogQueries.IsGone($"i.place", Message);
+
+    /// <summary>The member of a line <c>i</c> takes part in the chat <c>c</c>.</summary>
+    public static Sql TakesPart =>
+        $"""
+            exists (select 1 from membership s join node b on b.id = s.node where s.member = i.member
+                and s.until is null and c.node in (b.id, b.parent))
+            """;
+
+    RowWrite IRoomFact.Row(string gathering)
+    {
+        var (line, node) = ($"{gathering}/{Seq}", RoomId.IsChat(gathering) ? RoomId.NodeOfChat(gathering) : "");
+        Sql members = $"""
+            select m.id as member from member m where m.id = {Member} and ({node} = '' or exists (
+                select 1 from membership s join node n on n.id = s.node where s.member = m.id and s.until is null
+                    and (n.id = {node} or n.parent = {node})))
+            """;
+        Sql turn = $"""
+            case when (select count(*) from inbox i join message x on x.gathering = i.place and x.seq = {Message}
+                where i.member = {Member} and i.place = {gathering} and i.rang_at > {At.AddDays(-1)}
+                and x.author = {Author}) >= {RingsMost}
+            then null else {At} end
+            """;
+        return Sql.May(InboxLines.Add(members, line, Urgency.Soon, gathering, At, turn));
+    }
+}

@@ -1,0 +1,125 @@
+using static Grains.Gatherings.RoomAnswers;
+
+namespace Grains.Gatherings;
+
+/// <summary>Who chairs, who records and who sits in.</summary>
+public sealed class Chairing(Room room)
+{
+    public NamedPerson Chair =>
+        room.Proceedings.Chair ?? new NamedPerson(room.Charter.Summoner, room.Charter.SummonerName);
+
+    /// <summary>The chair no longer holds a post that may chair. Each batch that depends on this checks it first.</summary>
+    public bool IsVacant { get; set; }
+
+    /// <summary>Somebody who may chair has come.</summary>
+    public bool WasChaired => room.Terms.Chaired;
+
+    public bool MayChair(Actor actor) => RosterScope.MayChair(room.Charter, actor);
+
+    /// <summary>A meeting that votes has one chair at a time. Any officer can lead the other kinds.</summary>
+    public bool IsChair(Actor actor) => MayChair(actor) && (!room.Charter.Type.Votes() || actor.Member == Chair.Member);
+
+    public Refusal? AskChair(Actor actor) =>
+        IsChair(actor) ? null
+        : room.Knows(actor) ? AgendaRefusals.ChairOnly
+        : Rulebook.NotFound;
+
+    public RoomAnswer DecideChair(PassChair pass, Draft draft)
+    {
+        if (!MayChair(pass.By) || !MayChair(pass.To))
+        {
+            return Refuse(AgendaRefusals.ChairNamed);
+        }
+
+        if (pass.To.Member == Chair.Member)
+        {
+            return Done with { At = draft.At };
+        }
+
+        if (!IsChair(pass.By) && !Rights.IsSecretary(pass.By, room.Charter.Node) && !ChairIsGone(draft.At))
+        {
+            return Refuse(AgendaRefusals.ChairHere);
+        }
+
+        var former = room.Attendance.Find(Chair.Member)?.FirstIn is null
+            ? room.Proceedings.FormerChairs
+            : room.Proceedings.FormerChairs.Append(Chair);
+        IsVacant = false;
+        room.Proceed(
+            draft,
+            room.Proceedings with
+            {
+                Chair = NamedPerson.Of(pass.To),
+                FormerChairs = [.. former.Where(it => it.Member != pass.To.Member)],
+            }
+        );
+        draft.Audit(pass.By.Member, RoomActions.Chair, room.Id, pass.To.Member);
+        return Done with { At = draft.At };
+    }
+
+    public RoomAnswer DecideRecorder(NameRecorder name, Draft draft)
+    {
+        if (AskChair(name.By) is { } refusal)
+        {
+            return Refuse(refusal);
+        }
+
+        if (name.Recorder != room.Proceedings.Recorder)
+        {
+            room.Proceed(draft, room.Proceedings with { Recorder = name.Recorder });
+            draft.Audit(name.By.Member, RoomActions.Recorder, room.Id, name.Recorder?.Member ?? "");
+        }
+
+        return Done with
+        {
+            At = draft.At,
+        };
+    }
+
+    // A 现场 mark doesn't hold the chair: without a device nobody can run a vote.
+    public bool ChairIsGone(DateTimeOffset now)
+    {
+        var chair = room.Attendance.Find(Chair.Member);
+        var away = now - (chair?.LastSeen ?? room.Terms.OpenedAt);
+        return IsVacant || (room.IsOpen && chair is not { Connected: true } && away >= RoomLimits.ChairAway);
+    }
+
+    /// <summary>A chair who ticks off the people in the hall has come, even without opening the room.</summary>
+    public void NoteRollCall(Actor by, Draft draft)
+    {
+        if (room.IsOpen && !room.Terms.Chaired && MayChair(by))
+        {
+            room.Change(draft, room.Terms with { Chaired = true });
+        }
+    }
+
+    public void NoteChaired(RoomCommand command, Draft draft)
+    {
+        if (
+            room.IsOpen
+            && !room.Terms.Chaired
+            && command is Enter { IsProgram: false } or IOrder
+            && MayChair(command.By)
+            && (command is IOrder || room.Attendance.Find(command.By.Member) is { SitsIn: false })
+        )
+        {
+            room.Change(draft, room.Terms with { Chaired = true });
+        }
+    }
+
+    // This includes people who only watch from the console: nobody follows a meeting unseen.
+    public void SitIn(Actor observer, Draft draft)
+    {
+        if (!room.Proceedings.Observers.Any(it => it.Member == observer.Member))
+        {
+            room.Attendance.SitIn(NamedPerson.Of(observer));
+            room.Proceed(
+                draft,
+                room.Proceedings with
+                {
+                    Observers = [.. room.Proceedings.Observers, NamedPerson.Of(observer)],
+                }
+            );
+        }
+    }
+}

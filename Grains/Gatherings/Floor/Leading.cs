@@ -1,0 +1,141 @@
+using Grains.Organisation;
+using static Grains.Gatherings.RoomAnswers;
+
+namespace Grains.Gatherings;
+
+/// <summary>Officers mute, record decisions, set posting rules and call the absent.</summary>
+public sealed class Leading(Room room)
+{
+    private DateTimeOffset _lastAgain = DateTimeOffset.MinValue;
+
+    public void Apply(Entry entry)
+    {
+        if (entry.Kind == EntryKind.SummonedAgain)
+        {
+            _lastAgain = entry.At;
+            room.Attendance.Remind(member: null, entry.At);
+        }
+    }
+
+    public RoomAnswer DecideMute(Mute mute, Draft draft)
+    {
+        if (room.Attendance.Find(mute.Member) is not { Line: not null } who)
+        {
+            return Refuse(Rulebook.NotFound);
+        }
+
+        if (who.Member == room.Charter.Summoner || who.Member == room.Chairing.Chair.Member)
+        {
+            return Refuse(ModerationRefusals.MuteOfficer);
+        }
+
+        return room.Conversation.Mute(mute, who.Name, draft, on =>
+        {
+            if (on)
+            {
+                // Everybody sees the queue, and few may know of the muting: the hand goes down by an entry of its own.
+                room.Floor.LowerHandOf(mute.Member, draft);
+            }
+
+            room.Splitting.MuteInGroup(mute.Member, on, draft);
+        });
+    }
+
+    /// <summary>They hold in later gatherings too, so who only summoned this one does not set them.</summary>
+    public RoomAnswer DecideRules(SetPostingRules set, Draft draft) =>
+        Rights.AskOfficer(set.By, room.Charter.NodePath) is { } refusal
+            ? Refuse(OutsideTree.IsOutside(room.Charter.NodePath) ? VirtualRefusals.LeaderOnly : refusal)
+            : room.Conversation.Rules.Publish(set, room.Charter.Node, draft);
+
+    public RoomAnswer JudgeAppeal(DecideAppeal decide, Draft draft) =>
+        room.Conversation.Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null }
+        && Rights.AskSuperior(decide.By, room.Charter.NodePath) is not null
+            ? Refuse(ModerationRefusals.AppealAbove)
+            : room.Conversation.Moderation.Decide(decide, draft);
+
+    public RoomAnswer DecideDecision(Decide decide, Draft draft)
+    {
+        if (!RequestId.IsValid(decide.ClientId))
+        {
+            return Refuse(PostRefusals.ClientId);
+        }
+
+        var text = PlainText.Clean(decide.Text, lines: true);
+        var said = new Utterance(EntryKind.Decision, text);
+        if (room.Conversation.Posting.Taken.Answer(decide.By, decide.ClientId, said, draft) is { } repeated)
+        {
+            return repeated;
+        }
+
+        if (text.Length == 0 || PlainText.CodePoints(text) > RoomLimits.DecisionCodePoints)
+        {
+            return Refuse(PostRefusals.DecisionEmpty);
+        }
+
+        long? item = room.Proceedings.Current > 0 ? room.Proceedings.Current : null;
+        return room.Log.Order(
+            draft,
+            new Entry(
+                draft.NextSeq,
+                EntryKind.Decision,
+                draft.At,
+                decide.By.Member,
+                decide.By.Name,
+                decide.ClientId,
+                Text: text,
+                Value: item
+            ),
+            RoomActions.Decide
+        );
+    }
+
+    public RoomAnswer DecideAgain(SummonAgain again, Draft draft)
+    {
+        // Who was reminded alone a moment ago is not called twice.
+        var absent = room
+            .Attendance.People.Where(static who => who is { Expected: true, Presence: Presence.Absent })
+            .ToLookup(who => IsReminded(who, draft.At), static who => who.Member);
+        if (draft.At - _lastAgain < RoomLimits.SummonAgainEvery || (absent[true].Any() && !absent[false].Any()))
+        {
+            return Refuse(GatheringRefusals.AgainTooSoon);
+        }
+
+        draft.Add(new Call(draft.At));
+        draft.News.Add(("again", [.. absent[false]]));
+        return room.Log.Order(
+            draft,
+            new Entry(draft.NextSeq, EntryKind.SummonedAgain, draft.At, again.By.Member),
+            RoomActions.SummonAgain
+        );
+    }
+
+    public RoomAnswer DecideRemind(Remind remind, Draft draft)
+    {
+        if (room.Attendance.Find(remind.Member) is not { Expected: true } who)
+        {
+            return Refuse(Rulebook.NotFound);
+        }
+
+        // Who has come or excused themselves meanwhile is left in peace.
+        if (who.Presence != Presence.Absent)
+        {
+            return Done with { At = draft.At };
+        }
+
+        if (draft.At - _lastAgain < RoomLimits.SummonAgainEvery || IsReminded(who, draft.At))
+        {
+            return Refuse(GatheringRefusals.AgainTooSoon);
+        }
+
+        room.Attendance.Remind(who.Member, draft.At);
+        room.Attendance.Touch(who.Member);
+        draft.Add(new Call(draft.At, who.Member));
+        draft.Add(new Reminder(who.Member, draft.At));
+        draft.News.Add(("again", [who.Member]));
+        draft.Audit(remind.By.Member, RoomActions.Remind, room.Charter.Id, who.Member);
+        return Done with { At = draft.At };
+    }
+
+    private static bool IsReminded(Attendee who, DateTimeOffset now) =>
+        now - who.RemindedAt < RoomLimits.SummonAgainEvery;
+}

@@ -1,0 +1,119 @@
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Unicode;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// The fields of an entry that no query asks for, as one JSON text. Names are stored: never rename one.
+/// </summary>
+public sealed record EntryBody(
+    string? AuthorName,
+    string? Subject,
+    string? Text,
+    PictureRef? Picture,
+    long? Value,
+    ReactionCount[]? Counters,
+    PollForm? Poll = null,
+    int[]? Tally = null,
+    Quote? Quote = null,
+    ClipRef? Clip = null,
+    string? Why = null,
+    FileRef? File = null,
+    bool? GoodDeed = null,
+    Proceedings? Proceedings = null,
+    VoteRecord? Vote = null,
+    TakenBack? TakenBack = null,
+    ToAll? ToAll = null,
+    string[]? Meant = null,
+    Byline? Byline = null,
+    string[]? Called = null
+)
+{
+    public static string Write(Entry entry) =>
+        JsonSerializer.Serialize(
+            new EntryBody(
+                entry.AuthorName,
+                entry.Subject,
+                entry.Text,
+                entry.Picture,
+                entry.Value,
+                entry.Counters,
+                entry.Poll,
+                entry.Tally,
+                entry.Quote,
+                entry.Clip,
+                entry.Why,
+                entry.File,
+                entry.GoodDeed ? true : null,
+                entry.Proceedings,
+                entry.Vote,
+                entry.TakenBack,
+                entry.ToAll,
+                entry.Meant,
+                entry.Byline,
+                entry.Called
+            ),
+            StoredJson.Compact.EntryBody
+        );
+
+    /// <summary>The quote as it stands in the body of a reply.</summary>
+    public static string Field(Quote quote) =>
+        $",\"quote\":{JsonSerializer.Serialize(quote, StoredJson.Compact.Quote)}";
+
+    public static EntryBody Read(string json) => JsonSerializer.Deserialize(json, StoredJson.Compact.EntryBody)!;
+}
+
+/// <summary>JSON as stored: camelCase, nothing written for null, Chinese as it is.</summary>
+[JsonSerializable(typeof(EntryBody))]
+[JsonSerializable(typeof(MinutesBody))]
+[JsonSerializable(typeof(PollForm))]
+[JsonSerializable(typeof(Proceedings))]
+[JsonSerializable(typeof(GroupSeat[]))]
+[JsonSerializable(typeof(int[]))]
+public sealed partial class StoredJson : JsonSerializerContext
+{
+    public static StoredJson Compact { get; } =
+        new(
+            new JsonSerializerOptions
+            {
+                PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
+                DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+                Encoder = JavaScriptEncoder.Create(UnicodeRanges.All),
+                Converters =
+                {
+                    new JsonStringEnumConverter<Electorate>(),
+                    new JsonStringEnumConverter<ClipKind>(),
+                    new JsonStringEnumConverter<TakenBack>(),
+                    new JsonStringEnumConverter<ToAll>(),
+                    new JsonStringEnumConverter<VoteRule>(),
+                    new JsonStringEnumConverter<VoteMethod>(),
+                    new JsonStringEnumConverter<VoteState>(),
+                    new JsonStringEnumConverter<Presence>(),
+                    new JsonStringEnumConverter<Capacity>(),
+                    new JsonStringEnumConverter<GatheringType>(),
+                    // Proceedings go to clients as they are stored.
+                    new JsonStringEnumConverter<VoiceMode>(JsonNamingPolicy.CamelCase),
+                    new JsonStringEnumConverter<SplitBy>(JsonNamingPolicy.CamelCase),
+                    new JsonStringEnumConverter<RecordingState>(JsonNamingPolicy.CamelCase),
+                    new JsonStringEnumConverter<FilmQuality>(JsonNamingPolicy.CamelCase),
+                    new JsonStringEnumConverter<RoundStage>(JsonNamingPolicy.CamelCase),
+                    new JsonStringEnumConverter<ReplyKind>(),
+                    new JsonStringEnumConverter<PromiseOutcome>(),
+                },
+            }
+        );
+}
+
+/// <summary>Poll forms and lists of numbers as stored.</summary>
+internal static class PollJson
+{
+    public static string Write(PollForm form) => JsonSerializer.Serialize(form, StoredJson.Compact.PollForm);
+
+    public static PollForm Form(string json) => JsonSerializer.Deserialize(json, StoredJson.Compact.PollForm)!;
+
+    public static string Write(int[] numbers) => JsonSerializer.Serialize(numbers, StoredJson.Compact.Int32Array);
+
+    public static int[] Numbers(string json) => JsonSerializer.Deserialize(json, StoredJson.Compact.Int32Array)!;
+}

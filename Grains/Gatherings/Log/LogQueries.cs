@@ -1,0 +1,362 @@
+using System.Text.Json.Serialization;
+using Dapper;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>A flagged message as it stands, with the reasons given; who flagged is not told. <paramref name="Settled"/> is null while an officer has to decide.</summary>
+public sealed record FlaggedMessage(
+    long Seq,
+    string? Name,
+    string? Text,
+    bool Picture,
+    ClipKind? Clip,
+    string[] Reasons,
+    DateTimeOffset At,
+    string? Settled
+)
+{
+    /// <summary>Its author has removed it since. It is shown as it was reported.</summary>
+    public bool? IsRemoved { get; init; }
+
+    /// <summary>The id of its picture, recording or file.</summary>
+    public string? Media { get; init; }
+}
+
+/// <summary>An appeal with the message as it stood and why it was hidden.</summary>
+/// <param name="Mine">The asking officer hid the message, so another has to decide.</param>
+/// <param name="Restored">Null while an officer has to decide.</param>
+public sealed record AppealedMessage(
+    long Seq,
+    string Name,
+    string Text,
+    ClipKind? Clip,
+    string Appeal,
+    DateTimeOffset At,
+    string Why,
+    bool Mine,
+    bool? Restored
+);
+
+/// <summary>A ballot with its member's place on the roster; without choices where the poll is anonymous.</summary>
+/// <param name="Chosen">The choices as stored.</param>
+[method: ExplicitConstructor]
+public sealed record NamedBallot(
+    string Member,
+    [property: NameOf("Member")] string Name,
+    string Unit,
+    Category Category,
+    [property: JsonIgnore] Relation Relation,
+    [property: JsonIgnore] string? Chosen
+)
+{
+    public int[]? Choices => Chosen is null ? null : PollJson.Numbers(Chosen);
+}
+
+/// <summary>What stands in a gathering's log, and what officers and members did to it since.</summary>
+public sealed class LogQueries(HubDatabase database) : IFeature
+{
+    /// <summary>A condition: the message is hidden or taken back.</summary>
+    public static Sql IsGone(Sql room, Sql seq) =>
+        $"""
+            exists (select 1 from message h where h.gathering = {room} and h.kind = 'Hidden' and h.target = {seq}
+                and not exists (select 1 from message b where b.gathering = h.gathering and b.target = h.target
+                    and b.kind = 'Restored'))
+            """;
+
+    /// <summary>A condition: the author of the message <c>m</c> took it back, so it is no 发言.</summary>
+    public static Sql IsRecalled =>
+        $"""
+            exists (select 1 from message h where h.gathering = m.gathering and h.kind = 'Hidden' and h.target = m.seq
+                and h.author = m.author)
+            """;
+
+    /// <summary>One entry; null where there is none.</summary>
+    public async Task<Entry?> One(string gathering, long seq, CancellationToken cancellation = default) =>
+        (
+            await database.First<EntryRow>(
+                $"{EntryRow.Select} where gathering = {gathering} and seq = {seq}",
+                cancellation
+            )
+        )?.Entry;
+
+    /// <summary>These messages and whatever was done to them, in order.</summary>
+    public async Task<Entry[]> Whole(string gathering, long[] seqs, CancellationToken cancellation = default) =>
+        [
+            .. await Entries($"gathering = {gathering} and seq in {seqs} order by seq", cancellation),
+            .. await Altering(gathering, seqs, cancellation),
+        ];
+
+    /// <summary>Those of the messages that are not hidden, with their latest text.</summary>
+    public async Task<Entry[]> Visible(string gathering, long[] seqs, bool orQuestions = false)
+    {
+        string[] kinds = orQuestions ? ["Message", "Question"] : ["Message"];
+        var messages =
+            seqs.Length == 0
+                ? []
+                : await Entries($"gathering = {gathering} and seq in {seqs} and kind in {kinds} order by seq", default);
+        return [.. messages.Select((await About(gathering, messages)).Told).Where(static it => it.Text is not null)];
+    }
+
+    /// <summary>
+    /// What a page of the log may not tell any more: read after the page, so that nothing slips through.
+    /// </summary>
+    public async Task<Retractions> About(
+        string gathering,
+        IReadOnlyList<Entry> page,
+        CancellationToken cancellation = default
+    )
+    {
+        var retractions = new Retractions();
+        foreach (
+            var entry in await Altering(
+                gathering,
+                [.. page.Select(static e => e.Seq).Concat(page.Select(static e => e.Target).OfType<long>()).Distinct()],
+                cancellation
+            )
+        )
+        {
+            retractions.Note(entry);
+        }
+
+        return retractions;
+    }
+
+    /// <summary>The edits of one message, oldest first, and whether it is hidden.</summary>
+    public async Task<(bool Hidden, Entry[] Edits)> Edits(
+        string gathering,
+        long seq,
+        CancellationToken cancellation = default
+    )
+    {
+        var about = await Altering(gathering, [seq], cancellation);
+        var last = about.LastOrDefault(static e => e.Kind is EntryKind.Hidden or EntryKind.Restored);
+        return (last?.Kind == EntryKind.Hidden, [.. about.Where(static e => e.Kind == EntryKind.Edited)]);
+    }
+
+    /// <summary>Whether a message that shows the upload is hidden: then it is shown by no other either.</summary>
+    public async Task<bool> IsHidden(
+        string gathering,
+        string owner,
+        string media,
+        CancellationToken cancellation = default
+    )
+    {
+        // By its author, whose messages are few and indexed.
+        var carriers = await database.Query<long>(
+            $"""
+            select seq from message
+            where gathering = {gathering} and author = {owner} and client_id is not null and kind = 'Message'
+                and body like '%"media":"' || {media} || '"%'
+            """,
+            cancellation
+        );
+        return carriers.Count > 0
+            && (
+                await database.Query<long>(
+                    $"""
+                    select h.target from message h
+                    where h.gathering = {gathering} and h.kind = 'Hidden' and h.target in {carriers.ToArray()}
+                        and not exists (select 1 from message r where r.gathering = h.gathering and r.kind = 'Restored'
+                            and r.target = h.target and r.seq > h.seq)
+                    """,
+                    cancellation
+                )
+            ).Count > 0;
+    }
+
+    /// <summary>Whether the member may not post now.</summary>
+    public async Task<bool> IsMuted(string gathering, string member, CancellationToken cancellation = default) =>
+        (await Entries($"gathering = {gathering} and kind in ('Muted', 'Unmuted') order by seq desc", cancellation))
+            .FirstOrDefault(entry => entry.Subject == member)
+            ?.Kind == EntryKind.Muted;
+
+    /// <summary>Flagged messages by seq, except the reader's own.</summary>
+    public async Task<FlaggedMessage[]> Flags(string gathering, string reader, CancellationToken cancellation = default)
+    {
+        var flags = await database.Query<FlagRow>(
+            $"""
+            select f.seq, f.reason, f.at, f.settled, m.body, f.kept_body, f.kept_edit,
+                case when f.settled is null and exists (select 1 from message h where h.gathering = f.gathering
+                    and h.target = f.seq and h.kind = 'Hidden' and h.author = m.author) then 1 else 0 end as is_removed
+            from flag f join message m on m.gathering = f.gathering and m.seq = f.seq
+            where f.gathering = {gathering} and m.author <> {reader} and {LogPrivacy.FlagReaches(reader)}
+            order by f.seq, f.at
+            """,
+            cancellation
+        );
+        var texts = await EditedTexts(gathering, cancellation);
+        return
+        [
+            .. flags
+                .GroupBy(static row => row.Seq)
+                .Select(rows =>
+                {
+                    var kept = FlagEvidence.Read(rows.Last().KeptBody, rows.Last().KeptEdit);
+                    var message = kept ?? EntryBody.Read(rows.First().Body);
+                    var text = kept is null ? texts.GetValueOrDefault(rows.Key, message.Text) : kept.Text;
+                    return new FlaggedMessage(
+                        rows.Key,
+                        message.AuthorName,
+                        text is "" ? message.File?.Name ?? text : text,
+                        message.Picture is not null,
+                        message.Clip?.Kind,
+                        [.. rows.Select(static row => row.Reason)],
+                        rows.Max(static row => row.At),
+                        rows.Any(static row => row.Settled is null) ? null : rows.Last().Settled
+                    )
+                    {
+                        IsRemoved = rows.Last().IsRemoved ? true : null,
+                        Media = message.Picture?.Media ?? message.Clip?.Media ?? message.File?.Media,
+                    };
+                }),
+        ];
+    }
+
+    /// <summary>Appeals by seq, as <paramref name="officer"/> sees them.</summary>
+    public async Task<AppealedMessage[]> Appeals(
+        string gathering,
+        Actor officer,
+        CancellationToken cancellation = default
+    )
+    {
+        var appeals = await database.Query<AppealRow>(
+            $"""
+            select a.seq, a.member, a.text, a.at, a.restored, h.author as hidden_by, h.body as hidden_body, m.body
+            from appeal a
+            join message m on m.gathering = a.gathering and m.seq = a.seq
+            join message h on h.gathering = a.gathering and h.kind = 'Hidden' and h.target = a.seq
+            where a.gathering = {gathering} order by a.seq
+            """,
+            cancellation
+        );
+        var texts = await EditedTexts(gathering, cancellation);
+        return
+        [
+            .. appeals.Select(row =>
+            {
+                var message = EntryBody.Read(row.Body);
+                return new AppealedMessage(
+                    row.Seq,
+                    message.AuthorName ?? "",
+                    texts.GetValueOrDefault(row.Seq, message.Text) ?? "",
+                    message.Clip?.Kind,
+                    row.Text,
+                    row.At,
+                    EntryBody.Read(row.HiddenBody).Text ?? "",
+                    row.HiddenBy == officer.Member && !Flow.MessageAppeal.IsAlone(officer, besides: row.Member),
+                    row.Restored
+                );
+            }),
+        ];
+    }
+
+    /// <summary>Hidden messages for which the member has appealed.</summary>
+    public async Task<long[]> Appealed(string gathering, string member, CancellationToken cancellation = default) =>
+        [
+            .. await database.Query<long>(
+                $"select seq from appeal where gathering = {gathering} and member = {member} order by seq",
+                cancellation
+            ),
+        ];
+
+    /// <summary>How the member has voted in named polls. Nothing is kept of who answered an anonymous one.</summary>
+    public async Task<OwnVote[]> Voted(string gathering, string member, CancellationToken cancellation = default) =>
+        [
+            .. (
+                await database.Query<(string Poll, string? Choices)>(
+                    $"select poll, choices from ballot where gathering = {gathering} and member = {member} and poll not like 'vote.%' order by poll",
+                    cancellation
+                )
+            ).Select(static row => new OwnVote(row.Poll, row.Choices is null ? null : PollJson.Numbers(row.Choices))),
+        ];
+
+    /// <summary>Polls that were put to the room, in order, as their entries leave them.</summary>
+    public async Task<IReadOnlyList<PollState>> Polls(string gathering, CancellationToken cancellation = default) =>
+        (
+            await Entries(
+                $"gathering = {gathering} and kind in ('PollOpened', 'PollTally', 'PollClosed') order by seq",
+                cancellation
+            )
+        ).Aggregate((IReadOnlyList<PollState>)[], PollState.Apply);
+
+    /// <summary>Polls that are prepared and not yet opened.</summary>
+    public async Task<PollForm[]> Prepared(string gathering, CancellationToken cancellation = default) =>
+        [
+            .. (
+                await database.Query<string>(
+                    $"select form from prepared_poll where gathering = {gathering} order by poll",
+                    cancellation
+                )
+            ).Select(PollJson.Form),
+        ];
+
+    /// <summary>Who voted how, by member id; nobody in an anonymous poll.</summary>
+    public Task<IReadOnlyList<NamedBallot>> Ballots(
+        string gathering,
+        PollState poll,
+        CancellationToken cancellation = default
+    ) =>
+        database.Query<NamedBallot>(
+            $"""
+            select r.member, r.name, r.unit, r.category, r.relation, b.choices as chosen
+            from ballot b join roster_line r on r.gathering = b.gathering and r.member = b.member
+            where b.gathering = {gathering} and b.poll = {poll.Opened.Poll!.Id} order by r.member
+            """,
+            cancellation
+        );
+
+    private async Task<Entry[]> Altering(string gathering, long[] seqs, CancellationToken cancellation) =>
+        seqs.Length == 0
+            ? []
+            : await Entries(
+                $"gathering = {gathering} and kind in ('Hidden', 'Restored', 'Edited') and target in {seqs} order by seq",
+                cancellation
+            );
+
+    // The latest text of each message that was flagged or appealed for and changed since.
+    private async Task<Dictionary<long, string?>> EditedTexts(string gathering, CancellationToken cancellation)
+    {
+        Sql judged =
+            $"select seq from flag where gathering = {gathering} union select seq from appeal where gathering = {gathering}";
+        return (
+            await Entries(
+                $"gathering = {gathering} and kind = 'Edited' and target in ({judged}) order by seq",
+                cancellation
+            )
+        )
+            .GroupBy(static edit => edit.Target!.Value)
+            .ToDictionary(static edits => edits.Key, static edits => edits.Last().Text);
+    }
+
+    public async Task<Entry[]> Entries(Sql which, CancellationToken cancellation) =>
+        [
+            .. (await database.Query<EntryRow>($"{EntryRow.Select} where {which}", cancellation)).Select(static row =>
+                row.Entry
+            ),
+        ];
+
+    [method: ExplicitConstructor]
+    private sealed record FlagRow(
+        long Seq,
+        string Reason,
+        DateTimeOffset At,
+        string? Settled,
+        string Body,
+        string? KeptBody,
+        string? KeptEdit,
+        bool IsRemoved
+    );
+
+    [method: ExplicitConstructor]
+    private sealed record AppealRow(
+        long Seq,
+        string Member,
+        string Text,
+        DateTimeOffset At,
+        bool? Restored,
+        string? HiddenBy,
+        string HiddenBody,
+        string Body
+    );
+}

@@ -1,0 +1,252 @@
+using Grains.Organisation;
+using static Grains.Gatherings.RoomAnswers;
+
+namespace Grains.Gatherings;
+
+/// <summary>Polls: prepared by officers, put to the room, answered by each who may.</summary>
+public sealed class Polling(Room room)
+{
+    public PollBook Polls { get; } = new();
+
+    public RoomAnswer DecidePrepare(PreparePoll prepare, Draft draft)
+    {
+        if (prepare.Form.Checked() is not { } form)
+        {
+            return Refuse(PollRefusals.Form);
+        }
+
+        if (form.Electorate == Electorate.Voters)
+        {
+            return Refuse(PollRefusals.Voters);
+        }
+
+        if (Polls.Opened(form.Id) is not null)
+        {
+            return Refuse(PollRefusals.Target);
+        }
+
+        if (Polls.Prepared(form.Id) is null && Polls.Count >= RoomLimits.PollsMost)
+        {
+            return Refuse(PollRefusals.TooMany);
+        }
+
+        Put(draft, new PollDraft(form.Id, form));
+        draft.Audit(prepare.By.Member, PollActions.Prepare, room.Charter.Id, form.Id);
+        return Done with { At = draft.At };
+    }
+
+    /// <summary>A poll that is gone already is dropped again without complaint.</summary>
+    public RoomAnswer DecideDrop(DropPoll drop, Draft draft)
+    {
+        if (Polls.Opened(drop.Poll) is not null)
+        {
+            return Refuse(PollRefusals.Target);
+        }
+
+        if (Polls.Prepared(drop.Poll) is not null)
+        {
+            Put(draft, new PollDraft(drop.Poll, Form: null));
+            draft.Audit(drop.By.Member, PollActions.Drop, room.Charter.Id, drop.Poll);
+        }
+
+        return Done with
+        {
+            At = draft.At,
+        };
+    }
+
+    public RoomAnswer DecideOpenPoll(OpenPoll open, Draft draft)
+    {
+        if (Polls.Opened(open.Poll) is { } running)
+        {
+            return Done with { Seq = running.Seq, At = draft.At };
+        }
+
+        if (Polls.Prepared(open.Poll) is not { } form)
+        {
+            return Refuse(PollRefusals.Target);
+        }
+
+        if (form.Electorate == Electorate.Voters)
+        {
+            return Refuse(PollRefusals.Voters);
+        }
+
+        Put(draft, new PollDraft(form.Id, Form: null));
+        var eligible = room.Attendance.People.Count(w => AskBallot(w, form) is null);
+        return room.Log.Order(
+            draft,
+            new Entry(
+                draft.NextSeq,
+                EntryKind.PollOpened,
+                draft.At,
+                open.By.Member,
+                open.By.Name,
+                Value: eligible,
+                Poll: form
+            ),
+            PollActions.Open
+        );
+    }
+
+    public RoomAnswer DecideClosePoll(ClosePoll close, Draft draft)
+    {
+        if (Polls.Opened(close.Poll) is not { } poll)
+        {
+            return Refuse(PollRefusals.Target);
+        }
+
+        if (poll.Closed)
+        {
+            return Done with { Seq = poll.Seq, At = draft.At };
+        }
+
+        var seq = draft.NextSeq;
+        EndPoll(draft, poll, close.By.Member);
+        draft.Audit(close.By.Member, PollActions.Close, room.Charter.Id, $"{poll.Seq}");
+        return Done with { Seq = seq, At = draft.At };
+    }
+
+    public RoomAnswer DecideVote(Vote vote, Draft draft)
+    {
+        if (!RequestId.IsValid(vote.ClientId))
+        {
+            return Refuse(PostRefusals.ClientId);
+        }
+
+        if (room.Attendance.Find(vote.By.Member) is not { Inside: true } who)
+        {
+            return Refuse(GatheringRefusals.NotInside);
+        }
+
+        if (Polls.Opened(vote.Poll) is not { } poll)
+        {
+            return Refuse(PollRefusals.Target);
+        }
+
+        // The answer to a ballot was lost and the device asks again, maybe after the close or after a newer ballot.
+        if (poll.RepeatOf(who.Member, vote.ClientId, vote.Choices) is { } repeat)
+        {
+            return Done with { At = draft.At, ClientId = vote.ClientId, Repeat = repeat };
+        }
+
+        var refusal =
+            poll.Secret.HasVoted(who.Member) ? PollRefusals.Voted
+            : poll.Closed || poll.Lost ? PollRefusals.Closed
+            : AskBallot(who, poll.Form) ?? (poll.Form.Allows(vote.Choices) ? null : PollRefusals.Choice);
+        if (refusal is not null)
+        {
+            return Refuse(refusal) with { ClientId = vote.ClientId };
+        }
+
+        if (poll.Form.Anonymous)
+        {
+            poll.Secret.Add(who.Member, vote.ClientId, vote.Choices);
+            draft.Set(poll.Secret);
+        }
+        else
+        {
+            if (poll.VoteOf(who.Member) is null)
+            {
+                RewardAnswer(draft, poll, who.Member);
+            }
+
+            var ballot = new Ballot(vote.Poll, who.Member, vote.ClientId, vote.Choices);
+            poll.Add(ballot);
+            draft.Add(ballot);
+        }
+
+        return Done with
+        {
+            At = draft.At,
+            ClientId = vote.ClientId,
+        };
+    }
+
+    private static Refusal? AskBallot(Attendee who, PollForm form) =>
+        who.Line is not { } line || Guests.IsGuest(who.Member)
+            ? PollRefusals.NotOnRoster
+            : Rights.Ask(line.Belonging, form.Electorate);
+
+    private static bool CouldAnswer(Attendee who, OpenedPoll poll) =>
+        (who.Inside || who.LastSeen >= poll.At) && AskBallot(who, poll.Form) is null;
+
+    // Answering a poll of one's own earns nothing, or one person could collect points alone.
+    private void RewardAnswer(Draft draft, OpenedPoll poll, string member)
+    {
+        if (
+            room.Charter.Type.EarnsPoints()
+            && member != poll.AskedBy
+            && room.Attendance.Find(member) is { Earns: true }
+        )
+        {
+            draft.Add(new Award(member, PointRules.Poll, room.Earnings.SourceOf(poll.Seq), draft.At));
+        }
+    }
+
+    /// <summary>
+    /// Tells the room how running polls stand, where that has changed; one that has lost its counts ends, so that it
+    /// can be held again.
+    /// </summary>
+    public void TellPolls(Draft draft)
+    {
+        foreach (var poll in Polls.Running.Where(static p => p.Lost).ToList())
+        {
+            EndPoll(draft, poll, by: null);
+        }
+
+        foreach (var poll in Polls.Running.Where(static p => !p.IsTold))
+        {
+            room.Log.Write(
+                draft,
+                new Entry(
+                    draft.NextSeq,
+                    EntryKind.PollTally,
+                    draft.At,
+                    Target: poll.Seq,
+                    Value: poll.Turnout,
+                    Tally: poll.Tally
+                )
+            );
+        }
+    }
+
+    public void EndPoll(Draft draft, OpenedPoll poll, string? by)
+    {
+        var tally = Polls.MayTell(poll) ? poll.Counts : null;
+        room.Log.Write(
+            draft,
+            new Entry(
+                draft.NextSeq,
+                EntryKind.PollClosed,
+                draft.At,
+                by,
+                Target: poll.Seq,
+                Value: poll.Turnout,
+                Tally: tally
+            )
+        );
+        if (poll.Form.Anonymous)
+        {
+            // Only now, because a ledger entry has a time and would show the order in which people answered.
+            // If they all chose one option, their names would tell their choice, so everybody who could have answered earns the point.
+            var unanimous = tally is not null && tally.Contains(poll.Turnout);
+            foreach (
+                var who in room.Attendance.People.Where(who =>
+                    poll.Secret.HasVoted(who.Member) || (unanimous && CouldAnswer(who, poll))
+                )
+            )
+            {
+                RewardAnswer(draft, poll, who.Member);
+            }
+
+            draft.End(poll.Secret);
+        }
+    }
+
+    private void Put(Draft draft, PollDraft poll)
+    {
+        draft.Add(poll);
+        Polls.Apply(poll);
+    }
+}

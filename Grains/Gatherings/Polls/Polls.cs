@@ -1,0 +1,358 @@
+using System.Text.Json.Serialization;
+using Storage;
+using Storage.Journal;
+
+namespace Grains.Gatherings;
+
+/// <summary>Prepares a poll, or changes one that is prepared; officers, also before the opening.</summary>
+[GenerateSerializer, Immutable, Alias("prepare-poll")]
+public sealed record PreparePoll(Actor By, [property: Id(0)] PollForm Form) : RoomCommand(By), IOrder
+{
+    internal override Phase During => Phase.Planned | Phase.Open;
+
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecidePrepare(this, draft);
+}
+
+/// <summary>Takes back a prepared poll.</summary>
+[GenerateSerializer, Immutable, Alias("drop-poll")]
+public sealed record DropPoll(Actor By, [property: Id(0)] string Poll) : RoomCommand(By), IOrder
+{
+    internal override Phase During => Phase.Planned | Phase.Open;
+
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecideDrop(this, draft);
+}
+
+/// <summary>Puts a prepared poll to the room.</summary>
+[GenerateSerializer, Immutable, Alias("open-poll")]
+public sealed record OpenPoll(Actor By, [property: Id(0)] string Poll) : RoomCommand(By), IOrder
+{
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecideOpenPoll(this, draft);
+}
+
+[GenerateSerializer, Immutable, Alias("close-poll")]
+public sealed record ClosePoll(Actor By, [property: Id(0)] string Poll) : RoomCommand(By), IOrder
+{
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecideClosePoll(this, draft);
+}
+
+/// <summary>One member's ballot: indices of the chosen options. Never written to a log.</summary>
+[GenerateSerializer, Immutable, Alias("vote")]
+public sealed record Vote(
+    Actor By,
+    [property: Id(0)] string Poll,
+    [property: Id(1)] string ClientId,
+    [property: Id(2)] int[] Choices
+) : RoomCommand(By), IBallot
+{
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecideVote(this, draft);
+
+    /// <summary>Leaves out the choices, so that no log can show them.</summary>
+    public override string ToString() => $"{nameof(Vote)} {Poll}";
+}
+
+/// <summary>What a poll asks, fixed when it opens.</summary>
+/// <param name="Id">Chosen by the officer's device, unique in the gathering: preparing it again replaces it.</param>
+/// <param name="Most">Options that one ballot may choose; 1: single choice.</param>
+/// <param name="Anonymous">True: nothing anywhere joins a ballot to a member, and choices are told only when the poll closes.</param>
+[GenerateSerializer, Immutable, Alias("poll-form")]
+public sealed record PollForm(
+    [property: Id(0)] string Id,
+    [property: Id(1)] string Title,
+    [property: Id(2)] string[] Options,
+    [property: Id(3)] int Most,
+    [property: Id(4)] bool Anonymous,
+    [property: Id(5)] Electorate Electorate
+)
+{
+    /// <summary>Only in old polls for voters: how many of them had their vote by a policy.</summary>
+    [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Granted { get; init; }
+
+    /// <summary>A named poll shows its result while it is open, and votes can be changed until it closes.</summary>
+    [JsonIgnore]
+    public bool Revisable => !Anonymous;
+
+    /// <summary>The form with its texts cleaned; null where it breaks <see cref="PollRefusals.Form"/>.</summary>
+    public PollForm? Checked()
+    {
+        var form = this with
+        {
+            Granted = 0,
+            Title = PlainText.Clean(Title),
+            Options = [.. Options.Select(o => PlainText.Clean(o))],
+        };
+        var good =
+            RequestId.IsValid(Id)
+            && PlainText.CodePoints(form.Title) is > 0 and <= RoomLimits.PollTitleCodePoints
+            && form.Options.Length is >= 2 and <= RoomLimits.PollOptionsMost
+            && form.Options.All(static o => PlainText.CodePoints(o) is > 0 and <= RoomLimits.PollOptionCodePoints)
+            && form.Options.Distinct(StringComparer.Ordinal).Count() == form.Options.Length
+            && Most >= 1
+            && Most <= form.Options.Length
+            && Enum.IsDefined(Electorate);
+        return good ? form : null;
+    }
+
+    /// <summary>Whether these are different options of the form, at least one and not too many.</summary>
+    public bool Allows(int[] choices) =>
+        choices.Length >= 1
+        && choices.Length <= Most
+        && choices.All(c => c >= 0 && c < Options.Length)
+        && choices.Distinct().Count() == choices.Length;
+}
+
+/// <summary>A poll as it stands: its opening with what later entries did to it.</summary>
+/// <param name="Ballots">投票人数: how many have voted.</param>
+/// <param name="Counts">Ballots for each option; null while they are sealed.</param>
+[GenerateSerializer, Immutable, Alias("poll-state")]
+public sealed record PollState(
+    [property: Id(0)] Entry Opened,
+    [property: Id(1)] int Ballots,
+    [property: Id(2)] int[]? Counts,
+    [property: Id(3)] bool Closed
+)
+{
+    /// <summary>The polls after one more entry; entries of other kinds change nothing.</summary>
+    public static IReadOnlyList<PollState> Apply(IReadOnlyList<PollState> polls, Entry entry) =>
+        entry.Kind switch
+        {
+            EntryKind.PollOpened => [.. polls, new PollState(entry, 0, null, Closed: false)],
+            EntryKind.PollTally or EntryKind.PollClosed =>
+            [
+                .. polls.Select(poll => poll.Opened.Seq == entry.Target ? poll.Told(entry) : poll),
+            ],
+            _ => polls,
+        };
+
+    private PollState Told(Entry entry) =>
+        this with
+        {
+            Ballots = (int)(entry.Value ?? 0),
+            Counts = entry.Tally,
+            Closed = Closed || entry.Kind == EntryKind.PollClosed,
+        };
+}
+
+/// <summary>
+/// A poll was prepared (again), or where <paramref name="Form"/> is null taken back or opened: prepared polls are no
+/// part of the log.
+/// </summary>
+public sealed record PollDraft(string Poll, PollForm? Form) : IRoomFact
+{
+    RowWrite IRoomFact.Row(string gathering) =>
+        Form is null
+            ? Sql.May($"delete from prepared_poll where gathering = {gathering} and poll = {Poll}")
+            : Sql.Must(
+                $"""
+                insert into prepared_poll (gathering, poll, form) values ({gathering}, {Poll}, {PollJson.Write(Form)})
+                on conflict (gathering, poll) do update set form = excluded.form
+                """
+            );
+}
+
+/// <summary>A member's own vote, told to nobody else; without choices where the poll is anonymous.</summary>
+[GenerateSerializer, Immutable, Alias("own-vote")]
+public sealed record OwnVote([property: Id(0)] string Poll, [property: Id(1)] int[]? Choices);
+
+/// <summary>What is stored of a gathering's polls beside its log.</summary>
+public sealed record PollRows(
+    IReadOnlyList<PollForm> Prepared,
+    IReadOnlyList<Ballot> Ballots,
+    IReadOnlyList<BallotCount> Counts
+);
+
+/// <summary>
+/// The polls of a room: what is prepared, who has voted, and the counts, exact at every moment. The room learns them
+/// as entries at most once a second. Of an anonymous poll it never holds who chose what.
+/// </summary>
+public sealed class PollBook
+{
+    private readonly Dictionary<string, PollForm> _prepared = [];
+    private readonly Dictionary<string, OpenedPoll> _opened = [];
+    public int Count => _prepared.Count + _opened.Count;
+
+    public PollForm? Prepared(string poll) => _prepared.GetValueOrDefault(poll);
+
+    public OpenedPoll? Opened(string poll) => _opened.GetValueOrDefault(poll);
+
+    /// <summary>
+    /// Whether the tally of a closing poll may be known: enough have voted, and no earlier poll under the same title has
+    /// told a result that one or two voters more or less make this one.
+    /// </summary>
+    public bool MayTell(OpenedPoll poll) =>
+        !poll.Form.Anonymous
+        || (
+            !poll.Lost
+            && poll.Turnout >= RoomLimits.BallotsLeast
+            && _opened
+                .Values.Where(other =>
+                    other != poll && other is { Form.Anonymous: true, HasResult: true } && other.AsksLike(poll)
+                )
+                .All(poll.GivesNobodyAwayBeside)
+        );
+
+    public IEnumerable<OpenedPoll> Running => _opened.Values.Where(static p => !p.Closed).OrderBy(static p => p.Seq);
+
+    /// <summary>How the member has voted.</summary>
+    public OwnVote[] VotesOf(string member) =>
+        [.. _opened.Values.OrderBy(static p => p.Seq).Select(p => p.VoteOf(member)).OfType<OwnVote>()];
+
+    public void Apply(PollDraft draft)
+    {
+        if (draft.Form is { } form)
+        {
+            _prepared[draft.Poll] = form;
+        }
+        else
+        {
+            _prepared.Remove(draft.Poll);
+        }
+    }
+
+    /// <summary>A logged entry.</summary>
+    public void Apply(Entry entry)
+    {
+        if (entry is { Kind: EntryKind.PollOpened, Poll: { } form })
+        {
+            _opened[form.Id] = new OpenedPoll(entry.Seq, form) { AskedBy = entry.Author, At = entry.At };
+        }
+        else if (
+            entry.Kind is EntryKind.PollTally or EntryKind.PollClosed
+            && _opened.Values.FirstOrDefault(p => p.Seq == entry.Target) is { } poll
+        )
+        {
+            poll.Told = (entry.Value ?? 0, entry.Tally);
+            poll.Closed |= entry.Kind == EntryKind.PollClosed;
+            poll.HasResult = poll.Closed && entry.Tally is not null;
+        }
+    }
+
+    /// <summary>Restores what stands beside the log, which has been applied before.</summary>
+    public void Load(PollRows rows)
+    {
+        foreach (var form in rows.Prepared)
+        {
+            Apply(new PollDraft(form.Id, form));
+        }
+
+        foreach (var ballot in rows.Ballots)
+        {
+            _opened.GetValueOrDefault(ballot.Poll)?.Add(ballot);
+        }
+
+        foreach (var count in rows.Counts)
+        {
+            _opened.GetValueOrDefault(count.Poll)?.Restore(count);
+        }
+    }
+}
+
+/// <summary>A poll that was put to the room.</summary>
+public sealed class OpenedPoll(long seq, PollForm form)
+{
+    private readonly Dictionary<string, Ballot> _ballots = [];
+    private readonly Dictionary<(string Member, string Id), int[]> _taken = [];
+    private readonly int[] _counts = new int[form.Options.Length];
+    public long Seq => seq;
+    public PollForm Form => form;
+
+    /// <summary>The ballots, if it is anonymous.</summary>
+    public SecretTally Secret { get; } = new(form.Id, form.Options.Length);
+    public string? AskedBy { get; init; }
+    public DateTimeOffset At { get; init; }
+    public bool Closed { get; set; }
+
+    /// <summary>It is closed and its tally was told.</summary>
+    public bool HasResult { get; set; }
+
+    /// <summary>The counts could not be read any more: nobody can vote here, and there will be no result.</summary>
+    public bool Lost { get; private set; }
+
+    /// <summary>What the log tells of it.</summary>
+    public (long Turnout, int[]? Tally) Told { get; set; } = (0, new int[form.Options.Length]);
+    public bool IsTold =>
+        Told.Turnout == Turnout && (Tally is not { } tally || tally.AsSpan().SequenceEqual(Told.Tally));
+
+    /// <summary>Once the seal of an anonymous poll is gone, only the log knows it.</summary>
+    public int Turnout => form.Anonymous ? Math.Max(Secret.Ballots, (int)Told.Turnout) : _ballots.Count;
+    public int[] Counts => [.. form.Anonymous ? Secret.Counts : _counts];
+
+    /// <summary>The counts as the room may know them now.</summary>
+    public int[]? Tally => Closed || form.Revisable ? Counts : null;
+
+    public OwnVote? VoteOf(string member) =>
+        _ballots.TryGetValue(member, out var ballot) || (form.Anonymous && Secret.HasVoted(member))
+            ? new OwnVote(form.Id, ballot?.Choices)
+            : null;
+
+    /// <summary>Null unless a ballot with this id was counted, be it that a newer one has taken its place.</summary>
+    public Repeat? RepeatOf(string member, string id, int[] choices)
+    {
+        if (_taken.TryGetValue((member, id), out var first))
+        {
+            return first.Order().SequenceEqual(choices.Order()) ? Repeat.Same : Repeat.Changed;
+        }
+
+        return form.Anonymous && Secret.HasTaken(member, id) ? Repeat.Unknown : null;
+    }
+
+    /// <summary>
+    /// Counts a named ballot in place of the member's last, or takes back the receipt of an anonymous one.
+    /// </summary>
+    public void Add(Ballot ballot)
+    {
+        if (ballot.Choices is null)
+        {
+            Secret.Load(ballot);
+            return;
+        }
+
+        foreach (var choice in _ballots.GetValueOrDefault(ballot.Member)?.Choices ?? [])
+        {
+            _counts[choice]--;
+        }
+
+        _taken[(ballot.Member, ballot.Id)] = ballot.Choices;
+        _ballots[ballot.Member] = ballot;
+        foreach (var choice in ballot.Choices)
+        {
+            _counts[choice]++;
+        }
+    }
+
+    /// <summary>Sets the ballots of an anonymous poll as stored.</summary>
+    public void Restore(BallotCount stored)
+    {
+        Lost = stored.Counts is null;
+        if (stored.Counts is { } seal)
+        {
+            Secret.Load(seal);
+        }
+    }
+
+    /// <summary>Whether both ask under one title, however it is spaced and punctuated.</summary>
+    public bool AsksLike(OpenedPoll other) =>
+        string.Equals(Words(form.Title), Words(other.Form.Title), StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>
+    /// Whether the same people answered both, or enough different ones. After a restart only the earlier one's turnout
+    /// is known.
+    /// </summary>
+    public bool GivesNobodyAwayBeside(OpenedPoll earlier) =>
+        earlier.Secret.Ballots > 0
+            ? Secret.VotersApart(earlier.Secret) is 0 or >= RoomLimits.BallotsLeast
+            : Math.Abs(Turnout - earlier.Turnout) >= RoomLimits.BallotsLeast;
+
+    private static string Words(string title) => string.Concat(title.Where(char.IsLetterOrDigit));
+}
+
+/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+public static class PollActions
+{
+    public const string Close = "poll.close";
+    public const string Drop = "poll.drop";
+    public const string Export = "poll.export";
+    public const string Look = "poll.look";
+    public const string Open = "poll.open";
+    public const string Prepare = "poll.prepare";
+}

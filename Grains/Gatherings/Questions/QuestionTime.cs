@@ -1,0 +1,141 @@
+using static Grains.Gatherings.RoomAnswers;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// Questions: asked and up-voted by anyone inside, merged and answered by officers. One that is out of place is hidden
+/// like a message.
+/// </summary>
+public sealed class QuestionTime(Room room)
+{
+    public RoomAnswer DecideAsk(AskQuestion ask, Draft draft)
+    {
+        if (!RequestId.IsValid(ask.ClientId))
+        {
+            return Refuse(PostRefusals.ClientId);
+        }
+
+        var text = PlainText.Clean(ask.Text);
+        var said = new Utterance(EntryKind.Question, text);
+        if (room.Conversation.Posting.Taken.Answer(ask.By, ask.ClientId, said, draft) is { } repeated)
+        {
+            return repeated;
+        }
+
+        var refusal =
+            room.Attendance.Find(ask.By.Member) is not { Inside: true } ? GatheringRefusals.NotInside
+            : room.Log.Fold.IsMuted(ask.By.Member) ? PostRefusals.Muted
+            : !room.Conversation.Rules.HasAccepted(ask.By.Member) ? PostRefusals.Rules
+            : PlainText.CodePoints(text) is 0 or > RoomLimits.QuestionCodePoints ? FloorRefusals.QuestionText
+            : room.Log.Fold.Questions.Open >= RoomLimits.QuestionsMost ? FloorRefusals.QuestionTooMany
+            : room.Steering.AskWrite(ask.By)
+                ?? room.Conversation.Posting.Spend(
+                    ask.By.Member,
+                    room.Log.Fold.SlowSeconds,
+                    room.IsOfficer(ask.By),
+                    draft.At
+                );
+        if (refusal is not null)
+        {
+            return Refuse(refusal) with { ClientId = ask.ClientId };
+        }
+
+        var entry = new Entry(
+            draft.NextSeq,
+            EntryKind.Question,
+            draft.At,
+            ask.By.Member,
+            ask.By.Name,
+            ask.ClientId,
+            Text: text
+        );
+        room.Log.Write(draft, entry);
+        return Done with { Seq = entry.Seq, At = entry.At, ClientId = ask.ClientId };
+    }
+
+    public RoomAnswer DecideMerge(MergeQuestion merge, Draft draft)
+    {
+        if (
+            Question(merge.Seq) is not { MergedInto: null, Answered: false }
+            || Question(merge.Into) is not { MergedInto: null }
+            || merge.Seq == merge.Into
+        )
+        {
+            return Refuse(FloorRefusals.QuestionTarget);
+        }
+
+        foreach (var member in room.Conversation.Reactions.MembersOf(merge.Seq, QuestionState.UpVote))
+        {
+            if (room.Conversation.Reactions.Set(merge.Into, QuestionState.UpVote, member, on: true))
+            {
+                draft.Add(new ReactionFact(merge.Into, member, QuestionState.UpVote, true, draft.At));
+            }
+        }
+
+        TellAuthors(FlowEvent.Merged, merge.By, [Question(merge.Seq)!], draft);
+        return room.Log.Order(
+            draft,
+            new Entry(
+                draft.NextSeq,
+                EntryKind.QuestionMerged,
+                draft.At,
+                merge.By.Member,
+                Target: merge.Seq,
+                Value: merge.Into
+            ),
+            QuestionActions.Merge
+        );
+    }
+
+    public RoomAnswer DecideAnswer(AnswerQuestion answer, Draft draft)
+    {
+        var text = PlainText.Clean(answer.Text, lines: true);
+        if (Question(answer.Seq) is not { MergedInto: null })
+        {
+            return Refuse(FloorRefusals.QuestionTarget);
+        }
+
+        if (PlainText.CodePoints(text) > RoomLimits.AnswerCodePoints)
+        {
+            return Refuse(FloorRefusals.QuestionAnswer);
+        }
+
+        var answered = room.Log.Fold.Questions.All.Where(it =>
+            it.Entry.Seq == answer.Seq || it.MergedInto == answer.Seq
+        );
+        TellAuthors(FlowEvent.Answered, answer.By, answered, draft);
+        return room.Log.Order(
+            draft,
+            new Entry(
+                draft.NextSeq,
+                EntryKind.QuestionAnswered,
+                draft.At,
+                answer.By.Member,
+                answer.By.Name,
+                Target: answer.Seq,
+                Text: text.Length > 0 ? text : null
+            ),
+            QuestionActions.Answer
+        );
+    }
+
+    // The notice holds only the topic, because what is said in a room stays there.
+    private void TellAuthors(FlowEvent outcome, Actor by, IEnumerable<QuestionState> questions, Draft draft)
+    {
+        if (!draft.IsTrial)
+        {
+            var notice = new FlowNotice(
+                Flow.Question,
+                outcome,
+                room.Charter.Topic,
+                $"/room/{room.Charter.Id}?questions"
+            );
+            var authors = questions.Select(static it => it.Entry.Author!).Where(static it => !Guests.IsGuest(it));
+            draft.Add(notice.Send(authors, by.Member, draft.At), by.Member);
+        }
+    }
+
+    /// <summary>A question that is not hidden.</summary>
+    private QuestionState? Question(long seq) =>
+        room.Log.Fold.Questions.Find(seq) is { Hidden: false } question ? question : null;
+}

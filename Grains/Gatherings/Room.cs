@@ -1,0 +1,255 @@
+using Grains.Organisation;
+using static Grains.Gatherings.RoomAnswers;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// A meeting: its charter, terms and roster, and the parts that decide its commands. A part changes its own state at
+/// once and notes in the <see cref="Draft"/> what is to be stored.
+/// </summary>
+public sealed class Room : IConversationHost, ISteeredRoom
+{
+    public Room(GatheringRow row, RoomOptions options)
+    {
+        (Charter, Terms, Options) = (row.Charter, row.Terms, options);
+        IsEnteredLate = row.IsEnteredLate;
+        Attendance = new AttendanceBook(inLifeGroup: OutsideTree.KindOf(Charter.Node) == NodeKind.LifeGroup);
+        Array.ForEach(Proceedings.Observers, Attendance.SitIn);
+        var beforeAll = RoomState.Before(Terms with { State = GatheringState.Planned, SlowSeconds = 0 });
+        Log = new EntryLog(Id, row.Epoch, row.Fence, beforeAll);
+        Conversation = new Conversation(Log, this, options);
+        Steering = new Steering(this, Conversation.Posting);
+        Stage = new Stage(this);
+        Feeds = new Feeds(this);
+        FilmShow = new FilmShow(this);
+        Recording = new RecordingRules(this);
+        Conference = new Conference(this);
+        Lifecycle = new Lifecycle(this);
+        Planning = new Planning(this);
+        Reopening = new Reopening(this);
+        Outage = new Outage(this);
+        RollCall = new RollCall(this);
+        Excusing = new Excusing(this);
+        Chairing = new Chairing(this);
+        Leading = new Leading(this);
+        Agenda = new Agenda(this);
+        Floor = new Floor(this);
+        Questions = new QuestionTime(this);
+        Polling = new Polling(this);
+        Rounds = new OpinionRounds(this);
+        VoteAccess = new VoteAccess(this);
+        Overtime = new Overtime(this);
+        Splitting = new Splitting(this);
+        Earnings = new Earnings(this);
+        Log.Applied += Apply;
+        Log.Written += FollowLog;
+        Log.Written += Steering.Follow;
+    }
+
+    public GatheringCharter Charter { get; set; }
+
+    public bool IsEnteredLate { get; }
+    public GatheringTerms Terms { get; private set; }
+    public RoomOptions Options { get; }
+    public EntryLog Log { get; }
+    public AttendanceBook Attendance { get; }
+    public VoteBook Votes => field ??= new VoteBook(Attendance);
+
+    public Conversation Conversation { get; }
+    public Steering Steering { get; }
+    public Stage Stage { get; }
+    public Feeds Feeds { get; }
+    public FilmShow FilmShow { get; }
+    public RecordingRules Recording { get; }
+    public Conference Conference { get; }
+    public Lifecycle Lifecycle { get; }
+    public Planning Planning { get; }
+    public Reopening Reopening { get; }
+    public Outage Outage { get; }
+    public RollCall RollCall { get; }
+    public Excusing Excusing { get; }
+    public Chairing Chairing { get; }
+    public Leading Leading { get; }
+    public Agenda Agenda { get; }
+    public Floor Floor { get; }
+    public QuestionTime Questions { get; }
+    public Polling Polling { get; }
+    public OpinionRounds Rounds { get; }
+    public VoteAccess VoteAccess { get; }
+    public Overtime Overtime { get; }
+    public Splitting Splitting { get; }
+    public Earnings Earnings { get; }
+
+    public string Id => Charter.Id;
+    public Proceedings Proceedings => Terms.Proceedings;
+    public bool IsOpen => Terms.State == GatheringState.Open;
+    public bool IsOver => Terms.State is GatheringState.Closed or GatheringState.Signed || Terms.State.IsCalledOff();
+    public bool TakesVotes => Charter.Type.Votes() && (IsOpen || (Votes.Late && Terms.State == GatheringState.Closed));
+    public DateTimeOffset HeldAt => Terms.OpenedAt ?? Charter.OpensAt;
+
+    /// <summary>When it closes, in the room's own time.</summary>
+    public DateTimeOffset EndsAt => Terms.ClosesAt - Terms.ClockSet;
+    public IReadOnlyList<Entry> Decisions => Log.Fold.ToState().Decisions;
+    public Counts Counts =>
+        IsOpen && TakesVotes ? Attendance.Counts with { Voting = Votes.Count() } : Attendance.Counts;
+
+    public GatheringBrief ToBrief() => new(Charter, Terms, Terms.Voided ? Counts.None : Counts);
+
+    /// <summary>The end and the proceedings come from the terms, because a planned meeting changes without a log.</summary>
+    public RoomSnapshot ToSnapshot()
+    {
+        var state = Log.Fold.ToState() with { ClosesAt = Terms.ClosesAt, Proceedings = Proceedings };
+        return new RoomSnapshot(Charter, Log.Epoch, state, Counts, Log.Fence);
+    }
+
+    public Draft Begin(DateTimeOffset now, string node = "")
+    {
+        var draft = Log.Begin(now, node, Charter.Trial);
+        Rounds.AddOutage(draft);
+        return draft;
+    }
+
+    public RoomAnswer Decide(RoomCommand command, Draft draft)
+    {
+        var phase =
+            IsOpen ? Phase.Open
+            : IsOver ? Phase.Over
+            : Phase.Planned;
+        var answer =
+            (Charter.Trial && IsOver) || !command.During.HasFlag(phase)
+                ? Refuse(Knows(command.By) ? GatheringRefusals.NotOpen : Rulebook.NotFound)
+            : CheckOwner(command) is { } reset ? Refuse(Knows(command.By) ? reset : Rulebook.NotFound)
+            : command is IOrder && !IsOfficer(command.By) && !Planning.IsByClerk(command) ? RefuseOrder(command.By)
+            : Agenda.WaitsForPeople(command)
+                ? Refuse(Knows(command.By) ? GatheringRefusals.TwoThirds : Rulebook.NotFound)
+            : command.DecideIn(this, draft);
+        if (answer.Refusal is null)
+        {
+            Chairing.NoteChaired(command, draft);
+        }
+
+        return answer;
+    }
+
+    /// <summary>
+    /// Whether this person may know of the gathering at all; to others it is not there, whatever they ask.
+    /// </summary>
+    public bool Knows(Actor actor) =>
+        NeedsNoLine(actor)
+        || (Attendance.Find(actor.Member)?.Line is not null && !(IsOpen && HasLapsed(actor)))
+        || (
+            !Terms.HasRoster()
+            && (RosterScope.Covers(Charter, actor) is not null || RosterScope.Prepares(Charter, actor))
+        );
+
+    /// <summary>Whether somebody may come whom the roster does not name.</summary>
+    public bool NeedsNoLine(Actor actor) =>
+        IsOfficer(actor) || Rights.Instructs(actor, Charter.NodePath) || actor.Member == Proceedings.Recorder?.Member;
+
+    /// <summary>Whether only a line lets the actor in, and the office or membership behind it has ended.</summary>
+    public bool HasLapsed(Actor actor) =>
+        Attendance.Find(actor.Member)?.Line is { Invited: false } line
+        && RosterScope.HasLapsed(Charter, actor, line.Expected)
+        && !NeedsNoLine(actor);
+
+    public bool IsOfficer(Actor actor) => RosterScope.IsOfficer(Charter, actor);
+
+    public bool Leads(string member) =>
+        member == (Proceedings.Chair?.Member ?? Charter.Summoner) || member == Proceedings.Lecturer?.Member;
+
+    public bool IsInside(string member) => Attendance.Find(member) is { Inside: true };
+
+    public bool HasFloor(string member) => Log.Fold.Floor.Speaker?.Member == member;
+
+    public RoomAnswer RefuseOrder(Actor actor) => Refuse(Knows(actor) ? RightRefusals.OfficerOnly : Rulebook.NotFound);
+
+    /// <exception cref="InvalidOperationException">It would change what readers of an open room know from its log.</exception>
+    public void Change(Draft draft, GatheringTerms terms)
+    {
+        var isLogged =
+            (terms.ClosesAt, terms.SlowSeconds, terms.Proceedings) != (Terms.ClosesAt, Terms.SlowSeconds, Proceedings);
+        if (isLogged && IsOpen && Log.Fold.State == GatheringState.Open)
+        {
+            throw new InvalidOperationException("An open meeting changes this by writing an entry.");
+        }
+
+        draft.Terms = Terms = terms;
+    }
+
+    public void Proceed(Draft draft, Proceedings next)
+    {
+        if (IsOpen)
+        {
+            Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Proceedings, draft.At) { Proceedings = next });
+            Agenda.ShowMaterial(draft);
+        }
+        else
+        {
+            Change(draft, Terms with { Proceedings = next });
+        }
+    }
+
+    Refusal? IConversationHost.AskWrite(Actor author) => Steering.AskWrite(author);
+
+    Entry IConversationHost.Complete(Entry message, Actor author)
+    {
+        var names = NameBook.IsIn(message.Text) ? RollCall.Names : null;
+        var called = Conversation.Named(message, names, message.Meant ?? [], RollCall.TakesPart);
+        return message with
+        {
+            Byline = Byline.Of(Charter, author, Leads(author.Member) || message.ToAll == ToAll.Notified),
+            Called = called.Length > 0 ? called : null,
+        };
+    }
+
+    void IConversationHost.Posted(Draft draft, Entry message, string[] meant)
+    {
+        Conversation.Call(draft, message, message.Called ?? []);
+        if (message.ToAll == ToAll.Notified && !Charter.Trial)
+        {
+            draft.Add(RollCall.CallAll(message));
+        }
+
+        Earnings.Reward(draft, message, Attendance.Find(message.Author!)!);
+    }
+
+    (string Rule, string Source)? IConversationHost.EarnedBy(long seq) => Earnings.EarnedBy(seq);
+
+    // A reset account can still answer the invitation to a 生活会, ask for leave and go.
+    private Refusal? CheckOwner(RoomCommand command) =>
+        command switch
+        {
+            IBallot => command.By.CheckOwner(),
+            Exit or ExcuseMember => null,
+            _ when IsOpen || command is IOrder => RosterScope.CheckOwner(Charter, command.By),
+            _ => null,
+        };
+
+    private void FollowLog(Draft draft, Entry entry)
+    {
+        var changed = entry.Kind switch
+        {
+            EntryKind.Extended => Terms with { ClosesAt = Log.Fold.ClosesAt },
+            EntryKind.SlowMode => Terms with { SlowSeconds = Log.Fold.SlowSeconds },
+            EntryKind.Proceedings => Terms with { Proceedings = Log.Fold.Proceedings },
+            _ => null,
+        };
+        if (changed is not null)
+        {
+            draft.Terms = Terms = changed;
+        }
+    }
+
+    private void Apply(Entry entry)
+    {
+        Lifecycle.Apply(entry);
+        Reopening.Apply(entry);
+        RollCall.Apply(entry);
+        Leading.Apply(entry);
+        Floor.Apply(entry);
+        Polling.Polls.Apply(entry);
+        Rounds.Apply(entry);
+        Overtime.Apply(entry);
+        Earnings.Apply(entry);
+    }
+}

@@ -1,0 +1,267 @@
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// Who a meeting is for, as SQL. The preview, the invitations and the frozen roster all use it, so they agree.
+/// </summary>
+public static class Rosters
+{
+    public static Sql PartyMember => $"m.category in ('Full', 'Probationary', 'Disciplined')";
+
+    public static Sql CommitteePost =>
+        $"o.role in ('Secretary', 'Deputy', 'Organisation', 'Publicity', 'Discipline', 'DisciplineSecretary', 'CommitteeMember')";
+
+    private static Sql VotesAtHome => $"case when m.category = 'Full' and m.relation = 'Registered' then 1 else 0 end";
+
+    /// <summary>
+    /// The roster as it would be frozen now, one line a person: member, name, unit, category, relation, expected, eligible, granted.
+    /// A person who belongs in several ways gets the line with the lowest <c>tie</c>.
+    /// </summary>
+    public static Sql Lines(GatheringCharter charter) => OneEach(Ties(charter));
+
+    /// <summary>The <see cref="Lines"/> as they were when a past meeting began.</summary>
+    public static Sql PastLines(GatheringCharter charter) =>
+        OneEach(
+            charter.Type switch
+            {
+                var type when type.IsCommittee() => PastCommittee(charter),
+                var type when type.SpansUnits() => DelegatesAndSeats(charter, PastDelegate(charter.OpensAt)),
+                _ => PastMembers(charter),
+            }
+        );
+
+    /// <summary>
+    /// Where Hub knows no group, committee or delegate of that day: today's lines, of those who were Party members in the
+    /// same branch then.
+    /// </summary>
+    public static Sql LinesOfThoseThere(GatheringCharter charter)
+    {
+        Sql listed = $"select member from today";
+        Sql lines = $"""
+            with today as ({Lines(charter)})
+            select today.* from today join ({RosterAsItWas.People(listed,
+                charter.OpensAt
+            )}) m on m.id = today.member
+            join member own on own.id = m.id join node home on home.id = own.node
+            where {PartyMember} and (m.node = home.id
+                or home.parent = ({RosterAsItWas.BranchOf($"m.id", charter.OpensAt)}))
+            """;
+        return lines;
+    }
+
+    /// <summary>应到, in the column <c>member</c>.</summary>
+    public static Sql Expected(GatheringCharter charter) =>
+        $"select distinct member from ({Ties(charter)}) t where expected = 1";
+
+    /// <summary>Everyone who may come, in the column <c>member</c>.</summary>
+    public static Sql Invited(GatheringCharter charter)
+    {
+        Sql listed = $"select distinct member from ({Ties(charter)}) t";
+        Sql everyone = $"{listed} union select m.id from member m where m.node in ({Units(charter)}) and {PartyMember}";
+        return charter.Type == GatheringType.JointActivity ? everyone : listed;
+    }
+
+    /// <summary>Ids of the node and of everything attached to it on either line, each once.</summary>
+    public static Sql Units(GatheringCharter charter) => Units(charter.Node, charter.NodePath);
+
+    /// <inheritdoc cref="Units(GatheringCharter)" />
+    public static Sql Units(string node, string path) =>
+        $"""
+            with recursive line (id) as (
+                select id from node where id = {node}
+                union all
+                select n.id from line l join node n on n.sector_parent = l.id
+                    or (n.parent = l.id and n.sector_parent is null)
+                where n.dissolved_at is null)
+            select id from line
+            union
+            select id from node where path >= {path} and path < {Paths.End(path)} and dissolved_at is null
+            """;
+
+    /// <summary>Whether the unit <c>n</c> should send somebody but has neither a secretary nor a deputy.</summary>
+    public static Sql IsGap(GatheringCharter charter) =>
+        $"""
+            n.id <> {charter.Node} and n.kind in ('Committee', 'GeneralBranch', 'Branch', 'JointBranch') and ({Delegate(
+                Held($"{charter.OpensAt}")
+            )}) is null
+            """;
+
+    /// <summary>
+    /// For the gathering <c>g</c> that spans units and the member <c>m</c>: 1 if expected, 0 if invited, otherwise null. The members
+    /// who are invited to a 联合活动 get their roster line only when they come, so its caller never sees another unit's roster.
+    /// </summary>
+    public static Sql Invitation =>
+        $"""
+            case when g.frozen = 0 and exists (
+                    select 1 from office held join gathering_unit u on u.gathering = g.id and u.node = held.node
+                        join node n on n.id = held.node
+                    where held.member = m.id and n.id <> g.node and n.kind <> 'Group'
+                    and m.id = ({Delegate(Held($"g.opens_at"))}))
+                then case when g.type = 'Secretaries' then 1 else 0 end
+                when g.frozen = 0 and exists (
+                    select 1 from membership s join gathering_unit u on u.gathering = g.id and u.node = s.node
+                    where s.member = m.id and s.kind = 'Seat' and s.until is null) then 0
+                when g.type = 'JointActivity' and {PartyMember} and exists (select 1 from gathering_unit u
+                    where u.gathering = g.id and u.node = m.node) then 0
+                when ({ActivityRoster.Invites}) then 0
+            end
+            """;
+
+    /// <summary>
+    /// Whether <c>o</c> is a committee post at the path, and its holder's home <c>h</c> lies elsewhere.
+    /// </summary>
+    public static Sql SentIn(Sql path) =>
+        $"{CommitteePost} and substr(o.node, 1, 2) = 'b-' and substr(h.path, 1, length({path})) <> {path}";
+
+    /// <summary>Whether the post <c>o</c> is still held at that moment.</summary>
+    public static Sql Held(Sql at) => $"o.ended_at is null and (o.until is null or o.until > {at})";
+
+    /// <summary>Who represents the unit <c>n</c>: its secretary, or else its longest-serving deputy.</summary>
+    private static Sql Delegate(Sql held) =>
+        $"""
+            select o.member from office o where o.node = n.id and o.role in ('Secretary', 'Deputy') and {held}
+            order by case when o.role = 'Secretary' then 0 else 1 end, o.since, o.member limit 1
+            """;
+
+    private static Sql PastDelegate(DateTimeOffset at)
+    {
+        var posts = RosterAsItWas.Posts($"o.node = n.id and o.role in ('Secretary', 'Deputy')", at);
+        Sql first =
+            $"select led.member from ({posts}) led order by case when led.role = 'Secretary' then 0 else 1 end, led.since, led.member limit 1";
+        return first;
+    }
+
+    private static Sql OneEach(Sql ties) =>
+        $"""
+            select member, name, unit, category, relation, expected, case when granted = 1 then 1
+                else eligible end as eligible, granted
+            from (select t.*, row_number() over (partition by member order by tie, unit) as nth from ({ties}) t) ranked
+            where nth = 1
+            """;
+
+    private static Sql Ties(GatheringCharter charter) =>
+        charter.Type switch
+        {
+            _ when charter.Activity is not null => ActivityRoster.Ties(charter),
+            var type when type.IsCommittee() => Committee(charter),
+            var type when type.SpansUnits() => DelegatesAndSeats(charter, Delegate(Held($"{charter.OpensAt}"))),
+            _ => Members(charter),
+        };
+
+    /// <summary>A 党小组 comes with its branch, except at that branch's own meeting.</summary>
+    private static Sql UnitOf(GatheringCharter charter, Sql node) =>
+        $"case when {charter.Node} in ({node}.id, {node}.parent) then {node}.name else {BranchOfGroup.PlaceName(node)} end";
+
+    private static Sql Committee(GatheringCharter charter) =>
+        $"""
+            select m.id as member, m.name, {UnitOf(charter, $"h")} as unit,
+                m.category, m.relation, 1 as expected,
+                {VotesAtHome} as eligible, 0 as granted, 0 as tie
+            from office o join member m on m.id = o.member join node h on h.id = m.node
+            where o.node = {charter.Node} and {CommitteePost} and {Held($"{charter.OpensAt}")}
+            """;
+
+    private static Sql DelegatesAndSeats(GatheringCharter charter, Sql delegateOfUnit) =>
+        $"""
+            select m.id as member, m.name, {UnitOf(charter, $"n")} as unit,
+                m.category, m.relation,
+                {charter.Type == GatheringType.Secretaries} as expected,
+                0 as eligible, 0 as granted, 0 as tie
+            from node n join member m on m.id = ({delegateOfUnit})
+            where n.id in ({Units(charter)}) and n.id <> {charter.Node} and n.kind <> 'Group'
+            union all
+            select m.id, m.name, n.name, m.category, m.relation, 0, 0, 0, 1
+            from membership s join member m on m.id = s.member join node n on n.id = s.node
+            where s.until is null and s.kind = 'Seat' and s.node in ({Units(charter)})
+            """;
+
+    // People who belong by a card or a seat have no vote here, and a seat is not expected either.
+    // An officer who was sent in is invited, but is expected and votes at home.
+    private static Sql Members(GatheringCharter charter) =>
+        $"""
+            select m.id as member, m.name, {UnitOf(charter, $"n")} as unit,
+                m.category, m.relation, case when {PartyMember} then 1
+                else 0 end as expected,
+                {VotesAtHome} as eligible, case when {Granted(charter)} then 1 else 0 end as granted, 0 as tie
+            from member m join node n on n.id = m.node
+            where {Within(charter)} and ({Attends(charter)})
+            union all
+            select m.id, m.name, {UnitOf(charter, $"h")}, m.category,
+                case when s.kind = 'Card' then 'ActivityCard' else m.relation end,
+                case when s.kind <> 'Seat' and {PartyMember} then 1 else 0 end, 0, 0,
+                case when s.kind = 'Seat' then 2
+                    else 1 end
+            from node n
+            join membership s on s.node = n.id and s.until is null and s.kind <> 'Home'
+            join member m on m.id = s.member
+            join node h on h.id = m.node
+            where {Within(charter)}
+                and case when s.kind = 'Seat' then {charter.Type.TakesGuests()} = 1 else s.kind = 'Life'
+                or {Attends(charter)} end
+            union all
+            select m.id, m.name, {UnitOf(charter, $"h")}, m.category,
+                m.relation, 0, 0, 0, 3
+            from office o join member m on m.id = o.member join node h on h.id = m.node
+            where o.node = {charter.Node} and {SentIn($"{charter.NodePath}")} and {Held($"{charter.OpensAt}")}
+            """;
+
+    private static Sql PastCommittee(GatheringCharter charter)
+    {
+        var posts = RosterAsItWas.Posts($"o.node = {charter.Node} and {CommitteePost}", charter.OpensAt);
+        Sql holders = $"select held.member from ({posts}) held";
+        Sql lines = $"""
+            select m.id as member, m.name, {UnitOf(charter, $"h")} as unit,
+                m.category, m.relation, 1 as expected,
+                {VotesAtHome} as eligible, 0 as granted, 0 as tie
+            from ({RosterAsItWas.People(holders, charter.OpensAt)}) m join node h on h.id = m.node
+            """;
+        return lines;
+    }
+
+    // A candidate is at the meeting that admits her, but is not expected there.
+    private static Sql PastMembers(GatheringCharter charter)
+    {
+        var below = TreeAsItWas.Below;
+        Sql visitors = $"select member from visitor";
+        Sql lines = $"""
+            {TreeAsItWas.Subtree(charter.Node, charter.OpensAt)}, visitor as
+                ({RosterAsItWas.Visitors(below, charter.OpensAt)})
+            select m.id as member, m.name, {UnitOf(charter, $"n")} as unit,
+                m.category, m.relation, case when {PartyMember} then 1 else 0 end as expected, {VotesAtHome} as eligible,
+                case when {Granted(charter)} then 1 else 0 end as granted, 0 as tie
+            from ({RosterAsItWas.OnRoster(below, charter.OpensAt)}) m join node n on n.id = m.node
+            where {PartyMember} or exists (select 1 from member admitted
+                where admitted.id = m.id and admitted.joined_on = {HubCalendar.Usual.DateOf(charter.OpensAt)})
+            union all
+            select m.id, m.name, n.name, m.category, case when s.kind = 'Card' then 'ActivityCard' else m.relation end,
+                1, 0, 0, 1
+            from ({RosterAsItWas.People(visitors, charter.OpensAt)}) m
+            join visitor s on s.member = m.id join node n on n.id = m.node where {PartyMember}
+            """;
+        return lines;
+    }
+
+    // The level above can give a vote to the 非在册 full members of a node.
+    private static Sql Granted(GatheringCharter charter) =>
+        $"""
+            m.category = 'Full' and m.relation <> 'Registered' 
+            and (n.id = {charter.Node} or (n.parent = {charter.Node} and n.kind = 'Group')) and exists (
+                select 1 from vote_policy p
+                where p.node = {charter.Node} and p.allowed = 1 and p.since <= {charter.OpensAt}
+                    and p.until > {charter.OpensAt}
+                    and p.version = (select max(l.version) from vote_policy l where l.node = p.node))
+            """;
+
+    private static Sql Attends(GatheringCharter charter) =>
+        $"{PartyMember} or ({charter.Activists} = 1 and m.category in ('Activist', 'Applicant', 'Candidate'))";
+
+    private static Sql Within(GatheringCharter charter) =>
+        $"""
+            n.dissolved_at is null
+            and (n.id = {charter.Node} or ({charter.Subtree} = 1 and n.path >= {charter.NodePath} and n.path < {Paths.End(
+                charter.NodePath
+            )}))
+            """;
+}

@@ -1,0 +1,249 @@
+using Grains.Organisation;
+using Storage;
+using Storage.Journal;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// Facts of one gathering. Written only where the stored row still has <see cref="Fence"/> and <see cref="Head"/>;
+/// the head then advances by the number of entries.
+/// </summary>
+public sealed record GatheringFacts(string Gathering, long Fence, long Head, DateTimeOffset At) : FactBatch
+{
+    private const int FewArrivals = 16;
+
+    private static readonly RowStatement Advance = new(
+        "update gathering set head = $4, alive_at = $5 where id = $1 and fence = $2 and head = $3",
+        """
+        update gathering g
+        set head = f.next, alive_at = f.at
+        from unnest($1, $2, $3, $4, $5) as f (id, fence, head, next, at)
+        where g.id = f.id and g.fence = f.fence and g.head = f.head
+        """,
+        must: true
+    );
+
+    private static readonly RowStatement AdvanceThread = new(
+        "update study_thread set head = $4, at = $5 where id = $1 and fence = $2 and head = $3",
+        """
+        update study_thread t
+        set head = f.next, at = f.at
+        from unnest($1, $2, $3, $4, $5) as f (id, fence, head, next, at)
+        where t.id = f.id and t.fence = f.fence and t.head = f.head
+        """,
+        must: true
+    );
+
+    private static readonly RowStatement AdvanceChat = new(
+        "update chat set head = $4, alive_at = $5 where id = $1 and fence = $2 and head = $3",
+        """
+        update chat c
+        set head = f.next, alive_at = f.at
+        from unnest($1, $2, $3, $4, $5) as f (id, fence, head, next, at)
+        where c.id = f.id and c.fence = f.fence and c.head = f.head
+        """,
+        must: true
+    );
+
+    private static readonly RowStatement AdvanceGroup = new(
+        "update breakout set head = $4, alive_at = $5 where id = $1 and fence = $2 and head = $3",
+        """
+        update breakout b
+        set head = f.next, alive_at = f.at
+        from unnest($1, $2, $3, $4, $5) as f (id, fence, head, next, at)
+        where b.id = f.id and b.fence = f.fence and b.head = f.head
+        """,
+        must: true
+    );
+
+    private static readonly RowStatement Message = RowStatement.Insert(
+        "message",
+        "gathering, seq, kind, at, author, client_id, target, body"
+    );
+
+    // The order of the rows gives the ids, and the ids the order of marks within one millisecond.
+    private static readonly RowStatement Mark = new(
+        "insert into attendance_mark (gathering, member, inside, at) values ($1, $2, $3, $4)",
+        """
+        insert into attendance_mark (gathering, member, inside, at)
+        select gathering, member, inside, at
+        from unnest($1, $2, $3, $4) with ordinality as f (gathering, member, inside, at, n)
+        order by n
+        """
+    );
+
+    private static readonly RowStatement React = RowStatement.Insert(
+        "reaction",
+        "gathering, seq, member, emoji, at",
+        "on conflict do nothing"
+    );
+
+    private static readonly RowStatement Withdraw = new(
+        "delete from reaction where gathering = $1 and seq = $2 and member = $3 and emoji = $4",
+        """
+        delete from reaction r
+        using unnest($1, $2, $3, $4) as f (gathering, seq, member, emoji)
+        where r.gathering = f.gathering and r.seq = f.seq and r.member = f.member and r.emoji = f.emoji
+        """
+    );
+
+    // A secret ballot never takes the place of another: the counts would keep both.
+    private static readonly RowStatement Vote = RowStatement.Insert(
+        "ballot",
+        "gathering, poll, member, id, choices",
+        """
+        on conflict (gathering, poll, member) do update set id = excluded.id, choices = excluded.choices
+            where ballot.choices is not null
+        """,
+        must: true
+    );
+
+    /// <summary>They are of the thread below a study item.</summary>
+    public bool BelowItem { get; init; }
+    public IReadOnlyList<Entry> Entries { get; init; } = [];
+    public IReadOnlyList<AttendanceMark> Marks { get; init; } = [];
+    public IReadOnlyList<ReactionFact> Reactions { get; init; } = [];
+
+    /// <summary>Awards that these facts earn; they stay due until the member's ledger holds them.</summary>
+    public IReadOnlyList<Award> Awards { get; init; } = [];
+    public IReadOnlyList<AuditFact> Audit { get; init; } = [];
+
+    /// <summary>At most one per (poll, member). A secret one that exists already is a fault of the owner.</summary>
+    public IReadOnlyList<Ballot> Ballots { get; init; } = [];
+
+    /// <summary>Counts of anonymous polls, absolute; at most one a poll.</summary>
+    public IReadOnlyList<BallotCount> BallotCounts { get; init; } = [];
+
+    /// <summary>What happens now and then: terms, excuses, minutes, flags, posting rules ….</summary>
+    public IReadOnlyList<IRoomFact> Facts { get; init; } = [];
+
+    /// <summary>What a vote changes outside the room.</summary>
+    public IReadOnlyList<RelationFacts> Relations { get; init; } = [];
+
+    internal (UnorderedTable Table, Sql Where)[] Rewrites { get; init; } = [];
+
+    public override string Sequence => Gathering;
+
+    public override bool CanWait => BelowItem || RoomId.IsChat(Gathering) || AreFewArrivals;
+
+    public override int Callers => Math.Max(1, Marks.Count);
+
+    private bool AreFewArrivals =>
+        Marks.Count is > 0 and < FewArrivals && Entries.Count + Reactions.Count + Ballots.Count + Facts.Count == 0;
+
+    public override int Growth => Entries.Count;
+
+    public override void Check() => CheckDense(Entries, Head, static entry => entry.Seq);
+
+    public override void Write(FactWriter writer)
+    {
+        writer
+            .Rows(
+                BelowItem ? AdvanceThread
+                : RoomId.IsChat(Gathering) ? AdvanceChat
+                : RoomId.IsGroup(Gathering) ? AdvanceGroup
+                : Advance
+            )
+            .Bind(Gathering)
+            .Bind(Fence)
+            .Bind(Head)
+            .Bind(Head + Entries.Count)
+            .Bind(At)
+            .Add();
+        var messages = writer.Rows(Message);
+        foreach (var entry in Entries)
+        {
+            messages
+                .Bind(Gathering)
+                .Bind(entry.Seq)
+                .Bind(Names.Of(entry.Kind))
+                .Bind(entry.At)
+                .Bind(entry.Author)
+                .Bind(entry.ClientId)
+                .Bind(entry.Target)
+                .Bind(EntryBody.Write(entry))
+                .Add();
+        }
+
+        var marks = writer.Rows(Mark);
+        foreach (var mark in Marks)
+        {
+            marks.Bind(Gathering).Bind(mark.Member).Bind(mark.Inside).Bind(mark.At).Add();
+        }
+
+        WriteReactions(writer);
+        LedgerFacts.WriteDue(writer, Gathering, Awards);
+        var ballots = writer.Rows(Vote);
+        foreach (var ballot in Ballots)
+        {
+            ballots
+                .Bind(Gathering)
+                .Bind(ballot.Poll)
+                .Bind(ballot.Member)
+                .Bind(ballot.Id)
+                .Bind(ballot.Choices is null ? null : PollJson.Write(ballot.Choices))
+                .Add();
+        }
+
+        foreach (var count in BallotCounts)
+        {
+            PollSeals.Of(writer.Database).Write(writer, Gathering, count);
+        }
+
+        foreach (var fact in Facts)
+        {
+            writer.Write(fact.Row(Gathering));
+        }
+
+        foreach (var (table, where) in Rewrites)
+        {
+            foreach (var statement in table.Rewrite(writer.Database, where))
+            {
+                writer.Write(Sql.May(statement));
+            }
+        }
+
+        writer.Write(Audit);
+        foreach (var relations in Relations)
+        {
+            relations.Write(writer);
+        }
+    }
+
+    public override void Committed(HubDatabase database)
+    {
+        // What is said in a group stays there.
+        if (!RoomId.IsGroup(Gathering))
+        {
+            SearchUpdates.OnCommitted(database, Gathering, Entries);
+        }
+
+        foreach (var relations in Relations)
+        {
+            relations.Committed(database);
+        }
+
+        foreach (var count in BallotCounts)
+        {
+            PollSeals.Of(database).Committed(Gathering, count.Poll, ended: count.Counts is null);
+        }
+    }
+
+    private void WriteReactions(FactWriter writer)
+    {
+        // Rows that are written together have no order. Where somebody withdraws one, each one's last word on it counts.
+        var last = Reactions.All(static reaction => reaction.On)
+            ? Reactions
+            : Reactions.Reverse().DistinctBy(static reaction => (reaction.Seq, reaction.Member, reaction.Emoji));
+        foreach (var reaction in last)
+        {
+            var row = writer
+                .Rows(reaction.On ? React : Withdraw)
+                .Bind(Gathering)
+                .Bind(reaction.Seq)
+                .Bind(reaction.Member)
+                .Bind(reaction.Emoji);
+            (reaction.On ? row.Bind(reaction.At) : row).Add();
+        }
+    }
+}

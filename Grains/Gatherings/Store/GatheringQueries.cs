@@ -1,0 +1,296 @@
+using Dapper;
+using Storage;
+using Storage.Queries;
+
+namespace Grains.Gatherings;
+
+/// <summary>A gathering without its figures, which <c>FigureQueries</c> reads.</summary>
+/// <param name="Head">Seq of its last entry.</param>
+public sealed record GatheringSummary(GatheringCharter Charter, GatheringTerms Terms, string Epoch, long Head)
+{
+    /// <summary>How many have asked for leave from a gathering that is planned, and so has no roster yet.</summary>
+    public int ExcusedAhead { get; init; }
+
+    /// <summary>It was held without the hub: 事后录入 or 补录.</summary>
+    public bool IsEnteredLate { get; init; }
+
+    /// <summary>Its figures come from a 台账 that does not name everybody.</summary>
+    public bool IsCounted { get; init; }
+}
+
+/// <summary>Which gatherings a list holds.</summary>
+public enum GatheringScope
+{
+    /// <summary>Open now.</summary>
+    Live,
+
+    /// <summary>Planned, the next first.</summary>
+    Planned,
+
+    /// <summary>Closed or signed, the latest first.</summary>
+    Recent,
+}
+
+/// <summary>
+/// Where one member stands in a gathering, and whether they are in the room on any device. <paramref name="Expected"/> is
+/// null where no frozen roster names the member.
+/// </summary>
+[method: ExplicitConstructor]
+public sealed record RosterPlace(string Gathering, bool? Expected, Presence Presence, bool Inside, bool MayLapse);
+
+/// <summary>
+/// Gatherings of a member (by the frozen roster, before that by the node's path) and of an officer's subtree.
+/// </summary>
+public sealed class GatheringQueries(HubDatabase database) : IFeature
+{
+    private const int ManyMeetings = 200;
+
+    public async Task<GatheringSummary?> One(string id, CancellationToken cancellation = default) =>
+        await Read($"g.id = {id}", cancellation) is [var one] ? one : null;
+
+    public Task<IReadOnlyList<GatheringSummary>> Some(string[] ids, CancellationToken cancellation) =>
+        Read($"g.id in {ids} order by g.opens_at desc, g.id", cancellation);
+
+    public Task<IReadOnlyList<GatheringSummary>> OfMember(
+        string member,
+        GatheringScope scope,
+        int? count = null,
+        string? before = null,
+        CancellationToken cancellation = default
+    )
+    {
+        // What is over is frozen: the member's own lines lead straight to it. Only ids are sorted.
+        Sql own = $"""
+            g.id in (select g.id from gathering g
+                where g.id in (select r.gathering from roster_line r where r.member = {member}
+                        union all select id from gathering where recorder = {member})
+                    and {IsOver} {After(before)} order by g.opens_at desc, g.id limit {Paging.Clamp(count)})
+            """;
+        return List(scope, scope == GatheringScope.Recent ? own : Covers(member), before, count, cancellation);
+    }
+
+    /// <summary>With the later meetings of a year's plan, which the lists leave out.</summary>
+    public Task<IReadOnlyList<GatheringSummary>> AllPlanned(string member, CancellationToken cancellation) =>
+        Read($"g.state = 'Planned' and {Covers(member)} order by g.opens_at, g.id limit {Paging.Most}", cancellation);
+
+    /// <summary>The scopes in which the member, their node or their offices may have a gathering. The other lists are empty.</summary>
+    public async Task<GatheringScope[]> ScopesNear(Actor actor, CancellationToken cancellation)
+    {
+        var names = await database.Query<string>(
+            $"""
+            select distinct case when g.state = 'Open' then 'Live' else 'Planned' end from gathering g
+            where g.state in ('Open', 'Planned') and ({MayCover(actor)}
+                or (g.node_path >= {actor.Branch.Path} and g.node_path < {Paths.End(actor.Branch.Path)})
+                or {actor.Offices.Any(office => office.Path != actor.Path)} = 1)
+            union all
+            select 'Recent' where {actor.Offices.Length} > 0
+                or exists (select 1 from roster_line where member = {actor.Member})
+                or exists (select 1 from gathering where recorder = {actor.Member})
+            """,
+            cancellation
+        );
+        return [.. names.Select(Enum.Parse<GatheringScope>)];
+    }
+
+    /// <summary>Gatherings of the node at <paramref name="path"/> and of everything below it.</summary>
+    public Task<IReadOnlyList<GatheringSummary>> OfSubtree(
+        string path,
+        GatheringScope scope,
+        int? count = null,
+        string? before = null,
+        CancellationToken cancellation = default
+    ) =>
+        List(
+            scope,
+            scope == GatheringScope.Recent ? LatestBelow(path, before, count) : IsBelow($"g.node_path", path),
+            before,
+            count,
+            cancellation
+        );
+
+    /// <summary>The member's place in each of the gatherings.</summary>
+    public async Task<IReadOnlyList<RosterPlace>> Places(
+        string member,
+        string[] gatherings,
+        CancellationToken cancellation = default
+    ) =>
+        gatherings.Length == 0
+            ? []
+            : await database.Query<RosterPlace>(
+                $"""
+                select g.id as gathering, r.expected,
+                    case when exists (select 1 from attendance_mark a where a.gathering = g.id and a.member = {member}
+                        and a.inside = 1) then 'Present'
+                        when exists (select 1 from excuse e where e.gathering = g.id and e.member = {member})
+                            then 'Excused'
+                        else 'Absent' end as presence,
+                    coalesce((select a.inside from attendance_mark a where a.gathering = g.id and a.member = {member}
+                        order by a.id desc limit 1), 0) as inside,
+                    case when {LapsedPlaces.MayLapse} then 1 else 0 end as may_lapse
+                from gathering g left join roster_line r on r.gathering = g.id and r.member = {member}
+                where g.id in {gatherings}
+                """,
+                cancellation
+            );
+
+    /// <summary>
+    /// Which of the members are invited to a gathering that spans units, and whether they are expected.
+    /// </summary>
+    public async Task<Dictionary<string, bool>> Invited(
+        string gathering,
+        string[] members,
+        CancellationToken cancellation = default
+    ) =>
+        (
+            await database.Query<(string Member, long Expected)>(
+                $"""
+                select member, expected from (
+                    select m.id as member, coalesce(r.expected, {Rosters.Invitation}) as expected
+                    from gathering g join member m on m.id in {members} left join roster_line r on r.gathering = g.id
+                        and r.member = m.id
+                    where g.id = {gathering}) asked
+                where expected is not null
+                """,
+                cancellation
+            )
+        ).ToDictionary(static row => row.Member, static row => row.Expected == 1, StringComparer.Ordinal);
+
+    /// <param name="before">The last gathering of the page before, in a list with the latest first.</param>
+    private Task<IReadOnlyList<GatheringSummary>> List(
+        GatheringScope scope,
+        Sql which,
+        string? before,
+        int? count,
+        CancellationToken cancellation
+    )
+    {
+        Sql list = scope switch
+        {
+            GatheringScope.Live => $"g.state = 'Open' and {which} {After(before)} order by g.opens_at desc, g.id",
+            GatheringScope.Planned =>
+                $"g.state = 'Planned' and {which} {After(before)} and {IsNextOfPlan} order by g.opens_at, g.id",
+            _ => $"{IsOver} and {which} {After(before)} order by g.opens_at desc, g.id",
+        };
+        return Read($"{list} limit {Paging.Clamp(count)}", cancellation);
+    }
+
+    /// <summary>
+    /// A subtree with few meetings has them all sorted. One with many finds its latest sooner among the latest of the whole hub.
+    /// The statement chooses by itself, and a concatenation hides the index that each half must not use.
+    /// </summary>
+    private static Sql LatestBelow(string path, string? before, int? count) =>
+        $"""
+            g.id in (
+                select id from (select g.id from gathering g
+                    where {IsBelow($"g.node_path", path)} and {IsOver} {After(before)} order by g.opens_at desc, g.id
+                    limit case when {CountBelow(path)} < {ManyMeetings} then {Paging.Clamp(count)} else 0 end) few
+                union all
+                select id from (select g.id from gathering g
+                    where {IsBelow($"g.node_path || ''", path)} and {IsOver} {After(
+                before
+            )} order by g.opens_at desc, g.id
+                    limit case when {CountBelow(path)} < {ManyMeetings} then 0 else {Paging.Clamp(count)} end) many)
+            """;
+
+    private static Sql CountBelow(string path) =>
+        $"(select count(*) from (select 1 from gathering where {IsBelow($"node_path", path)} limit {ManyMeetings}) found)";
+
+    private static Sql IsBelow(Sql column, string path) => $"{column} >= {path} and {column} < {Paths.End(path)}";
+
+    /// <summary>Worded as the index <c>gathering_past</c> is. With <c>in</c>, SQLite would begin with all meetings that are over.</summary>
+    private static Sql IsOver => $"g.state not in ('Planned', 'Open', 'Cancelled') and g.trial = 0";
+
+    private static Sql After(string? before) =>
+        before is null
+            ? (Sql)$""
+            : $"and g.opens_at <= {OpeningOf(before)} and (g.opens_at < {OpeningOf(before)} or g.id > {before})";
+
+    private static Sql OpeningOf(string id) => $"(select opens_at from gathering where id = {id})";
+
+    private async Task<IReadOnlyList<GatheringSummary>> Read(Sql which, CancellationToken cancellation) =>
+        [
+            .. (
+                await database.Query<SummaryRow>(
+                    $"""
+                    select g.id, g.node, g.node_path, g.node_name, g.subtree, g.type, g.topic, g.activists, g.summoner,
+                        g.summoner_name,
+                        g.opens_at, g.summoned_at, g.state, g.opened_at, g.closes_at, g.closed_at, g.slow_seconds,
+                            g.epoch, g.head,
+                        g.place, g.guests, g.proceedings, g.chaired, g.sms, g.activity, g.trial, g.voided, g.for_year,
+                        case when g.state = 'Planned' then (select count(*) from excuse e where e.gathering = g.id)
+                            else 0 end as excused_ahead,
+                        case when late.gathering is null then 0 else 1 end as is_entered_late,
+                        case when late.counted_expected is null then 0 else 1 end as is_counted
+                    from gathering g left join late_entry late on late.gathering = g.id where {which}
+                    """,
+                    cancellation
+                )
+            ).Select(static row => new GatheringSummary(row.Charter, row.Terms, row.Epoch, row.Head)
+            {
+                ExcusedAhead = row.ExcusedAhead,
+                IsEnteredLate = row.IsEnteredLate,
+                IsCounted = row.IsCounted,
+            }),
+        ];
+
+    // Once frozen the roster decides; before, the member's place in the tree and the categories that attend (rules §1).
+    public static Sql Covers(string member) =>
+        $"""
+            (
+                (g.frozen = 1 and exists (select 1 from roster_line r where r.gathering = g.id
+                and r.member = {member}))
+                or g.recorder = {member}
+                or ({ByList} and exists (select 1 from member m where m.id = {member}
+                    and {Rosters.Invitation} is not null))
+                or (g.frozen = 0 and {OfCommittee} and exists (
+                    select 1 from office o
+                    where o.member = {member} and o.node = g.node and {Rosters.CommitteePost}
+                    and {Rosters.Held($"g.opens_at")}))
+                or (g.frozen = 0 and not ({ByList}) and exists (
+                    select 1 from office o join member m on m.id = o.member join node h on h.id = m.node
+                    where o.member = {member} and o.node = g.node and {Rosters.SentIn($"g.node_path")}
+                    and {Rosters.Held($"g.opens_at")}))
+                or (g.frozen = 0 and not ({OfCommittee} or {ByList}) and exists (
+                    select 1 from member m join node n on n.id = m.node
+                    where m.id = {member} and n.dissolved_at is null
+                        and (n.id = g.node or (g.subtree = 1 and n.path >= g.node_path
+                            and n.path < substr(g.node_path, 1, length(g.node_path) - 1) || '0'))
+                        and (m.category in ('Full', 'Probationary', 'Disciplined')
+                            or (g.activists = 1 and m.category in ('Activist', 'Applicant', 'Candidate')))))
+                or (g.frozen = 0 and not ({OfCommittee} or {ByList}) and exists (
+                    select 1 from membership s join node n on n.id = s.node join member m on m.id = s.member
+                    where s.member = {member} and s.until is null and s.kind <> 'Home' and n.dissolved_at is null
+                        and (n.id = g.node or (g.subtree = 1 and n.path >= g.node_path
+                            and n.path < substr(g.node_path, 1, length(g.node_path) - 1) || '0'))
+                        and (s.kind <> 'Seat' or g.type in ('Flash', 'Lesson', 'ThemeDay'))
+                        and (s.kind in ('Seat', 'Life') or m.category in ('Full', 'Probationary', 'Disciplined')
+                            or (g.activists = 1 and m.category in ('Activist', 'Applicant', 'Candidate')))))
+            )
+            """;
+
+    /// <summary>A year's plan has dozens of meetings, so lists show only the next of each of its series.</summary>
+    private static Sql IsNextOfPlan =>
+        $"""
+            (g.in_year_plan = 0 or not exists (select 1 from gathering sooner
+                where sooner.series = g.series and sooner.opens_at < g.opens_at and sooner.state = 'Planned'))
+            """;
+
+    private static Sql OfCommittee => $"g.type in ('BranchCommittee', 'PartyCommittee', 'DemocraticLife')";
+
+    /// <summary>Holds wherever <see cref="Covers"/> does, and costs a fraction of it.</summary>
+    public static Sql MayCover(Actor actor) =>
+        $"""
+            (g.node in {NodePaths.LinesOf(actor)} or g.recorder = {actor.Member} or {ByList}
+                or g.node in (select o.node from office o where o.member = {actor.Member})
+                or (select 1 from roster_line r where r.gathering = g.id and r.member = {actor.Member}) = 1)
+            """;
+
+    private static Sql ByList => $"(g.type in ('Secretaries', 'JointActivity') or g.activity is not null)";
+
+    private sealed class SummaryRow : GatheringData
+    {
+        public int ExcusedAhead { get; set; }
+
+        public bool IsCounted { get; set; }
+    }
+}

@@ -1,0 +1,310 @@
+using System.Data.Common;
+using Dapper;
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>What a room starts from. Throws <see cref="DbException"/> while the database is away.</summary>
+public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFeature
+{
+    /// <summary>
+    /// Awards older than this are looked after by the clock; younger ones their gathering is paying now.
+    /// </summary>
+    private static readonly TimeSpan DueGrace = TimeSpan.FromSeconds(10);
+
+    public Task<bool> Create(
+        GatheringCharter charter,
+        GatheringTerms terms,
+        string epoch,
+        CancellationToken cancellation
+    )
+    {
+        var made = CommandFact.Made(charter.Summoner, charter.SummonedAt, charter.Id);
+        return database.WriteAsync(
+            async (_, transaction) =>
+            {
+                var created = await transaction.Execute(Insert(charter, terms, epoch)) == 1;
+                if (created)
+                {
+                    await transaction.Execute(made);
+                }
+
+                if (created && charter.OpensAt > charter.SummonedAt)
+                {
+                    await NoteUnits(transaction, charter);
+                }
+
+                if (created && charter.EarlierYear() is not null)
+                {
+                    await transaction.Execute(DutyTouch.Row(charter.Id, null, DutyTouch.GatheringTurn));
+                }
+
+                return created;
+            },
+            cancellation
+        );
+    }
+
+    public static Sql Insert(GatheringCharter charter, GatheringTerms terms, string epoch) =>
+        $"""
+            insert into gathering (
+                id, node, node_path, node_name, subtree, type, topic, activists, summoner, summoner_name, opens_at,
+                    summoned_at,
+                state, opened_at, closes_at, closed_at, slow_seconds, epoch, head, fence, alive_at, frozen,
+                sms, emergency, place, guests, proceedings, recorder, activity, trial, for_year)
+            values (
+                {charter.Id}, {charter.Node}, {charter.NodePath}, {charter.NodeName}, {charter.Subtree},
+                {charter.Type},
+                    {charter.Topic},
+                {charter.Activists}, {charter.Summoner}, {charter.SummonerName}, {charter.OpensAt},
+                    {charter.SummonedAt},
+                {terms.State}, {terms.OpenedAt}, {terms.ClosesAt}, {terms.ClosedAt}, {terms.SlowSeconds}, {epoch},
+                0, 0,
+                    {charter.SummonedAt}, 0,
+                {charter.Sms}, {charter.Emergency?.ToString() ?? ""}, {charter.Place}, {charter.Guests},
+                {terms.Proceedings.ToJson()},
+                {terms.Proceedings.Recorder?.Member}, {charter.Activity}, {charter.Trial}, {charter.ForYear})
+            on conflict do nothing
+            """;
+
+    private static Sql InsertRoster(GatheringCharter charter) =>
+        $"""
+            insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible, granted)
+            select {charter.Id}, l.* from ({Rosters.Lines(charter)}) l
+            """;
+
+    private static Sql Columns(string gathering) =>
+        $"*, (select count(*) from late_entry l where l.gathering = {gathering}) as is_entered_late";
+
+    private static Sql RaiseFence(string gathering) =>
+        $"update gathering set fence = fence + 1 where id = {gathering} returning {Columns(gathering)}";
+
+    public async Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) =>
+        RowOf(await database.Returning<GatheringData>(RaiseFence(gathering), cancellation));
+
+    public async Task<GatheringRow?> Read(string gathering, CancellationToken cancellation) =>
+        RowOf(
+            await database.Query<GatheringData>(
+                $"select {Columns(gathering)} from gathering where id = {gathering}",
+                cancellation
+            )
+        );
+
+    private static GatheringRow? RowOf(IReadOnlyList<GatheringData> found) =>
+        found is [var row]
+            ? new GatheringRow(row.Charter, row.Terms, row.Epoch, row.Head, row.Fence, row.AliveAt, row.IsEnteredLate)
+            : null;
+
+    public async Task<IReadOnlyList<RosterLine>> Freeze(GatheringCharter charter, CancellationToken cancellation)
+    {
+        await database.WriteAsync(
+            async (_, transaction) =>
+            {
+                if (
+                    await transaction.Execute($"update gathering set frozen = 1 where id = {charter.Id} and frozen = 0")
+                    == 0
+                )
+                {
+                    return false;
+                }
+
+                await NoteUnits(transaction, charter);
+                await transaction.Execute(InsertRoster(charter));
+                return true;
+            },
+            cancellation
+        );
+        return await database.Query<RosterLine>(
+            $"""
+            select member, name, unit, category, relation, expected, eligible, granted, on_site, conference_at, invited
+            from roster_line
+                where gathering = {charter.Id} order by member
+            """,
+            cancellation
+        );
+    }
+
+    public Task<IReadOnlyList<RosterLine>> Newcomers(
+        string gathering,
+        string[] members,
+        CancellationToken cancellation
+    ) =>
+        database.Query<RosterLine>(
+            $"""
+            select m.id as member, m.name, {BranchOfGroup.PlaceName($"h")} as unit,
+                m.category, m.relation, 0 as expected, 0 as eligible
+            from gathering g join member m on m.id in {members} join node h on h.id = m.node
+            where g.id = {gathering} and {Rosters.Invitation} is not null
+            """,
+            cancellation
+        );
+
+    private static async Task NoteUnits(DbTransaction transaction, GatheringCharter charter)
+    {
+        if (charter.Type.SpansUnits())
+        {
+            await transaction.Execute($"delete from gathering_unit where gathering = {charter.Id}");
+            await transaction.Execute(
+                $"""
+                insert into gathering_unit (gathering, node, gap)
+                select {charter.Id}, n.id, case when {Rosters.IsGap(charter)} then 1 else 0 end from node n
+                where n.id in ({Rosters.Units(charter)})
+                """
+            );
+        }
+    }
+
+    public Task<IReadOnlyList<AttendanceMark>> Marks(string gathering, CancellationToken cancellation) =>
+        database.Query<AttendanceMark>(
+            $"select member, inside, at from attendance_mark where gathering = {gathering} order by id",
+            cancellation
+        );
+
+    public Task<IReadOnlyList<Excuse>> Excuses(string gathering, CancellationToken cancellation) =>
+        database.Query<Excuse>(
+            $"""select member, reason, excused_by as "by", at from excuse where gathering = {gathering} order by member""",
+            cancellation
+        );
+
+    public Task<IReadOnlyList<Reminder>> Reminders(string gathering, CancellationToken cancellation) =>
+        database.Query<Reminder>(
+            $"select member, reminded_at as at from roster_line where gathering = {gathering} and reminded_at is not null",
+            cancellation
+        );
+
+    public Task<IReadOnlyList<ReactionFact>> Reactions(string gathering, CancellationToken cancellation) =>
+        database.Query<ReactionFact>(
+            $"""select seq, member, emoji, 1 as "on", at from reaction where gathering = {gathering} order by seq, member, emoji""",
+            cancellation
+        );
+
+    public async Task<PollRows> Polls(string gathering, CancellationToken cancellation)
+    {
+        var prepared = await database.Query<string>(
+            $"select form from prepared_poll where gathering = {gathering} order by poll",
+            cancellation
+        );
+        var ballots = await database.Query<BallotRow>(
+            $"select poll, member, id, choices from ballot where gathering = {gathering} order by poll, member",
+            cancellation
+        );
+        var counts = await PollSeals.Of(database).Read(gathering, cancellation);
+        return new PollRows(
+            [.. prepared.Select(PollJson.Form)],
+            [
+                .. ballots.Select(static row => new Ballot(
+                    row.Poll,
+                    row.Member,
+                    row.Id,
+                    row.Choices is null ? null : PollJson.Numbers(row.Choices)
+                )),
+            ],
+            [.. counts.Select(static seal => new BallotCount(seal.Key, PollSeals.Numbers(seal.Value)))]
+        );
+    }
+
+    public async Task<RulesRows> PostingRules(GatheringCharter charter, CancellationToken cancellation)
+    {
+        var nodes = charter.NodePath.Split('/', StringSplitOptions.RemoveEmptyEntries);
+        var rules = await database.Query<PostingRules>(
+            $"select node, version, text from posting_rules where node in {nodes} order by version desc",
+            cancellation
+        );
+        var consents =
+            rules.Count == 0
+                ? []
+                : await database.Query<ConsentFact>(
+                    $"select node, version, member, at from posting_consent where node in {nodes}",
+                    cancellation
+                );
+        var nearest = nodes
+            .Reverse()
+            .Select(node => rules.FirstOrDefault(row => row.Node == node))
+            .FirstOrDefault(static row => row is not null);
+        return new RulesRows(nearest, rules.FirstOrDefault(row => row.Node == charter.Node)?.Version ?? 0, consents);
+    }
+
+    public async Task<FlagRows> Flags(string gathering, CancellationToken cancellation) =>
+        new(
+            await database.Query<(long, string, bool)>(
+                $"""
+                select seq, member, case when settled is null then 0 else 1 end as settled from flag
+                    where gathering = {gathering} order by seq, member
+                """,
+                cancellation
+            ),
+            await database.Query<AppealFact>(
+                $"""
+                select seq, member, text, at, restored, decided_by, decided_at, escalated from appeal
+                    where gathering = {gathering} order by seq
+                """,
+                cancellation
+            )
+        );
+
+    // What a message earned is in its author's ledger, or still due.
+    public Task<IReadOnlyList<long>> Spoke(string gathering, CancellationToken cancellation) =>
+        database.Query<long>(
+            $"""
+            select m.seq from message m
+            where m.gathering = {gathering} and m.kind = 'Message' and (
+                exists (
+                    select 1 from ledger l
+                    where l.member = m.author and l.rule = 'spoke' and l.source = m.gathering || '/' || m.seq
+                        and l.reversal = 0 and l.points > 0)
+                or exists (
+                    select 1 from award_due d
+                    where d.member = m.author and d.rule = 'spoke' and d.source = m.gathering || '/' || m.seq
+                        and d.reverses = 0))
+            order by m.seq
+            """,
+            cancellation
+        );
+
+    public async Task<MinutesVersion?> LatestMinutes(string gathering, CancellationToken cancellation) =>
+        (
+            await database.First<MinutesRow>(
+                $"{MinutesRow.Select} where gathering = {gathering} order by version desc limit 1",
+                cancellation
+            )
+        )?.Minutes;
+
+    public async Task<IReadOnlyList<Entry>> Entries(
+        string gathering,
+        long after,
+        int count,
+        CancellationToken cancellation
+    ) =>
+        [
+            .. (
+                await database.Query<EntryRow>(
+                    $"{EntryRow.Select} where gathering = {gathering} and seq > {after} order by seq limit {count}",
+                    cancellation
+                )
+            ).Select(static row => row.Entry),
+        ];
+
+    public Task<IReadOnlyList<Award>> Due(string gathering, int count, CancellationToken cancellation) =>
+        database.Query<Award>(
+            $"""
+            select member, rule, source, at, reverses
+            from award_due where gathering = {gathering} order by at, member, rule, source, reverses limit {count}
+            """,
+            cancellation
+        );
+
+    public Task<IReadOnlyList<string>> Pending(DateTimeOffset now, CancellationToken cancellation) =>
+        database.Query<string>(
+            $"""
+            select id from gathering where state = 'Open'
+                or (state = 'Planned' and opens_at <= {now})
+            union
+            select gathering from award_due where at < {now - DueGrace} and gathering >= {"g-"} and gathering < {"g."}
+            """,
+            cancellation
+        );
+
+    [method: ExplicitConstructor]
+    private sealed record BallotRow(string Poll, string Member, string Id, string? Choices);
+}

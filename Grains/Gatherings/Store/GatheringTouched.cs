@@ -1,0 +1,10 @@
+using Storage;
+using Storage.Journal;
+
+namespace Grains.Gatherings;
+
+/// <summary>The gathering has closed or was signed.</summary>
+public sealed record GatheringTouched : IRoomFact
+{
+    RowWrite IRoomFact.Row(string gathering) => Sql.May(DutyTouch.Row(gathering, null, DutyTouch.GatheringTurn));
+}

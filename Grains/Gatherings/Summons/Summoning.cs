@@ -1,0 +1,397 @@
+using System.Text.Json.Serialization;
+using Dapper;
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Gatherings;
+
+[method: ExplicitConstructor]
+public sealed record MeetingUnit(string Id, string Name);
+
+/// <param name="Refusal">Why the caller can't hold this kind here.</param>
+public sealed record KindOffer(
+    GatheringType Type,
+    Refusal? Refusal,
+    AgendaItem[] Agenda,
+    bool Votes,
+    bool HasScope,
+    bool TakesActivists,
+    bool TakesGuests
+);
+
+/// <summary>A deputy or 委员, and whether the secretary has named them to call and chair meetings.</summary>
+public sealed record StandIn(string Member, string Name, bool Named);
+
+/// <summary>A grid's units, and which of them is its 中心企业.</summary>
+public sealed record GridCentre(string? Unit, IReadOnlyList<MeetingUnit> Units);
+
+/// <param name="StandIns">For the secretary only.</param>
+/// <param name="Centre">Only for officers who may name it.</param>
+public sealed record MeetingOffer(KindOffer[] Kinds, StandIn[]? StandIns, GridCentre? Centre);
+
+public sealed record ExpectedPerson(
+    string Member,
+    [property: NameOf("Member", Line = WithheldLine.IsDropped)] string Name,
+    string Unit,
+    [property: JsonIgnore] string Path
+)
+{
+    public NamesakeHint? Namesake { get; init; }
+}
+
+/// <summary>What a resolution will need.</summary>
+public sealed record VoteNeeds(int Base, int Present, int Ayes);
+
+/// <summary>Units with neither a secretary nor a deputy: how many, and the first of them.</summary>
+public sealed record UnitGaps(int Count, IReadOnlyList<string> Names);
+
+/// <summary>A meeting as it would open now.</summary>
+/// <param name="Invited">Everyone who may come, including the people expected.</param>
+/// <param name="Names">The first of the people expected.</param>
+public sealed record MeetingPreview(
+    int Expected,
+    int Invited,
+    IReadOnlyList<ExpectedPerson> Names,
+    UnitGaps Gaps,
+    VoteNeeds? Vote,
+    int NeededToBegin
+);
+
+public sealed record NameStandIn(string? RequestId, string? Member, bool Named);
+
+/// <param name="Unit">Absent to have no centre enterprise.</param>
+public sealed record NameCentre(string? RequestId, string? Unit = null);
+
+/// <summary>Who may call which kind of meeting, and who would be expected.</summary>
+public sealed class Summoning(
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    MeetingPolicies policies,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
+{
+    /// <summary>The node, unless the person is a stranger to it.</summary>
+    public async Task<NodeRow?> Find(Actor by, string id) =>
+        await organisation.Node(id, default) is { } node
+        && (Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path) || Calls(by, node.Path))
+            ? node
+            : null;
+
+    /// <summary>Ids of the nodes for which a person calls some meetings without a post that convenes there.</summary>
+    public async Task<string[]> Delegated(Actor by)
+    {
+        string[] paths =
+        [
+            .. by
+                .Offices.Select(static o => o.StandsIn ? o.Path : o.CentreOf)
+                .OfType<string>()
+                .Where(path => !Rights.Convenes(by, path)),
+        ];
+        return paths.Length == 0 ? [] : [.. await database.Query<string>($"select id from node where path in {paths}")];
+    }
+
+    public static bool Calls(Actor by, string path) =>
+        Rights.AskSummon(by, path) is null || Rights.Chairs(by, path) || Rights.LeadsCentreOf(by, path);
+
+    /// <summary>A meeting that opens now, with nothing chosen yet.</summary>
+    public GatheringCharter Charter(Actor by, NodeRow node, GatheringType type)
+    {
+        var now = clock.Now();
+        return new GatheringCharter(
+            "",
+            node.Id,
+            node.Path,
+            node.Name,
+            Subtree: false,
+            type,
+            "",
+            Activists: false,
+            by.Member,
+            by.Name,
+            now,
+            now
+        );
+    }
+
+    public async Task<Refusal?> Ask(Actor by, NodeRow node, GatheringType type) =>
+        Ask(by, node, type, type.IsCommittee() ? (await Committee(node.Id)).Length : 0);
+
+    /// <summary>The same for a meeting that is over, by the committee of its day or today's, whichever is larger.</summary>
+    public async Task<Refusal?> AskPast(Actor by, NodeRow node, GatheringType type, DateTimeOffset heldAt)
+    {
+        var refusal = await Ask(by, node, type);
+        if (refusal != GatheringRefusals.KindSmallCommittee)
+        {
+            return refusal;
+        }
+
+        var charter = Charter(by, node, type) with { OpensAt = heldAt };
+        var committee = Rosters.PastLines(charter);
+        refusal = Ask(by, node, type, await database.First<int>($"select count(*) from ({committee}) past"));
+        return refusal == GatheringRefusals.KindSmallCommittee && heldAt.AddDays(1) < charter.SummonedAt
+            ? refusal with
+            {
+                Zh =
+                    "那一天登记的委员不足 3 人。请先登记当时的委员和任职时间：现任的在“职务”里，已离任的在“去年的人”里。",
+                En =
+                    "Fewer than 3 committee members are on file for that day. Enter them with their terms first: today’s under Posts, former ones under Last year’s people.",
+            }
+            : refusal;
+    }
+
+    /// <summary>Refuses a meeting that another officer has planned already.</summary>
+    public async Task<Refusal?> AskTwin(GatheringCharter charter) =>
+        charter.OpensAt > charter.SummonedAt
+        && await database.First<string>(
+            $"""
+            select summoner_name from gathering
+            where node_path = {charter.NodePath} and opens_at = {charter.OpensAt} and type = {charter.Type}
+                and state = 'Planned' and summoner <> {charter.Summoner}
+            """
+        )
+            is { } first
+            ? GatheringRefusals.Twice.After(first)
+            : null;
+
+    public async Task<MeetingOffer> Offer(Actor by, NodeRow node)
+    {
+        var committee = await Committee(node.Id);
+        var kinds = Array.ConvertAll(Enum.GetValues<GatheringType>(), type => new KindOffer(
+            type,
+            Ask(by, node, type, committee.Length),
+            type.OfferedAgenda(),
+            type.Votes(),
+            type.HasScope(),
+            type.TakesActivists(),
+            type.TakesGuests()
+        ));
+        var others = committee
+            .Where(it => it.Member != by.Member)
+            .Select(it => new StandIn(it.Member, it.Name, Rights.Chairs(it, node.Path)));
+        return new MeetingOffer(
+            kinds,
+            Rights.IsSecretary(by, node.Id) ? [.. others] : null,
+            AskCentre(by, node) is null ? await Centre(node) : null
+        );
+    }
+
+    /// <summary>A 党务干事 who sets up a meeting leaves the chair to another, and takes the minutes.</summary>
+    public async Task<(Refusal? Refusal, Proceedings Plan)> WithChair(
+        Actor by,
+        GatheringCharter charter,
+        Proceedings plan
+    )
+    {
+        if (RosterScope.MayChair(charter, by) || !RosterScope.Prepares(charter, by))
+        {
+            return (null, plan);
+        }
+
+        if (await UsualChair(charter) is not { } chair)
+        {
+            return (AgendaRefusals.NoChair, plan);
+        }
+
+        // A 记录人 reads all that a committee says, so only its chair names one.
+        return charter.Type.IsCommittee()
+            ? (plan.Recorder is null ? null : AgendaRefusals.ChairOnly, plan with { Chair = chair })
+            : (null, plan with { Chair = chair, Recorder = plan.Recorder ?? NamedPerson.Of(by) });
+    }
+
+    /// <summary>Who chairs a meeting that the 党务干事 sets up: the secretary, or who stands in. Null if there is nobody.</summary>
+    public async Task<NamedPerson?> UsualChair(GatheringCharter charter) =>
+        (await Committee(charter.Node))
+            .Where(it => Rights.Chairs(it, charter.NodePath))
+            .OrderByDescending(it => Rights.IsSecretary(it, charter.Node))
+            .Select(NamedPerson.Of)
+            .FirstOrDefault();
+
+    /// <summary>The people who hold the node's committee posts, each once.</summary>
+    public async Task<Actor[]> Committee(string node)
+    {
+        var holders = await database.Query<string>(
+            $"""
+            select distinct o.member from office o
+            where o.node = {node} and {Rosters.CommitteePost} and {Rosters.Held($"{clock.Now()}")}
+            """
+        );
+        return
+        [
+            .. (await organisation.Actors(holders, default))
+                .Values.OrderBy(static it => it.Name, StringComparer.Ordinal)
+                .ThenBy(static it => it.Member, StringComparer.Ordinal),
+        ];
+    }
+
+    /// <summary>The roster of a meeting that was held without the hub.</summary>
+    public async Task<Sql> PastRoster(GatheringCharter charter) =>
+        await database.First<string>(
+            $"select member from ({Rosters.PastLines(charter)}) past where expected = 1 limit 1"
+        )
+            is not null
+            ? Rosters.PastLines(charter)
+            : Rosters.LinesOfThoseThere(charter);
+
+    public async Task<MeetingPreview> Preview(GatheringCharter charter)
+    {
+        var lines = charter.OpensAt < charter.SummonedAt ? await PastRoster(charter) : Rosters.Lines(charter);
+        // One statement for the counts and the names, because finding the roster is what takes the time.
+        var rows = await database.Query<PreviewRow>(
+            $"""
+            with roster as materialized ({lines})
+            select l.member, l.name, l.unit, h.path, (select count(*) from roster) as listed, (select count(*)
+                from roster where expected = 1) as expected,
+                (select count(*) from roster where eligible = 1 and granted = 0) as voters
+            from (select * from roster order by expected desc, unit, name, member limit {RoomLimits.RosterPage}) l
+            join member m on m.id = l.member join node h on h.id = m.node order by l.expected desc, l.unit, l.name,
+                l.member
+            """
+        );
+        var (listed, expected, voters) = rows is [var first, ..]
+            ? (first.Listed, first.Expected, first.Voters)
+            : default;
+        var names = rows.Take(expected)
+            .Select(static row => new ExpectedPerson(row.Member, row.Name, row.Unit, row.Path))
+            .ToList();
+        var invited =
+            charter.Type == GatheringType.JointActivity
+                ? await database.First<int>($"select count(*) from ({Rosters.Invited(charter)}) i")
+                : listed;
+        var gaps = await Gaps(charter, $"n.id in ({Rosters.Units(charter)}) and {Rosters.IsGap(charter)}");
+        return new MeetingPreview(
+            expected,
+            invited,
+            names,
+            gaps,
+            charter.Type.Votes() ? await Needs(voters) : null,
+            charter.Type.NeededToBegin(expected)
+        );
+    }
+
+    public async Task<bool> Invites(GatheringCharter charter, string member) =>
+        await database.First<string>($"select member from ({Rosters.Invited(charter)}) i where member = {member}")
+            is not null;
+
+    /// <summary>The gaps of a meeting that has been called.</summary>
+    public Task<UnitGaps> Gaps(GatheringCharter charter)
+    {
+        Sql noted = $"n.id in (select node from gathering_unit where gathering = {charter.Id} and gap = 1)";
+        return Gaps(charter, noted);
+    }
+
+    /// <summary>The naming ends with the post of either of the two.</summary>
+    public Task<Refusal?> Name(Actor by, string node, NameStandIn asked) =>
+        commands.Run(by.Member, asked.RequestId, $"stand-in {node} {asked.Member} {asked.Named}", async _ =>
+        {
+            if (!Rights.IsSecretary(by, node))
+            {
+                return await Find(by, node) is null ? Rulebook.NotFound : AgendaRefusals.StandInSecretary;
+            }
+
+            if (
+                asked.Member is not { } member
+                || member == by.Member
+                || (await Committee(node)).All(it => it.Member != member)
+            )
+            {
+                return AgendaRefusals.StandInPost;
+            }
+
+            return new Changes()
+                .Must(
+                    OfficeService.NamedBy(
+                        asked.Named ? by.Member : "",
+                        $"o.node = {node} and o.member = {member} and {Rosters.CommitteePost}"
+                    )
+                )
+                .Audit(RoomActions.StandIn, member, $"{node} {(asked.Named ? "named" : "withdrawn")}")
+                .Tell(member, NoticeKinds.Me, member);
+        });
+
+    public Task<Refusal?> Name(Actor by, string grid, NameCentre asked) =>
+        commands.Run(by.Member, asked.RequestId, $"centre {grid} {asked.Unit}", async _ =>
+        {
+            var node = await Find(by, grid);
+            if ((node is null ? Rulebook.NotFound : AskCentre(by, node)) is { } refusal)
+            {
+                return refusal;
+            }
+
+            var centre = await Centre(node!);
+            if (asked.Unit is not null && centre.Units.All(it => it.Id != asked.Unit))
+            {
+                return GatheringRefusals.CentreUnit;
+            }
+
+            var changes = new Changes()
+                .May(GridCentreRows.Remove(grid))
+                .Audit(RoomActions.Centre, grid, asked.Unit ?? "");
+            string[] units = [centre.Unit ?? "", asked.Unit ?? ""];
+            foreach (
+                var secretary in await database.Query<string>(
+                    $"select member from office where node in {units} and role = 'Secretary' and ended_at is null"
+                )
+            )
+            {
+                changes.Tell(secretary, NoticeKinds.Me, secretary);
+            }
+
+            return asked.Unit is null ? changes : changes.Must(GridCentreRows.Add(grid, asked.Unit));
+        });
+
+    private Refusal? Ask(Actor by, NodeRow node, GatheringType type, int committee) =>
+        !Calls(by, node.Path) && !type.Votes()
+            ? Rights.AskSummon(by, node.Path)
+            : type.AskOffered(node.Kind, committee) ?? RosterScope.AskCall(Charter(by, node, type), by);
+
+    private static Refusal? AskCentre(Actor by, NodeRow node) =>
+        Rights.AskPersonnel(by, node.Path) ?? (node.Kind == NodeKind.Grid ? null : GatheringRefusals.CentreUnit);
+
+    private async Task<GridCentre> Centre(NodeRow grid) =>
+        new(
+            await database.First<string>($"select unit from grid_centre where grid = {grid.Id}"),
+            await database.Query<MeetingUnit>(
+                $"""
+                select n.id, n.name from node n
+                where (n.sector_parent = {grid.Id} or (n.path > {grid.Path} and n.path < {Paths.End(grid.Path)}))
+                    and n.kind <> 'Group' and n.dissolved_at is null
+                    and not exists (select 1 from grid_centre c where c.unit = n.id and c.grid <> {grid.Id})
+                order by n.name, n.id
+                """
+            )
+        );
+
+    private async Task<UnitGaps> Gaps(GatheringCharter charter, Sql which)
+    {
+        var rows =
+            charter.Type != GatheringType.Secretaries
+                ? []
+                : await database.Query<(string Name, int Count)>(
+                    $"select n.name, count(*) over () from node n where {which} order by n.name, n.id limit {RoomLimits.RosterPage}"
+                );
+        return new UnitGaps(rows.Count == 0 ? 0 : rows[0].Count, [.. rows.Select(static row => row.Name)]);
+    }
+
+    private async Task<VoteNeeds> Needs(int voters)
+    {
+        var policy = await policies.On(calendar.DateOf(clock.Now()));
+        return new VoteNeeds(
+            voters,
+            Gates.Present(VoteRule.Resolution, voters, policy.HalfIsEnough),
+            Gates.Majority(voters)
+        );
+    }
+
+    [method: ExplicitConstructor]
+    private sealed record PreviewRow(
+        string Member,
+        string Name,
+        string Unit,
+        string Path,
+        int Listed,
+        int Expected,
+        int Voters
+    );
+}

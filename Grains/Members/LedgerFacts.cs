@@ -1,0 +1,126 @@
+using Storage;
+using Storage.Journal;
+
+namespace Grains.Organisation;
+
+/// <summary>
+/// Entries of one member's ledger, numbered densely from <see cref="Head"/> + 1, and the day's participation.
+/// A second activation collides on (member, seq) or on the idempotency key and gets <see cref="Commit.Fenced"/>.
+/// </summary>
+public sealed record LedgerFacts(string Member, long Head) : FactBatch
+{
+    private static readonly RowStatement Enter = RowStatement.Insert(
+        "ledger",
+        "member, seq, rule, rule_version, source, points, local_date, at, reversal"
+    );
+
+    private static readonly RowStatement Paid = new(
+        "delete from award_due where member = $1 and rule = $2 and source = $3 and reverses = $4",
+        """
+        delete from award_due d
+        using unnest($1, $2, $3, $4) as f (member, rule, source, reverses)
+        where d.member = f.member and d.rule = f.rule and d.source = f.source and d.reverses = f.reverses
+        """
+    );
+
+    private static readonly RowStatement Participate = RowStatement.Insert(
+        "participation",
+        "member, kind, key, at",
+        "on conflict do nothing"
+    );
+
+    private static readonly RowStatement Due = new(
+        """
+        insert into award_due (member, rule, source, reverses, gathering, at)
+        select $1, $2, $3, $4, $5, $6
+        where not exists (
+            select 1 from ledger where member = $1 and rule = $2 and source = $3 and reversal = $4)
+        on conflict do nothing
+        """,
+        """
+        insert into award_due (member, rule, source, reverses, gathering, at)
+        select f.* from unnest($1, $2, $3, $4, $5, $6) as f (member, rule, source, reverses, gathering, at)
+        where not exists (
+            select 1 from ledger l
+            where l.member = f.member and l.rule = f.rule and l.source = f.source and l.reversal = f.reverses)
+        on conflict do nothing
+        """
+    );
+
+    public IReadOnlyList<LedgerEntry> Entries { get; init; } = [];
+    public IReadOnlyList<ParticipationFact> Participation { get; init; } = [];
+
+    public override string Sequence => Member;
+
+    public override bool CanWait => true;
+
+    public override int Growth => Entries.Count;
+
+    /// <summary>
+    /// Notes awards that a gathering gives; they stay due until the ledger of their member holds them.
+    /// </summary>
+    public static void WriteDue(FactWriter writer, string gathering, IReadOnlyList<Award> awards)
+    {
+        var due = writer.Rows(Due);
+        foreach (var award in awards)
+        {
+            due.Bind(award.Member)
+                .Bind(award.Rule)
+                .Bind(award.Source)
+                .Bind(award.Reverses)
+                .Bind(gathering)
+                .Bind(award.At)
+                .Add();
+        }
+    }
+
+    /// <summary>The same for awards that a statement selects: member, rule, source, reverses and at.</summary>
+    public static Sql MakeDue(string gathering, Sql awards) =>
+        $"""
+            insert into award_due (member, rule, source, reverses, gathering, at)
+            select a.member, a.rule, a.source, a.reverses, {gathering}, a.at from ({awards}) a
+            where not exists (
+                select 1 from ledger l
+                where l.member = a.member and l.rule = a.rule and l.source = a.source and l.reversal = a.reverses)
+            on conflict do nothing
+            """;
+
+    public override void Check()
+    {
+        CheckDense(Entries, Head, static entry => entry.Seq);
+        Check(Entries.All(entry => entry.Member == Member), "A ledger batch is one member's.");
+    }
+
+    public override void Write(FactWriter writer)
+    {
+        var (entries, paid, events) = (writer.Rows(Enter), writer.Rows(Paid), writer.Rows(Participate));
+        foreach (var entry in Entries)
+        {
+            entries
+                .Bind(entry.Member)
+                .Bind(entry.Seq)
+                .Bind(entry.Rule)
+                .Bind(entry.RuleVersion)
+                .Bind(entry.Source)
+                .Bind(entry.Points)
+                .Bind(entry.LocalDate.Text())
+                .Bind(entry.At)
+                .Bind(entry.Reversal)
+                .Add();
+            if (!PointRules.IsNeverDue(entry.Rule))
+            {
+                paid.Bind(entry.Member).Bind(entry.Rule).Bind(entry.Source).Bind(entry.Reversal).Add();
+            }
+        }
+
+        foreach (var fact in Participation)
+        {
+            events.Bind(fact.Member).Bind(fact.Kind).Bind(fact.Key).Bind(fact.At).Add();
+        }
+    }
+}
+
+/// <summary>
+/// One raw participation event, kept as it happened (rules §5). <paramref name="Key"/> makes a retry harmless.
+/// </summary>
+public sealed record ParticipationFact(string Member, string Kind, string Key, DateTimeOffset At);

@@ -1,0 +1,11 @@
+using Grains.Gatherings;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <summary>How a file says that a meeting is 补录.</summary>
+public static class BackfillText
+{
+    public static string Of(BackfillNote note, HubCalendar calendar) =>
+        $"补录（{note.By}，{WordText.Date(calendar.DateOf(note.At))}）";
+}

@@ -1,0 +1,139 @@
+using System.Text.Json.Serialization;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>Turns a planned meeting into a series. <paramref name="Times"/> includes the first meeting.</summary>
+/// <param name="On">For a monthly series. If absent, it keeps the day of the month.</param>
+/// <param name="WorkingDays">Moves meetings off holidays, within their month or by up to three days in a weekly series.</param>
+/// <param name="Topics">One for each later meeting. If absent, they take the first one's. Where that begins with its own month, each gets its own.</param>
+public sealed record RepeatMeeting(
+    string? RequestId,
+    [property: JsonRequired] Recurrence Every,
+    int Times,
+    WeekdayRule? On = null,
+    bool WorkingDays = false,
+    [Text(RoomLimits.TopicCodePoints)] string[]? Topics = null
+);
+
+/// <summary>Replies, series and cancellations.</summary>
+public sealed class PlanService(
+    CommandRunner commands,
+    HubDatabase database,
+    GatheringQueries gatherings,
+    FigureQueries figures,
+    PlanQueries plans,
+    IGrainFactory grains,
+    SeriesDates dates
+) : IFeature
+{
+    /// <summary>Records 参加 or 请假 and reloads the officers' list.</summary>
+    public async Task<Refusal?> Reply(GatheringCharter charter, RoomCommand reply)
+    {
+        if (await Submit(charter.Id, reply) is { } refusal)
+        {
+            return refusal;
+        }
+
+        foreach (var member in (await plans.Organisers(charter)).Union([reply.By.Member]))
+        {
+            grains.Tell(member, new Notice(PlanRules.Changed, charter.Id));
+        }
+
+        return null;
+    }
+
+    /// <param name="following">Also cancels the later meetings of its series.</param>
+    public async Task<Refusal?> Cancel(Actor by, GatheringCharter charter, string reason, bool following)
+    {
+        var later = following ? await plans.Series(charter.Id) : [];
+        foreach (
+            var id in later
+                .Where(it => it.State == GatheringState.Planned && it.OpensAt > charter.OpensAt)
+                .Select(static it => it.Id)
+                .Prepend(charter.Id)
+        )
+        {
+            if (await Submit(id, new CancelMeeting(by, reason)) is { } refusal)
+            {
+                return refusal;
+            }
+        }
+
+        return null;
+    }
+
+    public async Task<Refusal?> Repeat(Actor by, GatheringCharter charter, RepeatMeeting asked)
+    {
+        var refusal = PlanRules.MayArrange(charter, by)
+            ? Rights.AskSigned(by, charter.NodePath)
+            : RightRefusals.OfficerOnly;
+        refusal ??= await commands.Run(by.Member, asked.RequestId, $"repeat {charter.Id}", now =>
+            DecideRepeat(charter.Id, asked, now)
+        );
+        await Announce(refusal is null ? (await plans.Series(charter.Id)).Select(static it => it.Id) : []);
+        return refusal;
+    }
+
+    /// <summary>Tells open pages of meetings that were stored outside their rooms.</summary>
+    public async Task Announce(IEnumerable<string> meetings)
+    {
+        foreach (var id in meetings)
+        {
+            var it = (await gatherings.One(id))!;
+            var counts = (await figures.Of(id)).Counts();
+            await grains
+                .GetGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)
+                .Announce(new GatheringNews("planned", new GatheringBrief(it.Charter, it.Terms, counts), null));
+        }
+    }
+
+    public async Task<Refusal?> Submit(string gathering, RoomCommand command) =>
+        (await grains.GetGrain<IGatheringGrain>(gathering).Submit(node: "", [command]))[0].Refusal;
+
+    private async Task<Changes> DecideRepeat(string id, RepeatMeeting asked, DateTimeOffset now)
+    {
+        if (SeriesDates.Check(asked) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (await gatherings.One(id) is not { Terms.State: GatheringState.Planned } first)
+        {
+            return PlanRefusals.Over;
+        }
+
+        if (await database.First<string>($"select series from gathering where id = {id}") is not null)
+        {
+            return PlanRefusals.Repeated;
+        }
+
+        var start = first.Charter.OpensAt;
+        var changes = new Changes()
+            .Audit(PlanActions.Repeat, id)
+            .Must(
+                $"update gathering set series = id where id = {id} and series is null and state = 'Planned' and opens_at = {start}"
+            );
+        foreach (var later in dates.After(first.Charter, asked).Meetings)
+        {
+            var charter = first.Charter with
+            {
+                Id = RoomId.New(RoomKind.Meeting),
+                OpensAt = later.OpensAt,
+                Topic = later.Topic,
+                ForYear = null,
+                SummonedAt = now,
+                Emergency = null,
+            };
+            var terms = first.Terms with { ClosesAt = charter.OpensAt + (first.Terms.ClosesAt - start) };
+            changes
+                .Must(GatheringStore.Insert(charter, terms, first.Epoch))
+                .Must($"update gathering set series = {id} where id = {charter.Id}")
+                .May(
+                    $"insert into gathering_unit (gathering, node, gap) select {charter.Id}, node, gap from gathering_unit where gathering = {id}"
+                );
+        }
+
+        return changes;
+    }
+}

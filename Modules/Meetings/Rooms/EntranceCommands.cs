@@ -1,0 +1,13 @@
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <summary>Shortens routes that change something about a gathering.</summary>
+public static class EntranceCommands
+{
+    public static async Task<Answer> Run(this Entrance? entrance, Func<Entrance, Task<Refusal?>> command) =>
+        Answers.Done(entrance is null ? Rulebook.NotFound : await command(entrance));
+
+    public static Task<Answer> RunAsOfficer(this Entrance? entrance, Func<Entrance, Task<Refusal?>> command) =>
+        entrance.Run(async it => it.Officer ? await command(it) : RightRefusals.OfficerOnly);
+}

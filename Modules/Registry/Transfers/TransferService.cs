@@ -1,0 +1,351 @@
+using Grains.Organisation;
+using Microsoft.Extensions.Options;
+using Storage;
+
+namespace Grains.Registry;
+
+/// <summary>
+/// Transfers of relations. Each command is decided on what the database holds and committed against the version it was
+/// decided on, so two who click at once are put in order and neither can be done half. The log gets ids and outcomes.
+/// </summary>
+public sealed class TransferService(
+    CommandRunner commands,
+    HubDatabase database,
+    TransferQueries queries,
+    IOrganisationStore organisation,
+    OfficeService offices,
+    FilingPost post,
+    IOptions<TransferOptions> options,
+    WorkingDays workingDays,
+    HubCalendar calendar,
+    TimeProvider clock,
+    IOfficeGuard guard,
+    ITransferDues dues
+) : IFeature, IDueSource
+{
+    /// <summary>Cases woken at one turn of the clock; the others wait for the next.</summary>
+    private const int WokenAtOnce = 200;
+    private const int AlarmsAtOnce = 4;
+
+    public Job Job { get; } = new("transfers", "组织关系转接的催办和报备", "Follow up and file transfers");
+
+    /// <summary>Opens a member's own case. Idempotent by id and by request.</summary>
+    public Task<Refusal?> Begin(Actor by, BeginTransfer asked) => Begin(by, by, asked);
+
+    /// <summary>
+    /// An officer prepares a member's case. The member is notified, and sends it off or withdraws it.
+    /// </summary>
+    public Task<Refusal?> Draft(Actor officer, Actor member, BeginTransfer asked) =>
+        Begin(officer, member, asked with { Submit = false, Contact = null });
+
+    /// <summary>
+    /// An officer sends off the case of somebody who has left without doing so. The usual desks decide it, and the member can
+    /// withdraw it.
+    /// </summary>
+    public async Task<Refusal?> BeginFor(Actor officer, string member, BeginTransfer asked) =>
+        await organisation.Actor(member, default) is { } person && DataRights.AskRolls(officer, person.Path) is null
+            ? await Begin(officer, person, asked with { Submit = true, Contact = null })
+            : Rulebook.NotFound;
+
+    /// <param name="by">Whose case it is.</param>
+    private Task<Refusal?> Begin(Actor opener, Actor by, BeginTransfer asked) =>
+        commands.Run(opener.Member, asked.RequestId, $"{asked.Id}/{nameof(BeginTransfer)}", async now =>
+        {
+            if (
+                !IsTransferId(asked.Id)
+                || asked.Contact?.Contains(null) == true
+                || (asked.Target is not null && !RequestId.IsValid(asked.Target))
+                || asked.Reason is not { } reason
+            )
+            {
+                return Rulebook.Invalid;
+            }
+
+            if (await queries.Find(asked.Id!) is { } held)
+            {
+                return held.Member != by.Member ? Rulebook.NotFound
+                    : held.Target == asked.Target
+                        ? Changes.MadeBefore(held.Reason != reason || held.Note != PlainText.Clean(asked.Note))
+                    : Rulebook.Conflict;
+            }
+
+            var (place, note) = (Texts.Optional(() => asked.Place), Texts.Optional(() => asked.Note));
+            var contact = Array.FindAll(
+                Array.ConvertAll(asked.Contact ?? [], static line => line with { Text = PlainText.Clean(line.Text) }),
+                static line => line.Text.Length > 0
+            );
+            if (
+                place is null
+                || note is null
+                || !Enum.IsDefined(reason)
+                || contact.DistinctBy(static line => line.Field).Count() < contact.Length
+                || Array.Exists(contact, static line =>
+                    Texts.Optional(() => line.Text) is null || !Enum.IsDefined(line.Field)
+                )
+            )
+            {
+                return TransferRefusals.Text;
+            }
+
+            if (
+                await organisation.Standing(by.Member, default) is not { } standing
+                || !Rights.IsPartyMember(standing.Category)
+            )
+            {
+                return TransferRefusals.Member;
+            }
+
+            if (await queries.RunningOf(by.Member) is { } running)
+            {
+                // A second tap may have opened this very case meanwhile.
+                return running == asked.Id ? Changes.MadeBefore() : TransferRefusals.Running;
+            }
+
+            var here = standing.Relation == Relation.Registered;
+            var branch = here ? (await organisation.Node(standing.Node, default))?.Branch().Id : null;
+            var source = await queries.Line(branch);
+            var target = await queries.Line(asked.Target);
+            if (
+                asked.Target is null
+                    ? !here || place.Length == 0
+                    : !TakesIn(target, asked.Target)
+                        || (here && asked.Target == standing.Node)
+                        || asked.Target == branch
+            )
+            {
+                return TransferRefusals.Target;
+            }
+
+            var it = new Transfer
+            {
+                Id = asked.Id!,
+                Kind =
+                    asked.Target is null ? TransferKind.Out
+                    : here ? TransferKind.Inside
+                    : TransferKind.In,
+                Member = by.Member,
+                MemberName = by.Name,
+                Source = branch,
+                SourceName = here ? source[0].Name : place,
+                SourceOffice = OfficeOf(source),
+                Target = asked.Target,
+                TargetName = asked.Target is null ? place : TransferMap.NameOf(target),
+                TargetOffice = OfficeOf(target),
+                Reason = reason,
+                Note = note,
+                OpenedAt = now,
+                Count = 1,
+            };
+            var changes = (await Rules(it, now)).Open(
+                opener,
+                [by.Member],
+                asked.Submit == false ? [] : TransferPath.Yes(it.Kind, TransferState.Draft, paper: false)
+            );
+            if (opener.Member != by.Member)
+            {
+                changes.May(Word.Reply(by.Member, it.Id, now));
+            }
+
+            foreach (var (field, text) in contact)
+            {
+                changes.Must($"insert into transfer_contact (transfer, field, text) values ({it.Id}, {field}, {text})");
+            }
+
+            return changes;
+        });
+
+    /// <summary>
+    /// Opens the case of a whole unit: what comes before the target's acceptance is this one click of its committee.
+    /// </summary>
+    public Task<Refusal?> BeginUnit(Actor by, BeginUnit asked) =>
+        commands.Run(by.Member, asked.RequestId, $"{asked.Id}/{nameof(BeginUnit)}", async now =>
+        {
+            if (!IsTransferId(asked.Id) || !RequestId.IsValid(asked.Source) || !RequestId.IsValid(asked.Target))
+            {
+                return Rulebook.Invalid;
+            }
+
+            if (await queries.Find(asked.Id!) is { } held)
+            {
+                return held.Source == asked.Source && held.Target == asked.Target
+                    ? Changes.MadeBefore(held.Note != PlainText.Clean(asked.Note))
+                    : Rulebook.Conflict;
+            }
+
+            var note = Texts.Optional(() => asked.Note);
+            var (source, target) = (await queries.Line(asked.Source), await queries.Line(asked.Target));
+            if (source.Count == 0 || source[0].Id != asked.Source || !TransferRights.Covers(by, source[0].Path))
+            {
+                return Rulebook.NotFound;
+            }
+
+            var roster = await queries.Roster(asked.Source!);
+            var refusal =
+                !TransferRights.SendsUnits(by, source) ? TransferRefusals.Hands
+                : note is null ? TransferRefusals.Text
+                : !TakesIn(target, asked.Target) || asked.Target == asked.Source ? TransferRefusals.Target
+                : roster.Count is 0 or > TransferLimits.UnitMost ? TransferRefusals.Unit
+                : await queries.Held(asked.Source!) > 0 ? TransferRefusals.Running
+                : null;
+            if (refusal is not null)
+            {
+                return refusal;
+            }
+
+            var it = new Transfer
+            {
+                Id = asked.Id!,
+                Kind = TransferKind.Unit,
+                Source = asked.Source,
+                SourceName = TransferMap.NameOf(source),
+                SourceOffice = OfficeOf(source),
+                Target = asked.Target,
+                TargetName = TransferMap.NameOf(target),
+                TargetOffice = OfficeOf(target),
+                Reason = TransferReason.Other,
+                Note = note!,
+                OpenedAt = now,
+                OpenedBy = by.Member,
+                Count = roster.Count,
+            };
+            return (await Rules(it, now)).Open(
+                by,
+                roster.Select(static s => s.Member),
+                TransferState.Submitted,
+                TransferState.SourceBranchOk,
+                TransferState.SourceCommitteeIssued,
+                TransferState.InTransit,
+                TransferState.TargetCommitteeReceived
+            );
+        });
+
+    public Task<Refusal?> Do(Actor by, string id, TransferCommand asked) =>
+        commands.Run(by.Member, asked.RequestId, $"{id}/{asked.GetType().Name}", async now =>
+        {
+            if (await queries.Find(id) is not { } it)
+            {
+                return Rulebook.NotFound;
+            }
+
+            var changes = (await Rules(it, now)).Decide(by, asked);
+            if (
+                asked is AdvanceTransfer { From: TransferState.InTransit }
+                && it is { Kind: TransferKind.Out, State: TransferState.InTransit }
+                && changes.Refusal is null
+            )
+            {
+                changes.Then(dues.Keep(id, it.Member!));
+            }
+
+            return asked is WithdrawTransfer
+                && by.Member == it.Member
+                && TransferPath.IsRunning(it.State)
+                && await queries.HasLeft(id)
+                    ? TransferRefusals.LetterOut
+                : asked is ReachOut && changes.Refusal is null && await queries.WasSoughtLately(it.Member!, now)
+                    ? TransferRefusals.PocketSoon
+                // A move to another job would end a secretary's post, so it waits for the answer to a filed change of contract.
+                : asked is AdvanceTransfer && changes.Refusal is null && it.Reason == TransferReason.Work
+                    ? changes.Then(await guard.BeforeEnd(it.Member, otherCause: false))
+                : changes;
+        });
+
+    public async Task RecountDeadlines()
+    {
+        var (step, remind) = (options.Value.StepDays, options.Value.RemindDays);
+        Sql escalated =
+            $"(select max(s.at) from transfer_step s where s.transfer = transfer.id and s.action = 'escalated')";
+        await Recount($"deadline", $"since", $"closed_at is null", step);
+        await Recount($"alarm_at", $"since", $"above is null and reminded = 0", step - remind);
+        await Recount($"alarm_at", $"since", $"above is null and reminded = 1", step);
+        await Recount($"alarm_at", escalated, $"above is not null", step);
+
+        Task Recount(Sql column, Sql from, Sql running, int count) =>
+            new StoredDeadline($"transfer", column, from, running).Recount(database, workingDays, count);
+    }
+
+    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    {
+        foreach (var id in await queries.Due(now, WokenAtOnce, cancellation))
+        {
+            // An addressee that is slow to answer holds up its own case only.
+            await JobTurn.Beside(() => Tick(id), key: id);
+        }
+    }
+
+    /// <summary>Looks at the clocks of the case and at its filings. Harmless when nothing is due.</summary>
+    internal async Task Tick(string id)
+    {
+        var now = clock.Now();
+        // Several alarms may be due after a long sleep; each is a step of its own.
+        for (
+            var alarm = 0;
+            alarm < AlarmsAtOnce && await queries.Find(id) is { } it && (await Rules(it, now)).Tick() is { } due;
+            alarm++
+        )
+        {
+            await commands.Run(due);
+        }
+
+        foreach (var filing in (await queries.Filings(id)).Where(f => f.Receipt is null && f.NextAt <= now))
+        {
+            await File(id, filing, now);
+        }
+    }
+
+    private async Task File(string id, Filing filing, DateTimeOffset now)
+    {
+        var (isReceipted, noted) = await post.Send(filing, now);
+        if (await queries.Find(id) is not { State: TransferState.TargetBranchAccepted or TransferState.Withdrawn } it)
+        {
+            return;
+        }
+
+        var last =
+            it.State == TransferState.TargetBranchAccepted
+            && isReceipted
+            && (await queries.Filings(id)).All(f => f.Id == filing.Id || f.Receipt is not null);
+        await commands.Run((last ? (await Rules(it, now)).File() : new Changes()).Then(noted));
+    }
+
+    internal async Task<TransferRules> Rules(Transfer it, DateTimeOffset now)
+    {
+        var (source, target) = (await queries.Line(it.Source), await queries.Line(it.Target));
+        var officers = await offices.Keepers(
+            [.. source.Concat(target).Select(static n => n.Id).Distinct()],
+            now,
+            default
+        );
+        var agreed = await database.First<string>(
+            $"select actor from transfer_step where transfer = {it.Id} and action = 'passed' and state = 'SourceBranchOk' order by seq limit 1"
+        );
+        var comer = it is { Kind: TransferKind.In, Member: { } member }
+            ? await organisation.Actor(member, default)
+            : null;
+        var unit = it.Kind == TransferKind.Unit ? await queries.Roster(it.Source!) : [];
+        var map = new TransferMap(source, target, officers)
+        {
+            Unit = unit,
+            OwnGroup = comer is { IsInGroup: true } && comer.Branch.Id == it.Target ? comer.Node : null,
+        }.AgreedBy(agreed);
+        return new TransferRules(
+            it,
+            map,
+            await queries.Papers(it.Id),
+            await queries.Standings(it.Id),
+            options.Value,
+            workingDays,
+            calendar,
+            now
+        );
+    }
+
+    internal static bool TakesIn(IReadOnlyList<NodeRow> line, string? target) =>
+        line.Count > 0 && line[0].Id == target && TreeRules.TakesMembers(line[0].Kind);
+
+    internal static string? OfficeOf(IReadOnlyList<NodeRow> line) =>
+        line.ElementAtOrDefault(TransferMap.OfficeOf(line))?.Id;
+
+    private static bool IsTransferId(string? id) =>
+        id is { Length: 24 } && id.StartsWith("t-", StringComparison.Ordinal) && RequestId.IsValid(id);
+}

@@ -1,0 +1,188 @@
+using System.Globalization;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Storage;
+using Storage.Audit;
+using Storage.Journal;
+
+namespace Grains.Core;
+
+/// <summary>
+/// Compares the machine's clock with the time that the hub last trusted. A long stop and a jump look alike, so after either,
+/// deletions wait until somebody confirms the time or the clock comes back. All other work goes on.
+/// </summary>
+public sealed partial class ClockGuard(
+    HubDatabase database,
+    IOptions<ClockOptions> settings,
+    TimeProvider clock,
+    ILogger<ClockGuard> log
+) : IFeature, IDueSource, IWatch
+{
+    public static readonly Bilingual Advice = new(
+        "如果时间没错，请在书记的待办或“后台任务”里确认，或运行 hub clock confirm；否则请校准时钟。",
+        "If that time is right, confirm it in the top secretary's to-do list or under Background jobs, or run hub clock confirm. Otherwise set the clock right."
+    );
+
+    /// <summary>A clock that is set by less is only being corrected. One that is set by more may come back within as long.</summary>
+    private static readonly TimeSpan Step = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan SpanMargin = TimeSpan.FromMinutes(5);
+
+    /// <summary>The time that this process stored last, and its monotonic timestamp at that moment.</summary>
+    private (DateTimeOffset At, long Timestamp)? _stored;
+    private bool _hasWarned;
+
+    public Job Job { get; } =
+        new("trusted-time", "记录当前时间", "Record the time") { Every = TimeSpan.FromMinutes(1) };
+
+    private TimeSpan MaxGap => TimeSpan.FromHours(settings.Value.MaxGapHours);
+
+    /// <summary>A condition on a stored moment: it is not one of a clock that was behind, or is that old anyway.</summary>
+    public static Sql IsTrulyBefore(Sql moment, DateTimeOffset before) =>
+        $"not exists (select 1 from misdated_span span where {moment} between span.since and span.until and span.true_at >= {before})";
+
+    /// <summary>Believes a stop up to that length, for a caller who knows its cause.</summary>
+    public static Sql CatchUp(DateTimeOffset now, TimeSpan longest) =>
+        $"update trusted_time set at = {now} where at between {now - longest} and {now}";
+
+    /// <summary>
+    /// The time by which erasures go that were promised for a date. It is <paramref name="now"/>, except after a jump: then only
+    /// the time counts that the hub has seen pass.
+    /// </summary>
+    public async Task<DateTimeOffset> TrustedTime(DateTimeOffset now, CancellationToken cancellation = default) =>
+        await Read(cancellation) is { } trusted && (IsJump(trusted, now) || WasJustSet(trusted, now)) ? trusted : now;
+
+    /// <summary>Why deletions wait for a confirmation, or null if they do not.</summary>
+    public async Task<Bilingual?> Doubt(DateTimeOffset now, CancellationToken cancellation = default) =>
+        await Read(cancellation) is { } trusted && IsJump(trusted, now) ? Describe(trusted, now) : null;
+
+    /// <summary>Accepts the clock's time, so that deletions go on. Returns false if they were not waiting.</summary>
+    public async Task<bool> Confirm(string by, CancellationToken cancellation = default)
+    {
+        var now = clock.Now();
+        return await Read(cancellation) is { } trusted
+            && IsJump(trusted, now)
+            && await database.WriteAsync(
+                async (connection, transaction) =>
+                {
+                    await transaction.Execute($"update trusted_time set at = {now}");
+                    foreach (var statement in DeletionGate.StandingSince(trusted))
+                    {
+                        await transaction.Execute(statement);
+                    }
+
+                    await transaction.Execute($"delete from misdated_span where true_at > {now + MaxGap}");
+                    AuditFact fact = new(now, by, ClockActions.Confirm, "clock", $"{trusted:u}");
+                    await AuditRows.AppendAsync(database, connection, transaction, [fact], cancellation);
+                    return true;
+                },
+                cancellation
+            );
+    }
+
+    public async Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation) =>
+        await Doubt(now, cancellation) is { } doubt
+            ? [new Trouble("clock jump", doubt.Zh + Advice.Zh, $"{doubt.En} {Advice.En}", JobBoard.Page)]
+            : [];
+
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Observe(cancellation);
+
+    /// <summary>Returns false after a jump. Otherwise the time counts as seen, also by a command that runs while the hub is off.</summary>
+    internal async Task<bool> Believe(DateTimeOffset now)
+    {
+        if (await TrustedTime(now) != now)
+        {
+            return false;
+        }
+
+        await database.Execute($"update trusted_time set at = {now} where at between {now - MaxGap} and {now - Step}");
+        return true;
+    }
+
+    /// <summary>Moves the trusted time on: with the clock or, after a jump, by the time that has passed since the last call.</summary>
+    internal async Task Observe(CancellationToken cancellation)
+    {
+        var stored = await Read(cancellation);
+        var (now, timestamp) = (clock.Now(), clock.GetTimestamp());
+        var trusted = stored ?? now;
+        if (IsJump(trusted, now))
+        {
+            // Some machines let even their monotonic clock jump.
+            trusted += SinceStored(trusted) is { } elapsed && elapsed <= MaxGap ? elapsed : default;
+            if (!_hasWarned)
+            {
+                Jumped(Describe(trusted, now).En, Advice.En);
+            }
+        }
+        else if (!WasJustSet(trusted, now))
+        {
+            trusted = now;
+        }
+
+        _hasWarned = IsJump(trusted, now);
+        if (_hasWarned || trusted == now)
+        {
+            // Somebody may have confirmed the clock meanwhile.
+            await database.Execute(
+                $"update trusted_time set at = {trusted} where at is null or at = {stored ?? now}",
+                cancellation
+            );
+            _stored = (trusted.Ms().Moment(), timestamp);
+        }
+
+        if (now < trusted)
+        {
+            // What is stored in this hour will look older than it is once the clock is right again.
+            var hour = now.AddTicks(-(now.UtcTicks % TimeSpan.TicksPerHour));
+            var (since, until) = (hour - SpanMargin, hour.AddHours(1) + SpanMargin);
+            await database.Execute(
+                $"""
+                insert into misdated_span (since, until, true_at) values ({since}, {until}, {trusted})
+                on conflict (since) do update set true_at = excluded.true_at
+                """,
+                cancellation
+            );
+        }
+    }
+
+    private static Bilingual Describe(DateTimeOffset trusted, DateTimeOffset now)
+    {
+        var shown = now.ToOffset(HubCalendar.Usual.Offset).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
+        var days = (long)Math.Round((now - trusted).Duration().TotalDays);
+        var (zh, en) =
+            now > trusted
+                ? (
+                    $"Hub 停机了 {days} 天，或者时钟跳快了",
+                    $"The hub was off for {days} days, or the clock has jumped ahead"
+                )
+                : ($"时钟倒退了 {days} 天", $"The clock has gone back by {days} days");
+        return new(
+            $"{zh}：现在显示北京时间 {shown}。到期数据和旧备份暂不删除，其他工作照常进行。",
+            $"{en}: it says {shown} Beijing time. Expired data and old backups are kept for now. All other work goes on."
+        );
+    }
+
+    private bool IsJump(DateTimeOffset trusted, DateTimeOffset now) =>
+        MaxGap > TimeSpan.Zero && (now - trusted).Duration() > MaxGap;
+
+    private bool WasJustSet(DateTimeOffset trusted, DateTimeOffset now) =>
+        MaxGap > TimeSpan.Zero
+        && SinceStored(trusted) is { } elapsed
+        && elapsed < Step
+        && (now - trusted - elapsed).Duration() > Step;
+
+    /// <summary>How long ago this process stored that time, or null if another did.</summary>
+    private TimeSpan? SinceStored(DateTimeOffset trusted) =>
+        _stored is { } own && own.At == trusted ? clock.GetElapsedTime(own.Timestamp) : null;
+
+    private Task<DateTimeOffset?> Read(CancellationToken cancellation) =>
+        database.First<DateTimeOffset?>($"select at from trusted_time", cancellation);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Doubt} {Advice}")]
+    private partial void Jumped(string doubt, string advice);
+}
+
+/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+public static class ClockActions
+{
+    public const string Confirm = "retention.clock";
+}

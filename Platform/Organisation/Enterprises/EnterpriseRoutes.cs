@@ -1,0 +1,117 @@
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Organisation;
+
+/// <summary>The registry of enterprises, for officers of the nodes that cover them and above.</summary>
+[Tags("Enterprises")]
+[PartOf(OptionalPart.Enterprises)]
+[OpenToUnconfirmed]
+public sealed class EnterpriseRoutes : IRoutes
+{
+    private const int Page = 50;
+    private const int SearchMost = 60;
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/enterprises", List);
+        api.MapPost("/enterprises", (RegisterEnterprise asked, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.Register(by, asked))
+        );
+        var enterprise = api.MapGroup("/enterprises/{id}");
+        enterprise.MapPost("/amend", (string id, AmendEnterprise asked, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.Amend(by, id, asked))
+        );
+        enterprise.MapPost("/cover", (string id, CoverEnterprise asked, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.Cover(by, id, asked))
+        );
+        enterprise.MapPost("/declare", (string id, DeclareMember asked, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.Declare(by, id, asked))
+        );
+        enterprise.MapPost("/withdraw", (string id, WithdrawMember asked, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.Withdraw(by, id, asked))
+        );
+        enterprise.MapPost("/seat", (string id, GrantSeat asked, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.Seat(by, id, asked))
+        );
+        enterprise.MapPost("/end-seat", (string id, EndSeat asked, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.EndSeat(by, id, asked))
+        );
+        enterprise.MapPost("/mass", async (string id, SetMassOrganisation asked, Acting by, MassOrganisations masses) =>
+            Answers.Done(await masses.Set(by, id, asked))
+        );
+        enterprise.MapPost("/reopen", (string id, ReopenEnterprise asked, Acting by, EnterpriseReopening reopening) =>
+            TreeRoutes.Done(reopening.Reopen(by, id, asked))
+        );
+        enterprise.MapPost("/end", (string id, EndEnterprise asked, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.End(by, id, asked))
+        );
+    }
+
+    private static async Task<Answer<EnterprisesView>> List(
+        Acting by,
+        TreeQueries tree,
+        EnterpriseRegistry enterprises,
+        string? node,
+        string? state,
+        string? cover,
+        bool? seated,
+        string? q,
+        string? name,
+        string? after,
+        CancellationToken cancellation
+    )
+    {
+        if (
+            q is { Length: > SearchMost }
+            || !Choice<EnterpriseState>(state, out var wanted)
+            || !Choice<UnitCover>(cover, out var covered)
+        )
+        {
+            return Rulebook.Invalid;
+        }
+
+        var top = string.IsNullOrEmpty(node)
+            ? by.Actor.Offices.Where(static o => Rights.IsOfficer(o.Role)).MinBy(static o => o.Path.Length)?.Node
+            : node;
+        if (top is null)
+        {
+            return RightRefusals.OfficerOnly;
+        }
+
+        if (await tree.One(top, cancellation) is not { Path: var path } || !Rights.IsOfficerOf(by, path))
+        {
+            return Rulebook.NotFound;
+        }
+
+        var filter = new EnterpriseFilter(wanted, covered, seated == true, (q ?? "").Trim(), Page);
+        var found = await enterprises.Page(path, filter, name, after, cancellation);
+        return new EnterprisesView(
+            found,
+            found.Count == Page ? new PageMark(found[^1].Name, found[^1].Id) : null,
+            await enterprises.Coverage(path, cancellation)
+        );
+    }
+
+    public static bool Choice<T>(string? word, out T? choice)
+        where T : struct, Enum
+    {
+        choice =
+            Enum.TryParse<T>(word, ignoreCase: true, out var parsed)
+            && !char.IsAsciiDigit(word[0])
+            && Enum.IsDefined(parsed)
+                ? parsed
+                : null;
+        return choice is not null || string.IsNullOrEmpty(word);
+    }
+}
+
+/// <param name="Coverage">Running enterprises of the subtree by how they are covered.</param>
+public sealed record EnterprisesView(
+    IReadOnlyList<Enterprise> Enterprises,
+    PageMark? Next,
+    IReadOnlyList<CoverCount> Coverage
+);

@@ -1,0 +1,93 @@
+using System.Text.Json.Serialization;
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Organisation;
+
+/// <summary>What the member's own devices share: drafts, what is muted, what was seen. It is on no record and nobody else can ask for it.</summary>
+[Tags("Members")]
+[OpenToUnconfirmed]
+public sealed class OwnStateRoutes : IRoutes
+{
+    /// <summary>More entries than a ledger will ever have.</summary>
+    internal const int PointsMost = 10_000_000;
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/me/own", async (HttpContext context, IGrainFactory grains) =>
+                Answers.Ok(OwnStateView.Of(await Of(context, grains).Read()))
+            )
+            .Shows(Shown.Drafts)
+            .GuardsPrivateTexts();
+        api.MapPost(
+            "/me/own/drafts",
+            async Task<Answer> (OwnDraftRequest asked, HttpContext context, IGrainFactory grains) =>
+                Shape.Id(asked.Place)
+                    ? Answers.Done(await Of(context, grains).Draft(asked.Place, Shape.Short(asked.Text)))
+                    : Rulebook.Invalid
+        );
+        api.MapPost(
+            "/me/own/muted",
+            async Task<Answer> (OwnMuteRequest asked, HttpContext context, IGrainFactory grains) =>
+                Shape.Id(asked.Place) && asked.Muted is { } muted
+                    ? Answers.Done(await Of(context, grains).Mute(asked.Place, muted))
+                    : Rulebook.Invalid
+        );
+        api.MapPost("/me/own/read", Mark);
+        // What is seen only grows, so a position that can never be reached would stay for good.
+        api.MapPost(
+            "/me/own/seen",
+            async Task<Answer> (OwnSeenRequest asked, HttpContext context, IGrainFactory grains) =>
+                asked.Points is >= 0 and <= PointsMost
+                    ? Answers.Done(await Of(context, grains).See(asked.Points))
+                    : Rulebook.Invalid
+        );
+    }
+
+    private static async Task<Answer> Mark(OwnReadRequest request, HttpContext context, IGrainFactory grains)
+    {
+        if (!Shape.Id(request.Place) || request.Seq < 0)
+        {
+            return Rulebook.Invalid;
+        }
+
+        var own = Of(context, grains);
+        var marking =
+            request.Following == true ? own.Follow(request.Place, request.Seq) : own.Mark(request.Place, request.Seq);
+        return Answers.Done(await marking);
+    }
+
+    private static IOwnStateGrain Of(HttpContext context, IGrainFactory grains) =>
+        grains.Known<IOwnStateGrain>(context.User.Member());
+}
+
+/// <param name="Points">The last entry of the ledger that was shown.</param>
+public sealed record OwnStateView(OwnDraftView[] Drafts, string[] Muted, long Points)
+{
+    public static OwnStateView Of(OwnState it) =>
+        // Older hubs took any position; one beyond all would keep the member's devices out.
+        new(
+            [.. it.Drafts.Select(static draft => new OwnDraftView(draft.Place, draft.Text, draft.At))],
+            it.Muted,
+            Math.Min(it.Points, OwnStateRoutes.PointsMost)
+        );
+}
+
+public sealed record OwnDraftView(
+    string Place,
+    [property: PrivateText(At = "At")] string Text,
+    [property: JsonIgnore] DateTimeOffset At
+);
+
+public sealed record OwnDraftRequest(string? Place, [Text(OwnLimits.DraftCodePoints, Lines = true)] string? Text);
+
+public sealed record OwnMuteRequest(string? Place, bool? Muted);
+
+/// <summary>The last message of a chat that the device has shown.</summary>
+/// <param name="Following">The chat stays open, so the mark need not be stored yet.</param>
+public sealed record OwnReadRequest(string? Place, long Seq, [Optional] bool? Following);
+
+public sealed record OwnSeenRequest(long Points);
