@@ -312,16 +312,9 @@ public sealed class SettingRuleTests : IDisposable
     public void Every_options_class_is_a_section_so_that_its_keys_are_known() =>
         Assert.Equal(
             ["Section.cs"],
-            from project in (string[])["Grains", "Web", "Demo", "Silo"]
-            from folder in Directory.GetDirectories(Path.Combine(Repository.Root(), project)).Append(null)
-            where Path.GetFileName(folder) is not ("bin" or "obj" or "ClientApp")
-            from file in Directory.GetFiles(
-                folder ?? Path.Combine(Repository.Root(), project),
-                "*.cs",
-                folder is null ? SearchOption.TopDirectoryOnly : SearchOption.AllDirectories
-            )
-            where File.ReadAllText(file).Contains(".BindConfiguration(", StringComparison.Ordinal)
-            select Path.GetFileName(file)
+            from file in SourceFile.InLibraries("Demo", "Silo")
+            where file.Text.Contains(".BindConfiguration(", StringComparison.Ordinal)
+            select Path.GetFileName(file.Name)
         );
 
     [Fact]

@@ -1,56 +1,48 @@
 namespace Grains.Tests.Core;
 
-/// <summary>Areas depend on each other in one direction.</summary>
+/// <summary>Project references hold the direction between the areas. These are the rules that the compiler cannot check.</summary>
 public sealed class ArchitectureTests
 {
-    private static readonly SourceFile[] Sources = [.. SourceFile.Of("Grains", "Web")];
-
-    private static readonly ILookup<string, string> Types = Sources
-        .SelectMany(static file => file.Types.Select(type => (file.Area, Type: type)))
-        .ToLookup(static pair => pair.Area, static pair => pair.Type);
+    /// <summary>Hub looks for no services, routes or settings in these.</summary>
+    private static readonly string[] Unlisted = ["Modules.All", "Platform.Sockets", "Platform.Storage"];
 
     [Fact]
-    public void An_area_uses_only_the_areas_below_it()
-    {
-        var found = Sources.SelectMany(WrongWay).ToList();
-        Assert.True(found.Count == 0, $"Move the type down, or ask through an interface:\n{string.Join('\n', found)}");
-    }
-
-    [Theory]
-    [InlineData("Grains/Core", "using Grains.Dues;", "Dues")]
-    [InlineData("Grains/Dues", "var sent = Study.ReadingReminders.Event;", "Study")]
-    [InlineData("Grains/Cases", "using static Grains.Dues.Money;", "Dues")]
-    [InlineData("Grains/Supervision", "global::Grains.Admin.Backup backup;", "Admin")]
-    [InlineData("Web/Study", "using Web.Live;", "Live")]
-    [InlineData("Grains/Supervision", "using Grains.Dues;", null)]
-    [InlineData("Grains/Core", "var count = Cases.Count;", null)]
-    [InlineData("Web/Today", "using Grains.Admin;", null)]
-    public void The_check_finds_each_way_of_naming_an_area(string folder, string text, string? forbidden) =>
+    public void Every_library_is_in_the_list_of_modules() =>
         Assert.Equal(
-            forbidden is null ? [] : [$"{folder}/A.cs uses {forbidden}"],
-            WrongWay(new SourceFile($"{folder}/A.cs", text))
+            SourceFile
+                .Matching("*.csproj", "Platform", "Grains", "Modules")
+                .Select(static it => Path.GetFileNameWithoutExtension(it.Name))
+                .Except(Unlisted)
+                .Order(),
+            HubModules.Assemblies.Select(static it => it.GetName().Name).Order()
         );
 
     [Fact]
-    public void The_namespace_is_the_area() =>
-        Assert.Empty(
-            SourceFile
-                .Of("Grains", "Web", "Grains.Tests", "Web.Tests")
-                .Where(static file =>
-                    Areas.All.Contains(file.Area)
-                    && !file.Text.Contains($"namespace {file.Project}.{file.Area};", StringComparison.Ordinal)
-                )
-                .Select(static file => file.Name)
-        );
+    public void Grains_shows_the_four_live_things_at_its_top() =>
+        Assert.Equal(["Branches", "Gatherings", "Members", "VirtualBranches"], TopFolders("Grains"));
 
     [Theory]
-    [InlineData("Grains")]
-    [InlineData("Web", "Hosting", "Live", "Today")]
     [InlineData("Grains.Tests", "Support")]
     [InlineData("Web.Tests", "Attacks", "Browser", "Faults", "Hosting", "Live", "Matrix", "Releases", "Support")]
-    public void Each_project_shows_the_twelve_areas(string project, params string[] acrossAreas) =>
-        Assert.Equal(Areas.All.Concat(acrossAreas).Order(), SourceFile.Folders(project).Order());
+    public void Each_test_project_shows_the_twelve_areas(string project, params string[] acrossAreas) =>
+        Assert.Equal(Areas.All.Concat(acrossAreas).Order(), TopFolders(project));
 
-    private static IEnumerable<string> WrongWay(SourceFile file) =>
-        file.AreasUsed(Types).Where(used => !Areas.MayUse(file.Area, used)).Select(used => $"{file.Name} uses {used}");
+    [Fact]
+    public void A_tests_namespace_is_its_area() =>
+        Assert.Empty(
+            from file in SourceFile.In("Grains.Tests", "Web.Tests")
+            where
+                Areas.All.Contains(file.Area)
+                && !file.Text.Contains($"namespace {file.Project}.{file.Area};", StringComparison.Ordinal)
+            select file.Name
+        );
+
+    private static IEnumerable<string> TopFolders(string project) =>
+        SourceFile
+            .In(project)
+            .Select(static it => it.Name.Split('/'))
+            .Where(static it => it.Length > 2)
+            .Select(static it => it[1])
+            .Distinct()
+            .Order();
 }

@@ -1,6 +1,6 @@
 namespace Grains.Tests.Core;
 
-/// <summary>The twelve areas, and which may use which (docs/develop/architecture.md).</summary>
+/// <summary>The twelve areas, and whose tables each may read. The compiler cannot see that, because SQL is text.</summary>
 internal static class Areas
 {
     /// <summary>Each may use those before it.</summary>
@@ -19,8 +19,8 @@ internal static class Areas
 
     public static readonly string[] All = [.. Base, .. Optional, "Supervision", "Admin"];
 
-    /// <summary>Folders of <c>Web</c> that may use every area. No area uses them.</summary>
-    public static readonly string[] OnTop = ["Hosting", "Live", "Today"];
+    /// <summary>The folders above all areas.</summary>
+    public static readonly string[] OnTop = ["All", "Hosting", "Live", "Reference", "Today"];
 
     public static bool MayUse(string user, string used) =>
         user == used || OnTop.Contains(user) || Below(user).Contains(used);

@@ -9,7 +9,7 @@ public sealed partial class FaultLoggingTests
     [Fact]
     public void Exceptions_are_logged_through_Fault_alone() =>
         Assert.Empty(
-            from file in SourceFile.Of("Storage", "Grains", "Web", "Silo")
+            from file in SourceFile.InLibraries("Silo")
             from match in OtherWay().Matches(file.Text)
             select $"{file.Name}: {match.Value}"
         );

@@ -24,7 +24,7 @@ public sealed partial class PastReaderTests
                 SourceFile
                     .Of("Grains", "Web")
                     .Where(static it =>
-                        !it.Name.StartsWith("Grains/Organisation/Past/", StringComparison.Ordinal)
+                        !it.Name.StartsWith("Platform/Organisation/Past/", StringComparison.Ordinal)
                         && ReadsThePast().IsMatch(it.Text)
                     )
                     .Select(static it => Path.GetFileNameWithoutExtension(it.Name))

@@ -17,11 +17,16 @@ public sealed class PortableTests
 
     [Fact]
     public void Tests_and_the_demo_take_the_date_from_a_clock() =>
-        Assert.Empty(FilesWith(@"\bDateTime(Offset)?\s*\.(UtcNow|Now|Today)\b", "Demo", "Grains.Tests", "Web.Tests"));
+        Assert.Empty(
+            FilesWith(
+                @"\bDateTime(Offset)?\s*\.(UtcNow|Now|Today)\b",
+                SourceFile.In("Demo", "Grains.Tests", "Web.Tests")
+            )
+        );
 
     [Fact]
     public void Free_space_is_asked_of_DiskSpace_alone() =>
-        Assert.Empty(FilesWith(@"\bDriveInfo\b", "Grains", "Web", "Silo"));
+        Assert.Empty(FilesWith(@"\bDriveInfo\b", SourceFile.InFeatures().Concat(SourceFile.In("Silo"))));
 
     [Fact]
     public void Free_space_is_unknown_where_the_system_refuses_the_name()
@@ -55,6 +60,6 @@ public sealed class PortableTests
         );
     }
 
-    private static IEnumerable<string> FilesWith(string pattern, params string[] projects) =>
-        SourceFile.Of(projects).Where(file => Regex.IsMatch(file.Text, pattern)).Select(static file => file.Name);
+    private static IEnumerable<string> FilesWith(string pattern, IEnumerable<SourceFile> files) =>
+        files.Where(file => Regex.IsMatch(file.Text, pattern)).Select(static file => file.Name);
 }

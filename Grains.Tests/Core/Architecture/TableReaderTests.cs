@@ -20,7 +20,7 @@ public sealed class TableReaderTests(SqliteFixture fixture) : IClassFixture<Sqli
     public void No_area_reads_a_table_of_a_higher_one()
     {
         var listed = Tables.List("upward-reads.txt").ToHashSet();
-        var found = SourceFile.Of("Grains", "Web").SelectMany(UpwardReads).ToHashSet();
+        var found = SourceFile.InFeatures().SelectMany(UpwardReads).ToHashSet();
 
         Assert.True(
             found.IsSubsetOf(listed),
@@ -43,8 +43,8 @@ public sealed class TableReaderTests(SqliteFixture fixture) : IClassFixture<Sqli
     [InlineData("Core", "with held as (select 1) select * from held", null)]
     public void The_check_finds_each_way_of_reading_a_table(string area, string text, string? forbidden) =>
         Assert.Equal(
-            forbidden is null ? [] : [$"Grains/{area}/A.cs reads {forbidden}"],
-            UpwardReads(new SourceFile($"Grains/{area}/A.cs", text))
+            forbidden is null ? [] : [$"Modules/{area}/A.cs reads {forbidden}"],
+            UpwardReads(new SourceFile($"Modules/{area}/A.cs", text))
         );
 
     private static IEnumerable<string> UpwardReads(SourceFile file) =>

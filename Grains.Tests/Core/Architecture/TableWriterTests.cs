@@ -9,7 +9,7 @@ public sealed partial class TableWriterTests
     public void A_table_is_written_by_its_owner_alone_unless_it_is_shared()
     {
         var writers =
-            from file in SourceFile.Of("Grains", "Web")
+            from file in SourceFile.InFeatures()
             from write in Write().Matches(file.Text)
             group file.Area by write.Groups["table"].Value into table
             let areas = table.Union([Tables.Owners[table.Key]]).ToList()
@@ -33,9 +33,9 @@ public sealed partial class TableWriterTests
     [Fact]
     public void Only_one_class_inserts_into_the_inbox() =>
         Assert.Equal(
-            ["Grains/Core/Notices/InboxLines.cs"],
+            ["Platform/Core/Notices/InboxLines.cs"],
             SourceFile
-                .Of("Grains", "Web")
+                .InFeatures()
                 .Where(static file => Regex.IsMatch(file.Text, @"into\s+inbox\b|""inbox \("))
                 .Select(static file => file.Name)
         );

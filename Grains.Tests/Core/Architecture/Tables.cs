@@ -21,17 +21,10 @@ internal static partial class Tables
     private static Dictionary<string, string> FindOwners()
     {
         var migrations =
-            from folder in Areas
-                .All.Select(static area => (Area: area, Path: $"Grains/{area}"))
-                .Append((Area: "Core", Path: "Storage/Migrations"))
-            from file in Directory.EnumerateFiles(
-                Path.Combine(Repository.Root(), folder.Path),
-                "*.sql",
-                SearchOption.AllDirectories
-            )
-            orderby Path.GetFileName(file)
-            from table in Names(Creation(), File.ReadAllText(file))
-            select (Table: table, folder.Area);
+            from file in SourceFile.Matching("*.sql", "Platform", "Grains", "Modules")
+            orderby Path.GetFileName(file.Name)
+            from table in Names(Creation(), file.Text)
+            select (Table: table, file.Area);
 
         return List("table-owners.txt")
             .Select(static line => line.Split(' '))

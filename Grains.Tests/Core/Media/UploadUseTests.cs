@@ -47,15 +47,10 @@ public sealed partial class UploadUseTests(SqliteFixture fixture) : IClassFixtur
 
     private static HashSet<string> FeaturesThat(Regex code) =>
         [
-            .. from project in (string[])["Grains", "Web"]
-            from area in new DirectoryInfo(Path.Combine(Repository.Root(), project)).GetDirectories()
-            where area.Name is not ("bin" or "obj" or "ClientApp")
-            from feature in area.GetDirectories()
-            where
-                feature
-                    .GetFiles("*.cs", SearchOption.AllDirectories)
-                    .Any(file => code.IsMatch(File.ReadAllText(file.FullName)))
-            select $"{area.Name}/{feature.Name}",
+            .. SourceFile
+                .InFeatures()
+                .Where(it => code.IsMatch(it.Text))
+                .Select(static it => $"{it.Area}/{it.Name.Split('/')[2]}"),
         ];
 
     [GeneratedRegex(@"\b(NewMedia|IMediaOwner)\b")]

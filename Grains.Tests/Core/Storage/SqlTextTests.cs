@@ -65,7 +65,7 @@ public sealed partial class SqlTextTests
         );
     }
 
-    private static readonly string[] Projects = ["Grains", "Storage", "Web", "Demo", "Silo", "Bench"];
+    private static readonly string[] Projects = ["Platform", "Grains", "Modules", "Web", "Demo", "Silo", "Bench"];
 
     // Interpolated text, or text with something added that begins in lower case: a constant begins in upper case.
     [GeneratedRegex(

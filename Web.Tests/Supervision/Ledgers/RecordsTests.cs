@@ -83,7 +83,7 @@ public sealed partial class RecordsTests(HubServer hub) : IClassFixture<HubServe
             "rows.toSorted((a, b) => b.stars - a.stars)",
         ];
         Assert.All(samples, static it => Assert.Matches(SortsByScore(), it));
-        string[] folders = ["Grains", "Web"];
+        string[] folders = ["Platform", "Grains", "Modules", "Web"];
         string[] files =
         [
             .. folders
