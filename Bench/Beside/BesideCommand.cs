@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Bench.Duties;
 using Bench.Voice;
 using Storage;
 
@@ -103,7 +102,7 @@ internal static class BesideCommand
                 ["run", "--port", "0", "--data", folder],
                 BenchHub.SettingsWith([$"{VoiceRun.InlineSockets}=0", .. BenchTls.Settings])
             );
-            await DutiesCommand.SettledAsync(database, cancellation);
+            await DutyWork.SettledAsync(database, cancellation);
             using var room = await BusyRoom.EnterAsync(hub.Url, tokens, speaks, cancellation);
             await room.TalkAsync(Task.Delay(WarmUp, cancellation), cancellation);
             await Console.Error.WriteLineAsync($"measuring the room alone, process {hub.Id}");

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Text;
 using System.Text.Json;
 using Bench.Handbook;
-using Bench.Months;
 using Grains.Core;
 using Grains.Gatherings;
 using Grains.Study;
@@ -42,7 +41,7 @@ internal sealed class Chores(HubDatabase database, CancellationToken cancellatio
         if (wanted.Contains("month"))
         {
             await database.Execute($"update membership set since = 0", cancellation);
-            await MonthCommand.FillAsync(database, _month, EventsEach, cancellation);
+            await StudyMonth.FillAsync(database, _month, EventsEach, cancellation);
         }
     }
 
@@ -70,7 +69,7 @@ internal sealed class Chores(HubDatabase database, CancellationToken cancellatio
             async () => query = await CheckAsync(committee, roster),
             () => SendAsync(committee, $"/api/imports?requestId=r-beside&{query}", roster, "done")
         );
-        yield return new("month", Nothing, () => MonthCommand.CloseAsync(database, _month, cancellation));
+        yield return new("month", Nothing, () => StudyMonth.CloseAsync(database, _month, cancellation));
         yield return new("film", () => ShootAsync(film), () => UploadAsync(chairs, film));
         yield return new("index", LeaveUnindexedAsync, () =>
             UntilAnyAsync($"search_place where id = {Chat} and seq = {Unindexed}")

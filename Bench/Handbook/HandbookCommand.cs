@@ -3,7 +3,6 @@ using System.Diagnostics;
 using System.IO.Compression;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Bench.Duties;
 using Bench.Fanout;
 using Storage;
 
@@ -108,7 +107,7 @@ internal static class HandbookCommand
                     .. server is null ? [] : new[] { "--database", server },
                 ]
             );
-            await DutiesCommand.SettledAsync(database, cancellation);
+            await DutyWork.SettledAsync(database, cancellation);
             using HttpClient committee = Client(hub, officers[0]),
                 secretary = Client(hub, officers[1]);
 

@@ -7,26 +7,16 @@ using Storage;
 namespace Bench.Sizing;
 
 /// <summary>Plays the lunch break of <c>noon</c> on processes that can be measured apart.</summary>
-internal sealed class BreakRun(
-    ClusterStage stage,
-    HubDatabase database,
-    Uplink uplink,
-    StatementProfile? profile,
-    CancellationToken cancellation
-)
+internal sealed class BreakRun(ClusterStage stage, HubDatabase database, Uplink uplink, CancellationToken cancellation)
 {
     private const double Mega = 1024 * 1024;
     private const int Parts = 10;
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(10);
 
-    /// <param name="statements">
-    /// How many of the costliest to list. Counting them takes PostgreSQL some time of its own.
-    /// </param>
     public static async Task<MeasuredBreak> MeasureAsync(
         int members,
         TimeSpan length,
         string hub,
-        int statements,
         CancellationToken cancellation
     )
     {
@@ -36,10 +26,9 @@ internal sealed class BreakRun(
             ["silo", "web"],
             new Dictionary<string, string> { ["Live__ConnectionsPerAddress"] = "0" }
         );
-        var profile = statements > 0 ? await StatementProfile.PrepareAsync(stage, statements) : null;
         await using var database = await HubDatabase.OpenAsync(stage.Storage, cancellation);
         using var uplink = new Uplink();
-        return await new BreakRun(stage, database, uplink, profile, cancellation).PlayAsync(members, length);
+        return await new BreakRun(stage, database, uplink, cancellation).PlayAsync(members, length);
     }
 
     private async Task<MeasuredBreak> PlayAsync(int members, TimeSpan length)
@@ -50,7 +39,6 @@ internal sealed class BreakRun(
         await stage.StartAsync();
         await canteen.MorningAsync(stage.UrlOf(0), uplink);
         await Task.Delay(Settling, cancellation);
-        await (profile?.BeginAsync() ?? Task.CompletedTask);
         List<Reading> readings = [await ReadAsync()];
 
         AnsiConsole.WriteLine($"{DateTime.Now:T}  at lunch");
@@ -65,7 +53,6 @@ internal sealed class BreakRun(
 
         await playing;
         readings.Add(await ReadAsync());
-        await (profile?.ShowAsync(phones.Length) ?? Task.CompletedTask);
         Array.ForEach(phones, static phone => phone.Dispose());
         var people = await database.First<long>($"select count(*) from member", cancellation);
         return new MeasuredBreak(

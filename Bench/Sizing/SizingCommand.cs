@@ -54,13 +54,7 @@ internal static class SizingCommand
                 {
                     measured.RemoveAll(it => it.Members == size);
                     measured.Add(
-                        await BreakRun.MeasureAsync(
-                            size,
-                            Length,
-                            parsed.GetValue(hub) ?? Repository.Hub,
-                            statements: 0,
-                            cancellation
-                        )
+                        await BreakRun.MeasureAsync(size, Length, parsed.GetValue(hub) ?? Repository.Hub, cancellation)
                     );
                     await Report.WriteAsync(measured.OrderBy(static it => it.Members), file, cancellation);
                 }
