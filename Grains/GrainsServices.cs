@@ -17,14 +17,11 @@ public static class GrainsServices
         services.TryAddSingleton<HubCalendar>();
         services.TryAddSingleton(static provider =>
         {
-            var (days, former) = (
-                provider.GetRequiredService<IOptions<CalendarOptions>>().Value,
-                provider.GetRequiredService<IOptions<TransferOptions>>().Value
-            );
+            var days = provider.GetRequiredService<IOptions<CalendarOptions>>().Value;
             return OfficialCalendar.With(
                 provider.GetRequiredService<HubCalendar>(),
-                [.. days.Holidays, .. former.Holidays],
-                [.. days.WorkedWeekends, .. former.WorkedWeekends]
+                [.. days.Holidays],
+                [.. days.WorkedWeekends]
             );
         });
         services.AddKeyedSingleton<Orleans.Storage.IGrainStorage, ReadingStorage>(ReadingStorage.Name);

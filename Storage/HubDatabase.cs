@@ -64,15 +64,8 @@ public abstract partial class HubDatabase : IAsyncDisposable
     /// <exception cref="NewerSchemaException">A newer hub wrote it.</exception>
     public static Task<HubDatabase> OpenToReadAsync(StorageOptions options, CancellationToken cancellation = default) =>
         OpenAsync(options, async database =>
-        {
-            using var lease = await database.WriteAsync(cancellation);
-            await Migrator.RefuseNewerAsync(
-                lease.Connection,
-                null,
-                await database.VersionAsync(cancellation),
-                Migration.All[^1].Version
-            );
-        });
+            Migrator.RefuseNewer(await database.VersionAsync(cancellation), Migration.All[^1].Version)
+        );
 
     /// <summary>The last migration that it has had; 0 where no hub has run on it.</summary>
     public async Task<long> VersionAsync(CancellationToken cancellation = default) =>

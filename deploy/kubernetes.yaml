@@ -11,6 +11,7 @@ spec:
   replicas: 2
   # Clients of the last pod have settled before the next one goes.
   minReadySeconds: 10
+  # This is for restarts. Before a new release, scale to 0: two releases cannot run together (docs/operate/upgrading.md).
   strategy:
     type: RollingUpdate
     rollingUpdate:

@@ -105,7 +105,7 @@ internal static class BackedUp
             ["run", "--port", "0", "--data", target.Data, "--log", "Critical"],
             new Dictionary<string, string>
             {
-                ["HUB_DATABASE"] = target.Postgres ?? "",
+                ["HUB__Database"] = target.Postgres ?? "",
                 ["WeCom__Base"] = provider.Urls.First(),
                 ["WeCom__Corp"] = "bench",
                 ["WeCom__Agent"] = "1",
@@ -146,7 +146,7 @@ internal static class BackedUp
         var start = new ProcessStartInfo("dotnet", [plan.Hub, .. arguments, "--data", storage.Data])
         {
             RedirectStandardOutput = true,
-            Environment = { ["HUB_DATABASE"] = storage.Postgres },
+            Environment = { ["HUB__Database"] = storage.Postgres },
         };
         TestDate.PassOn(start);
         using var process = Process.Start(start)!;

@@ -16,8 +16,4 @@ public sealed record FaultPlan(
     int Worlds,
     int Seed,
     string Hub
-)
-{
-    /// <summary>The older build that an upgrade starts from.</summary>
-    public string? From { get; init; }
-}
+);

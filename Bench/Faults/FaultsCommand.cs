@@ -31,10 +31,6 @@ internal static class FaultsCommand
         {
             Description = "Silo.dll to start; default the one built beside this tool",
         };
-        var from = new Option<string?>("--from")
-        {
-            Description = "Silo.dll of the older build that UPGRADE starts from",
-        };
         var command = new Command("faults", "play the faults that the hub promises to survive")
         {
             only,
@@ -47,7 +43,6 @@ internal static class FaultsCommand
             seed,
             json,
             hub,
-            from,
         };
         command.SetAction(
             (parsed, cancellation) =>
@@ -61,10 +56,7 @@ internal static class FaultsCommand
                         parsed.GetValue(worlds),
                         parsed.GetValue(seed),
                         parsed.GetValue(hub) ?? Repository.Hub
-                    )
-                    {
-                        From = parsed.GetValue(from),
-                    },
+                    ),
                     parsed.GetValue(only) ?? [],
                     parsed.GetValue(json),
                     cancellation

@@ -34,9 +34,7 @@ internal static class FaultsRun
         var findings = new List<Finding>();
         foreach (
             var scenario in Scenarios.All.Where(s =>
-                only.Length == 0
-                    ? s.Name != "UPGRADE" || plan.From is not null
-                    : only.Contains(s.Name, StringComparer.OrdinalIgnoreCase)
+                only.Length == 0 || only.Contains(s.Name, StringComparer.OrdinalIgnoreCase)
             )
         )
         {

@@ -42,7 +42,6 @@ public static class Scenarios
             "kill -9 the node of a gathering in the middle of a round of opinions",
             Cluster.RoundKilled.RunAsync
         ),
-        new("UPGRADE", "a cluster goes from an older build to this one under load", Cluster.RollingUpgrade.RunAsync),
     ];
 
     private static Scenario Suite(string name, string what, string test) =>

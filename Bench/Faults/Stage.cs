@@ -89,7 +89,7 @@ internal sealed class Stage : IStage, IAsyncDisposable
         var environment = new Dictionary<string, string>(_environment);
         if (Storage.Postgres is { } server)
         {
-            environment["HUB_DATABASE"] = server;
+            environment["HUB__Database"] = server;
         }
 
         Server = await ServerProcess.StartAsync(

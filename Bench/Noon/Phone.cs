@@ -53,7 +53,7 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
             await connecting;
             var calm = false;
             _live.OnFrame = frame => calm |= frame.IndexOf("\"calm\":true"u8) >= 0;
-            await InvokeAsync("Hello", new { locale = "zh" });
+            await InvokeAsync("Hello", new { });
             _live.OnFrame = null;
             var again = calm ? [] : Again;
             await Task.WhenAll([today, CallAsync(Today[1]), .. again.Select(path => CallAsync(path))]);

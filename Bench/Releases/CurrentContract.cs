@@ -3,7 +3,6 @@ using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Schema;
-using System.Text.RegularExpressions;
 using Grains.Core;
 using Silo.Commands;
 using Silo.Settings;
@@ -12,8 +11,8 @@ using Web.Live;
 
 namespace Bench.Releases;
 
-/// <summary>The contract of this build. Tests hold the API's document and the golden messages to the code.</summary>
-internal static partial class CurrentContract
+/// <summary>The contract of this build, with only the public routes. Tests hold the API's document and the golden messages to the code.</summary>
+internal static class CurrentContract
 {
     private static readonly JsonSerializerOptions Json = new(JsonSerializerOptions.Default)
     {
@@ -21,29 +20,10 @@ internal static partial class CurrentContract
     };
 
     /// <param name="checkout">The folder that this build was made from.</param>
-    public static Contract Read(string checkout) => Read(checkout, static (_, _) => true);
-
-    /// <summary>Of the routes, only those that a token opens or that the manual or a sample names.</summary>
-    public static Contract ReadDocumented(string checkout)
-    {
-        var named = Directory
-            .GetFiles(Path.Combine(checkout, "docs", "api"), "*.md")
-            .Concat(Directory.GetFiles(Path.Combine(checkout, "docs", "operate"), "*.md", SearchOption.AllDirectories))
-            .Concat(Directory.GetFiles(Path.Combine(checkout, "samples"), "*.cs", SearchOption.AllDirectories))
-            .SelectMany(static file => RouteInText().Matches(JsonTerms.WithoutNames(File.ReadAllText(file))))
-            .Select(static match => match.Value.TrimStart('…'))
-            .ToHashSet();
-        return Read(checkout, (path, operation) =>
-            operation["security"]?.AsArray().Any(static it => it!["token"] is not null) == true
-            || named.Any(it => path.EndsWith(it, StringComparison.Ordinal))
-        );
-    }
-
-    private static Contract Read(string checkout, Func<string, JsonNode, bool> includesRoute) =>
+    public static Contract Read(string checkout) =>
         new([
             .. JsonTerms.OfApi(
-                JsonNode.Parse(File.ReadAllText(Path.Combine(checkout, "Web", "ClientApp", "openapi.json")))!,
-                includesRoute
+                JsonNode.Parse(File.ReadAllText(Path.Combine(checkout, "Web", "ClientApp", "openapi.json")))!
             ),
             .. OfType(new Term("GET /health/ready", Term.Gives), typeof(ReadyView)),
             .. OfType(new Term("refusal", Term.Gives), typeof(RefusalView)),
@@ -125,7 +105,4 @@ internal static partial class CurrentContract
         ];
 
     private static string NameOf(Type type) => (Nullable.GetUnderlyingType(type) ?? type).Name;
-
-    [GeneratedRegex("(/api|…)(/[a-z{}-]+)+")]
-    private static partial Regex RouteInText();
 }

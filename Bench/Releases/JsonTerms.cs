@@ -1,17 +1,18 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Web.Core;
 
 namespace Bench.Releases;
 
 /// <summary>The terms of a contract in an OpenAPI document, a JSON schema, or a sample of a message.</summary>
 internal static partial class JsonTerms
 {
-    public static IEnumerable<Term> OfApi(JsonNode document, Func<string, JsonNode, bool> includesRoute) =>
+    public static IEnumerable<Term> OfApi(JsonNode document) =>
         from path in document["paths"]!.AsObject()
         let route = WithoutNames(path.Key)
         from operation in path.Value!.AsObject()
-        where includesRoute(route, operation.Value!)
+        where PublicApi.IsMarked(operation.Value!)
         from term in OfOperation($"{operation.Key.ToUpperInvariant()} {route}", operation.Value!, document)
         select term;
 

@@ -44,7 +44,7 @@ internal static class RecordCommand
         }
 
         Directory.CreateDirectory(release.Folder);
-        await File.WriteAllLinesAsync(Release.ApiFile, CurrentContract.ReadDocumented(Repository.Root()).Lines());
+        await File.WriteAllLinesAsync(Release.ApiFile, CurrentContract.Read(Repository.Root()).Lines());
         await File.WriteAllTextAsync(Release.BreaksFile, "");
         // The tests have a sample request for every route, and a clock that can be set.
         await RunAsync(

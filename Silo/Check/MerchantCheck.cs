@@ -96,7 +96,7 @@ internal sealed class MerchantCheck(IServiceProvider services, RunSettings setti
 
     private IEnumerable<Finding> Contracts(Merchant merchant, DateTimeOffset? certificatesEndAt)
     {
-        if (merchant is { Channel: PayChannel.Alipay, Products: [] })
+        if (merchant is { Channel: PayChannel.Alipay, Products: [PayProduct.FaceToFace] })
         {
             yield return Finding.Warn(
                 Subject,

@@ -79,11 +79,6 @@ internal sealed partial class CutOffWatch(
             _isAnySteady = await grains.GetGrain<IWitnessGrain>(witness).IsAnySteady();
             Volatile.Write(ref _unanswered, 0);
         }
-        catch (ArgumentException)
-        {
-            // All silos run an earlier release.
-            Volatile.Write(ref _unanswered, 0);
-        }
         catch (Exception)
         {
             // The missing answer is what counts.

@@ -71,7 +71,7 @@ internal sealed class Peers(
         }
         catch (Exception)
         {
-            // Whether it lives is for Orleans to find out. An earlier release does not know the question.
+            // Whether it lives is for Orleans to find out.
             _heard[silo] = Reach.Unsure;
         }
     }

@@ -68,8 +68,6 @@ internal static class RunCommand
             "PEM file with the certificate's private key; default: the certificate's file",
             "FILE"
         );
-        certificate.Aliases.Add("--certificate");
-        key.Aliases.Add("--key");
         var metricsToken = Text(
             "--metrics-token",
             null,

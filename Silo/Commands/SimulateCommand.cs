@@ -56,10 +56,10 @@ internal static class SimulateCommand
                       the messengers take any secret but "{Simulator.WrongSecret}"
 
                       the company's sign-in:
-                      Oidc__Issuer={url}{OidcPlayed.Path} Oidc__Inside=true Oidc__Client={OidcPlayed.Client} Oidc__Secret={OidcPlayed.Secret}
+                      HUB__Oidc__Issuer={url}{OidcPlayed.Path} HUB__Oidc__Inside=true HUB__Oidc__Client={OidcPlayed.Client} HUB__Oidc__Secret={OidcPlayed.Secret}
 
                       its directory, which is filled by posting {Staff} to {url}/staff:
-                      Directory__Url={simulator.Directory.Url} Directory__Tls=false Directory__Base={DirectoryPlayed.Base} Directory__User={DirectoryPlayed.User} Directory__Password={DirectoryPlayed.Password}
+                      HUB__Directory__Url={simulator.Directory.Url} HUB__Directory__Tls=false HUB__Directory__Base={DirectoryPlayed.Base} HUB__Directory__User={DirectoryPlayed.User} HUB__Directory__Password={DirectoryPlayed.Password}
 
                       other platforms for study items:
                       HUB__Platforms__Gateway={url}{PlatformsPlayed.Path} HUB__Platforms__Secret={PlatformsPlayed.Secret}

@@ -94,7 +94,7 @@ internal static class UpgradeCommand
         if (plan.Steps.Length > 0)
         {
             yield return $"time: about {plan.Seconds} s";
-            yield return $"running hubs: {(plan.SideBySide ? "they can go on serving; replace them one by one" : "stop them first")}";
+            yield return $"running hubs: stop them first";
         }
 
         var free = plan.FreeBytes is { } bytes

@@ -45,14 +45,7 @@ internal sealed partial class SettingKeys(Command root)
     /// </summary>
     public (Setting Setting, string Key)? Find(string key)
     {
-        // An option's other names are the keys that it had before.
-        if (
-            (
-                _options.Find(it => Same(KeyOf(it.Name), key))
-                ?? _options.Find(it => it.Aliases.Any(alias => Same(KeyOf(alias), key)))
-            ) is
-            { } option
-        )
+        if (_options.Find(it => Same(KeyOf(it.Name), key)) is { } option)
         {
             return (new Setting(KeyOf(option.Name), ""), KeyOf(option.Name));
         }

@@ -25,13 +25,6 @@ internal sealed partial class SettingReader(
         FileName = "hub.json",
         ConfigKey = "Config";
 
-    /// <summary>
-    /// The file of earlier versions. It may hold what is not the hub's, and has the commands' options in the section
-    /// <c>Hub</c>.
-    /// </summary>
-    private const string OlderFile = "appsettings.json",
-        OlderSection = "Hub:";
-
     private readonly SettingKeys _keys = new(root);
 
     public static Option<string?> ConfigOption() =>
@@ -130,12 +123,9 @@ internal sealed partial class SettingReader(
             all.Where(static it => it.Place.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase))
                 .Select(static it => it with { Key = it.Key["HUB:".Length..] })
         );
-        // As earlier versions spelled them.
-        Take(
-            SettingSource.Environment,
-            all.Where(static it => it.Key is "HUB_DATABASE" or "HUB_DATABASE:FILE")
-                .Select(static it => it with { Key = it.Key["HUB_".Length..] })
-        );
+        // This name is refused as unknown. If it were ignored, the hub would start on SQLite in place of the named database.
+        Take(SettingSource.Environment, all.Where(static it => it.Key is "HUB_DATABASE" or "HUB_DATABASE:FILE"));
+        // The keys of a section also count without the prefix, such as Oidc__Issuer.
         Take(
             SettingSource.Environment,
             all.Where(static it =>
@@ -157,16 +147,10 @@ internal sealed partial class SettingReader(
             Take(SettingSource.File, Entries(Path.GetFullPath(file)));
         }
 
-        if (Path.Combine(folders[^1], OlderFile) is var older && File.Exists(older))
+        // Whoever knows .NET expects this file to count, so it is not passed over in silence.
+        if (Path.Combine(folders[^1], "appsettings.json") is var unread && File.Exists(unread))
         {
-            Take(
-                SettingSource.File,
-                Entries(older)
-                    .Where(static it =>
-                        it.Key.StartsWith(OlderSection, StringComparison.OrdinalIgnoreCase) || IsInSection(it.Key)
-                    )
-                    .Select(static it => IsInSection(it.Key) ? it : it with { Key = it.Key[OlderSection.Length..] })
-            );
+            throw new CommandException(ExitCode.BadOption, $"{unread} is not read; move its settings to {FileName}");
         }
     }
 

@@ -6,26 +6,13 @@ namespace Storage.Migrations;
 /// <summary>One numbered step of the schema: what only one product needs comes first, then what both share.</summary>
 internal sealed record Migration(int Version, string Name, string Shared, string? Sqlite, string? Postgres)
 {
-    /// <summary>Programs that know only earlier steps refuse every newer schema.</summary>
-    public const int FirstTolerant = 67;
-
     private const string Folder = "Storage.Migrations.";
-    private const string OldestMark = "-- oldest program: ";
 
     /// <summary>Every step this hub knows, ascending and without gaps.</summary>
     public static IReadOnlyList<Migration> All { get; } = Load();
 
     /// <summary>For a copy, which holds no running ballots and takes nothing from its source.</summary>
     public static IReadOnlyList<Migration> Unguarded => [.. All.Select(static step => step with { Guard = null })];
-
-    /// <summary>
-    /// The last step that a program must know to run on this one. A step only adds, unless its first line says
-    /// <c>-- oldest program: N</c>.
-    /// </summary>
-    public int Oldest =>
-        Shared.StartsWith(OldestMark, StringComparison.Ordinal)
-            ? int.Parse(Shared.Split('\n')[0].AsSpan(OldestMark.Length), CultureInfo.InvariantCulture)
-            : Math.Min(Version, FirstTolerant);
 
     /// <summary>
     /// A query on any released schema before this step. Each row names something running that the step would destroy.

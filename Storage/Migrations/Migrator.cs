@@ -9,8 +9,8 @@ internal sealed record MigrationLock(string Begin);
 
 /// <summary>
 /// Brings the schema up to date in one transaction under a lock: two hubs that start together migrate once.
-/// A step that fails leaves the schema as it was. A newer schema is left alone, and accepted if its steps say that this
-/// program can run on them (<see cref="Migration.Oldest"/>). A script may ask for <c>@UpgradeFrom</c>, the version that the run began with.
+/// A step that fails leaves the schema as it was. A newer schema is refused.
+/// A script may ask for <c>@UpgradeFrom</c>, the version that the run began with.
 /// </summary>
 internal static class Migrator
 {
@@ -31,19 +31,15 @@ internal static class Migrator
         )
         """;
 
+    /// <summary>Step 105 and the retention holds tell by its rows which release made the database.</summary>
     public const string FloorTable =
         "create table if not exists schema_floor (version bigint not null primary key, oldest bigint not null)";
 
     private const string CurrentSql = "select coalesce(max(version), 0) from schema_version";
 
-    // A step that says nothing needs a program that knows it.
-    private const string OldestSql = """
-        select coalesce(max(coalesce(f.oldest, v.version)), 0) from schema_version v left join schema_floor f on f.version = v.version where v.version > @Known
-        """;
-
     private const string RecordSql = """
         insert into schema_version (version, name, applied_at) values (@Version, @Name, @At);
-        insert into schema_floor (version, oldest) values (@Version, @Oldest) on conflict (version) do update set oldest = excluded.oldest
+        insert into schema_floor (version, oldest) values (@Version, @Version) on conflict (version) do update set oldest = excluded.oldest
         """;
 
     public static async Task RunAsync(
@@ -86,7 +82,7 @@ internal static class Migrator
         await connection.ExecuteAsync(Command(VersionTable));
         await connection.ExecuteAsync(Command(FloorTable));
         var current = await connection.ExecuteScalarAsync<long>(Command(CurrentSql));
-        await RefuseNewerAsync(connection, transaction, current, migrations.Count == 0 ? 0 : migrations[^1].Version);
+        RefuseNewer(current, migrations.Count == 0 ? 0 : migrations[^1].Version);
         var steps = migrations.Where(step => step.Version > current).ToList();
         if (await ObstaclesAsync(transaction, current, steps) is [_, ..] obstacles)
         {
@@ -107,7 +103,6 @@ internal static class Migrator
                     {
                         migration.Version,
                         migration.Name,
-                        migration.Oldest,
                         At = ProcessClock.Current.GetUtcNow().Ms(),
                     }
                 )
@@ -118,17 +113,9 @@ internal static class Migrator
     }
 
     /// <exception cref="NewerSchemaException">A program that knows only so many steps cannot run on the schema.</exception>
-    public static async Task RefuseNewerAsync(
-        DbConnection connection,
-        DbTransaction? transaction,
-        long current,
-        long known
-    )
+    public static void RefuseNewer(long current, long known)
     {
-        if (
-            current > known
-            && await connection.ExecuteScalarAsync<long>(OldestSql, new { Known = known }, transaction) > known
-        )
+        if (current > known)
         {
             throw new NewerSchemaException(
                 string.Format(

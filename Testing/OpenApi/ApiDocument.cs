@@ -165,6 +165,12 @@ public static partial class ApiDocument
             ];
         }
 
+        var named = $"{method} /{path.Replace(":int}", "}", StringComparison.Ordinal)}";
+        if (TokenDoors.All.ContainsKey(named) || PublicApi.Documented.Contains(named))
+        {
+            operation.AddExtension(PublicApi.Extension, new JsonNodeExtension(true));
+        }
+
         var responses = operation.Responses ??= [];
         if (responses.ContainsKey("201") && responses.Remove("200", out var made))
         {
@@ -211,7 +217,7 @@ public static partial class ApiDocument
             Title = "Hub",
             Version = HealthRoutes.Protocol,
             Description =
-                "Sign in first, and the session is a cookie; programs use a token. Moments are Unix milliseconds, ids are opaque, and new fields and values may come. What happens live comes over `/hub`, which docs/api/protocol.md describes.",
+                "Operations marked **Public API** (`x-public`) are for other programs. The others are the app's own, and may change in any release. Sign in first, and the session is a cookie; programs use a token. Moments are Unix milliseconds, ids are opaque, and new fields and values may come. What happens live comes over `/hub`, which docs/api/protocol.md describes.",
         };
         document.Servers = [];
         var paths = document.Paths;

@@ -153,7 +153,7 @@ public sealed class SecretarysMonthTests(SmallHub hub) : IClassFixture<SmallHub>
         var present = string.Join(',', _committee.Select(static it => $"\"{it.Member}\""));
         var id = (
             await secretary.PostAsync(
-                $"/api/nodes/{_secretary.Node}/late-entries",
+                $"/api/nodes/{_secretary.Node}/backfills",
                 $$"""
                 {"requestId":"{{Moves.Request()}}","type":"themeDay","topic":"植树","heldAt":{{hub.Clock.Now().AddDays(
                     -1
@@ -162,7 +162,7 @@ public sealed class SecretarysMonthTests(SmallHub hub) : IClassFixture<SmallHub>
             )
         )
             .Expect(HttpStatusCode.OK)
-            .Json.GetProperty("id")
+            .Json.GetProperty("meeting")
             .GetString();
         (await secretary.PostAsync($"/api/gatherings/{id}/minutes", """{"version":1,"remarks":""}""")).Expect(
             HttpStatusCode.OK

@@ -60,7 +60,7 @@ public sealed class RunTests : IDisposable
     [InlineData(ExitCode.BadOption, "run", "--url", "hub.example.cn")]
     [InlineData(ExitCode.BadOption, "run", "--url", "https://hub.example.cn/hub")]
     [InlineData(ExitCode.BadOption, "run", "--proxies", "10.0.0.1,proxy")]
-    [InlineData(ExitCode.FileFault, "run", "--certificate", "/nowhere/hub.pem")]
+    [InlineData(ExitCode.FileFault, "run", "--tls-certificate", "/nowhere/hub.pem")]
     [InlineData(ExitCode.BadOption)]
     [InlineData(ExitCode.DataFolder, "run", "--data", "/proc/hub")]
     [InlineData(ExitCode.DatabaseAway, "run", "--database", "Host=127.0.0.1;Port=1;Username=x;Database=x")]
@@ -98,7 +98,7 @@ public sealed class RunTests : IDisposable
     public async Task Help_does_not_show_the_databases_password(params string[] asked)
     {
         await using var hub = HubProcess.Start(
-            new Dictionary<string, string> { ["HUB_DATABASE"] = "Host=db;Password=secret" },
+            new Dictionary<string, string> { ["HUB__Database"] = "Host=db;Password=secret" },
             asked
         );
         var help = await hub.ReadAllAsync();

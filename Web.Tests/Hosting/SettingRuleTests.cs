@@ -218,33 +218,32 @@ public sealed class SettingRuleTests : IDisposable
     }
 
     [Fact]
-    public void The_spellings_of_earlier_versions_still_hold()
+    public void A_key_of_a_section_needs_no_prefix_and_loses_to_one_that_has_it()
     {
-        File.WriteAllText(
-            _folder["appsettings.json"],
-            """{ "Hub": { "ClusterId": "old" }, "Room": { "RoomRate": 7 }, "AllowedHosts": "*" }"""
-        );
-        var parsed = Read(
-            "run --certificate a.pem",
-            "HUB__Key=a.key",
-            "HUB_DATABASE=Host=db",
-            "Room__MemberRate=0",
-            "Room__MemberBurst=4",
-            "HUB__Room__MemberBurst=5"
-        );
+        Read("run", "Room__MemberRate=0", "Room__MemberBurst=4", "HUB__Room__MemberBurst=5");
         Assert.Equal(
-            [
-                "ClusterId=old",
-                "Database=Host=db",
-                "Room:MemberBurst=5",
-                "Room:MemberRate=0",
-                "Room:RoomRate=7",
-                "Tls:Certificate=a.pem",
-                "Tls:Key=a.key",
-            ],
+            ["Room:MemberBurst=5", "Room:MemberRate=0"],
             _server.Given.Select(static it => $"{it.Key}={it.Value.Text}").Order(StringComparer.Ordinal)
         );
-        Assert.Equal("a.key", parsed.GetValue<string>("--tls-key"));
+    }
+
+    [Theory]
+    [InlineData("HUB_DATABASE=Host=db", "HUB__Database")]
+    [InlineData("HUB_DATABASE__FILE=/hush", "there is no setting HUB_DATABASE__FILE")]
+    [InlineData("HUB__Certificate=a.pem", "HUB__Tls__Certificate")]
+    [InlineData("HUB__Transfer__Holidays=2028-01-07", "there is no setting HUB__Transfer__Holidays")]
+    public void A_spelling_that_is_gone_is_refused_and_not_ignored(string variable, string advice) =>
+        Assert.Contains(
+            advice,
+            Assert.Throws<CommandException>(() => Read("run", variable)).Message,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void An_appsettings_file_is_refused_and_not_ignored()
+    {
+        File.WriteAllText(_folder["appsettings.json"], """{ "Hub": { "Database": "Host=db" } }""");
+        Assert.Equal(ExitCode.BadOption, Assert.Throws<CommandException>(() => Read("run")).ExitCode);
     }
 
     [Fact]
@@ -252,19 +251,19 @@ public sealed class SettingRuleTests : IDisposable
     {
         File.WriteAllText(
             _folder["hub.json"],
-            """{ "Transfer": { "Holidays": ["2026-10-01", "2026-10-02"] }, "Payments": { "Merchants": [{ "Id": "a" }] } }"""
+            """{ "Calendar": { "Holidays": ["2026-10-01", "2026-10-02"] }, "Payments": { "Merchants": [{ "Id": "a" }] } }"""
         );
         Read(
             "run",
-            "HUB__Transfer__Holidays__0=2027-01-01",
-            "HUB__Transfer__WorkedWeekends=2026-10-10, 2026-9-20",
+            "HUB__Calendar__Holidays__0=2027-01-01",
+            "HUB__Calendar__WorkedWeekends=2026-10-10, 2026-9-20",
             "HUB__Payments__Merchants__0__Channel=alipay"
         );
         var settings = new ConfigurationBuilder()
             .AddInMemoryCollection(SettingLayers.Values(_server, SettingHistory.Empty.Values()))
             .Build();
         var (days, merchant) = (
-            settings.GetSection("Transfer").Get<TransferOptions>()!,
+            settings.GetSection("Calendar").Get<CalendarOptions>()!,
             Assert.Single(settings.GetSection("Payments").Get<PaymentOptions>()!.Merchants)
         );
         Assert.Equal([new DateOnly(2027, 1, 1)], days.Holidays);
@@ -279,7 +278,7 @@ public sealed class SettingRuleTests : IDisposable
         Read(
             "config --metrics-token hush",
             "HUB__Room__MemberRate=2",
-            "HUB_DATABASE=hush",
+            "HUB__Database=hush",
             $"HUB__Mail__Password={"hush"}",
             "HUB__Payments__Merchants__0__PrivateKey=hush",
             $"HUB__Sms__Gateway=https://{"hub:hush"}@sms.example.cn/?key=hush"

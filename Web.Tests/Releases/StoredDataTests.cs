@@ -128,10 +128,10 @@ public sealed partial class StoredDataTests
 
     /// <summary>
     /// The 生活会 of a whole branch has its right name, and the days for an objection end with the last of them. Opinions with
-    /// equal counts share their place.
+    /// equal counts share their place. Minutes no longer repeat figures and posts of the log, which is compared itself.
     /// </summary>
     [GeneratedRegex(
-        """^0021.*\.type was "democraticLife" and is "organisationalLife"$|^0096.*\.disputeUntil was \d+ and is \d+99999$|^0171.*\.place was ([23] and is 1|[5-9] and is 4)$"""
+        """^0021.*\.type was "democraticLife" and is "organisationalLife"$|^0096.*\.disputeUntil was \d+ and is \d+99999$|^0171.*\.place was ([23] and is 1|[5-9] and is 4)$|/minutes \.versions\[\]\.(topPosts|messages|speakers) was .* and is $"""
     )]
     private static partial Regex Corrected();
 

@@ -51,7 +51,7 @@ internal sealed partial class HubProcess : IAsyncDisposable
             StandardOutputEncoding = Encoding.UTF8,
             StandardErrorEncoding = Encoding.UTF8,
         };
-        start.Environment.Remove("HUB_DATABASE");
+        start.Environment.Remove("HUB__Database");
         TestDate.PassOn(start);
         foreach (var (name, value) in settings)
         {

@@ -19,7 +19,7 @@ internal static class TestDatabase
 
     /// <summary>What tells a hub's process of it, as its environment.</summary>
     public static Dictionary<string, string> Settings(string? connection) =>
-        connection is null ? [] : new() { ["HUB_DATABASE"] = connection };
+        connection is null ? [] : new() { ["HUB__Database"] = connection };
 
     public static async Task DropAsync(string? connection)
     {

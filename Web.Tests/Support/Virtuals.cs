@@ -27,7 +27,7 @@ public static class Virtuals
     public static async Task<string> FoundAsync(this HubServer hub, bool open = false)
     {
         var id = NewId();
-        var grain = hub.GrainFactory.GetGrain<IBranchGrain>(id);
+        var grain = hub.GrainFactory.GetGrain<IVirtualBranchGrain>(id);
         async Task Do(Actor by, VirtualCommand command) => Assert.Null((await grain.Submit(by, command)).Refusal);
         var (founder, member, spare) = (
             await hub.ActorAsync(Tenant.NonRegistered),

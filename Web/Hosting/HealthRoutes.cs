@@ -33,7 +33,7 @@ public static class HealthRoutes
     private static async Task<IResult> Ready(HubDatabase database, StoreCheck store, HubReadiness readiness)
     {
         var up = readiness.Ready && await store.CanStoreAsync();
-        var view = new ReadyView(up ? "ready" : "starting", database.Product, Version, Protocol, Runtime: "orleans");
+        var view = new ReadyView(up ? "ready" : "starting", database.Product, Version, Protocol);
         return Results.Json(
             view,
             ApiJson.Options,

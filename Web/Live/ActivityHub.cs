@@ -208,11 +208,9 @@ public sealed partial class ActivityHub(
     public Task<IHubAnswer> Hide(string? gathering, long seq, string? reason) =>
         Command(gathering, me => new Hide(me, seq, Shape.Short(reason)));
 
-    /// <param name="reason">A text or true mutes; null or false ends it.</param>
-    public Task<IHubAnswer> Mute(string? gathering, string? member, JsonElement reason) =>
-        AskShape.MuteReason(reason, out var why)
-            ? Command(gathering, me => new Mute(me, Shape.Short(member), why))
-            : Task.FromResult<IHubAnswer>(new Ack(Rulebook.Invalid));
+    /// <param name="reason">A text mutes, and null ends it.</param>
+    public Task<IHubAnswer> Mute(string? gathering, string? member, string? reason) =>
+        Command(gathering, me => new Mute(me, Shape.Short(member), Shape.Short(reason)));
 
     public Task<IHubAnswer> SlowMode(string? gathering, int seconds) =>
         Command(gathering, me => new SetSlowMode(me, seconds));

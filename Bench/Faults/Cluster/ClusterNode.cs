@@ -51,7 +51,7 @@ internal sealed class ClusterNode(
                 Environment.GetEnvironmentVariable("HUB__Log") ?? "Critical",
                 .. Config is null ? Array.Empty<string>() : ["--config", Config],
             ],
-            database is null ? settings : new Dictionary<string, string>(settings) { ["HUB_DATABASE"] = database },
+            database is null ? settings : new Dictionary<string, string>(settings) { ["HUB__Database"] = database },
             Space,
             anywhere: true
         );

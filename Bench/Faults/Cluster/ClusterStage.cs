@@ -23,22 +23,16 @@ internal sealed class ClusterStage : IStage, IAsyncDisposable
     public PostgresServer Postgres => _postgres!;
 
     /// <param name="roles">Of each process, such as <c>silo,web</c>.</param>
-    /// <param name="older">
-    /// A build to start instead of the plan's. It also makes the schema and takes the roster in.
-    /// </param>
     public static Task<ClusterStage> SetAsync(
         FaultPlan plan,
         int members,
         string[] roles,
-        CancellationToken cancellation,
-        string? older = null
-    ) => SetAsync(older ?? plan.Hub, roles, Stage.Lifted, async stage =>
+        CancellationToken cancellation
+    ) => SetAsync(plan.Hub, roles, Stage.Lifted, async stage =>
         {
-            (var branch, stage.Tokens) = older is null
-                ? (Provision.Node, await Provision.FillAsync(stage.Storage, members))
-                : await stage.ImportAsync(older, members, cancellation);
+            stage.Tokens = await Provision.FillAsync(stage.Storage, members);
             await stage.StartAsync();
-            stage.Gathering = await Summons.OpenAsync(stage.UrlOf(0), stage.Tokens[0], cancellation, branch);
+            stage.Gathering = await Summons.OpenAsync(stage.UrlOf(0), stage.Tokens[0], cancellation, Provision.Node);
         });
 
     /// <summary>An empty database and processes that wait for <see cref="StartAsync"/>.</summary>
@@ -156,40 +150,5 @@ internal sealed class ClusterStage : IStage, IAsyncDisposable
         }
 
         Directory.Delete(_folder, recursive: true);
-    }
-
-    // This build's own statements may name columns that the older schema lacks.
-    private async Task<(string Branch, string[] Tokens)> ImportAsync(
-        string older,
-        int members,
-        CancellationToken cancellation
-    )
-    {
-        var (tree, people) = (Path.Combine(_folder, "tree.csv"), Path.Combine(_folder, "people.csv"));
-        await File.WriteAllTextAsync(
-            tree,
-            "组织路径,组织类别,地区代码\n党委,党委,110108\n党委/压测支部,党支部,\n",
-            cancellation
-        );
-        await File.WriteAllLinesAsync(
-            people,
-            [
-                "组织路径,姓名,类别,入党日期,职务",
-                .. Enumerable
-                    .Range(0, members)
-                    .Select(static i =>
-                        $"党委/压测支部,成员{(char)('一' + i)},正式党员,2020-01-01,{(i == 0 ? "书记" : "")}"
-                    ),
-            ],
-            cancellation
-        );
-        await Province.ProvinceImport.RunAsync(older, _folder, Storage.Postgres, tree, people, cancellation);
-        await using var database = await HubDatabase.OpenAsIsAsync(Storage, cancellation);
-        await database.Execute($"update credential set must_change = 0", cancellation);
-        var roster = await database.Query<(string Id, string Node)>(
-            $"select m.id, m.node from member m left join office o on o.member = m.id order by o.role nulls last",
-            cancellation
-        );
-        return (roster[0].Node, await Provision.SignInAsync(database, [.. roster.Select(static it => it.Id)]));
     }
 }

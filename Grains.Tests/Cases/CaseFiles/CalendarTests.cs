@@ -8,13 +8,11 @@ namespace Grains.Tests.Cases;
 /// <summary>One calendar for every deadline of the hub.</summary>
 public sealed class CalendarTests
 {
-    [Theory]
-    [InlineData("Calendar")]
-    [InlineData("Transfer")]
-    public void Days_count_under_the_new_key_and_the_former_and_add_to_those_that_the_hub_knows(string section)
+    [Fact]
+    public void Entered_days_add_to_those_that_the_hub_knows()
     {
-        var next = Read(($"{section}:Holidays:0", "2028-01-07"), ($"{section}:WorkedWeekends:0", "2028-01-08"));
-        var same = Read(($"{section}:Holidays:0", "2026-10-08"));
+        var next = Read(("Calendar:Holidays:0", "2028-01-07"), ("Calendar:WorkedWeekends:0", "2028-01-08"));
+        var same = Read(("Calendar:Holidays:0", "2026-10-08"));
 
         Assert.Equal(
             [false, true, false],

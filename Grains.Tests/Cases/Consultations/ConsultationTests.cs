@@ -232,7 +232,7 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
         await Done(grain, new MarkRead(moved, 3));
         await MoveAsync(_asker, _branch);
         await Done(grain, new Say(_asker, "c-6", "回来了", null));
-        var first = (ConsultationPush)(await heard.NextAsync()).Content!;
+        var first = (ConsultationPush)(await heard.NextAsync()).Contents?.Single()!;
         Assert.Equal("回来了", Assert.Single(first.Entries).Text);
         Assert.Equal(4, (await LogAsync(id)).Length);
     }
@@ -252,7 +252,7 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
         {
             // Between silos one may overtake another; a device puts them in order by the head.
             var heard = new[] { await party.NextAsync(), await party.NextAsync(), await party.NextAsync() }.Select(
-                static push => (ConsultationPush)push.Content!
+                static push => (ConsultationPush)push.Contents?.Single()!
             );
             var pushes = heard
                 .OrderBy(static p => p.Consultation.Head)

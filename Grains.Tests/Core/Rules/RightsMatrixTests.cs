@@ -534,8 +534,8 @@ public sealed class RightsMatrixTests
         .. Of("its leader, else Moderate of its county", typeof(MoveCounty)),
         .. Of("Moderate of its county", typeof(SuperviseVirtual)),
         .. Of("the operator", "VirtualService.Publish"),
-        .. Of("its leader; of others it is no news", "IBranchGrain.Seen", "IVirtualBranchGrain.Seen"),
-        .. Of("as each of its commands", "IBranchGrain.Submit", "IVirtualBranchGrain.Submit"),
+        .. Of("its leader; of others it is no news", "IVirtualBranchGrain.Seen"),
+        .. Of("as each of its commands", "IVirtualBranchGrain.Submit"),
         .. Of("Moderate", "CensusService.Open", "CensusService.Close", typeof(ApplyCensus), typeof(ReopenCensus)),
         .. Of("one's own, else Moderate of the member's node", "CensusService.Answer"),
         .. Of(

@@ -15,9 +15,6 @@ public sealed class PostgresMigrationTests(PostgresFixture fixture)
 
 public abstract class MigrationSuite(DatabaseFixture fixture)
 {
-    /// <summary>The last step of the last release. Raise it with each release.</summary>
-    private const int Released = Migration.FirstTolerant;
-
     [Fact]
     public void Steps_are_numbered_without_gaps() =>
         Assert.Equal(Enumerable.Range(1, Migration.All.Count), Migration.All.Select(step => step.Version));
@@ -48,7 +45,7 @@ public abstract class MigrationSuite(DatabaseFixture fixture)
         var step = new Migration(
             Migration.All.Count + 1,
             "9999_test",
-            "-- oldest program: 9999\ncreate table once_only (id bigint not null)",
+            "create table once_only (id bigint not null)",
             null,
             null
         );
@@ -64,50 +61,6 @@ public abstract class MigrationSuite(DatabaseFixture fixture)
         Assert.DoesNotContain('\n', error.Message);
         await using var back = await HubDatabase.OpenAsync(fixture.Options);
     }
-
-    [Fact]
-    public async Task An_older_program_restarts_on_a_newer_step_that_only_adds()
-    {
-        await Migrator.RunAsync(
-            fixture.Database,
-            [.. Migration.All, new(Migration.All.Count + 1, "9999_adds", "select 1", null, null)],
-            Scene.None
-        );
-
-        await using var older = await HubDatabase.OpenAsync(fixture.Options);
-
-        Assert.Equal(Migration.All.Count + 1, (await AppliedAsync()).Count);
-        await RunAsync("delete from schema_version where name = '9999_adds'");
-    }
-
-    [Fact]
-    public async Task The_last_release_can_run_on_every_step_since()
-    {
-        Assert.All(Migration.All.Skip(Released), static step =>
-            Assert.True(
-                step.Oldest <= Released,
-                $"{step.Name} would stop the last release: add now, and take away after the next release."
-            )
-        );
-        Assert.Empty(await BreaksAsync(Migration.All));
-    }
-
-    [Theory]
-    [InlineData("alter table quiet_hours drop column ends")]
-    [InlineData("alter table quiet_hours rename to quiet")]
-    [InlineData("drop view place")]
-    [InlineData(
-        "drop table quiet_hours; create table quiet_hours (member ctext not null primary key, starts bigint not null, ends bigint not null, more bigint not null)"
-    )]
-    [InlineData("create unique index one_start on quiet_hours (starts)")]
-    public async Task A_step_that_takes_away_or_forbids_something_is_found_out(string sql) =>
-        Assert.Single(
-            await BreaksAsync(
-                [.. Migration.All, new(Migration.All.Count + 1, "9999_takes", sql, null, null)],
-                Migration.All.Count
-            ),
-            static it => it.StartsWith("9999_takes", StringComparison.Ordinal)
-        );
 
     [Fact]
     public async Task A_step_that_fails_leaves_the_schema_as_it_was()
@@ -128,84 +81,6 @@ public abstract class MigrationSuite(DatabaseFixture fixture)
         Assert.Equal(before, await AppliedAsync());
         await RunAsync("create table half (id bigint)");
         await RunAsync("drop table half");
-    }
-
-    /// <summary>
-    /// Takes the steps behind <paramref name="from"/> and rolls them back. Answers those after which a program that
-    /// knows the schema before them would fail.
-    /// </summary>
-    private async Task<List<string>> BreaksAsync(IReadOnlyList<Migration> steps, int from = Released)
-    {
-        var (isSqlite, isFresh) = (fixture.Database.Product == "sqlite", from < Migration.All.Count);
-        var folder = Directory.CreateTempSubdirectory("hub-steps-").FullName;
-        var breaks = new List<string>();
-        await using (
-            var own = isSqlite && isFresh ? await HubDatabase.OpenAsIsAsync(new StorageOptions { Data = folder }) : null
-        )
-        {
-            var database = own ?? fixture.Database;
-            using var lease = await database.WriteAsync(Scene.None);
-            await using var transaction = await lease.Connection.BeginTransactionAsync();
-            await lease.Connection.ExecuteAsync(
-                isFresh && !isSqlite ? "create schema steps; set local search_path = steps" : "select 1"
-            );
-            var known = new Dictionary<int, (Column[] Columns, string[] Views, (string Table, string Rule)[] Unique)>();
-            for (var version = from; version <= steps.Count; version++)
-            {
-                await Migrator.RunAsync(database, transaction, [.. steps.Take(version)], Scene.None);
-                known[version] = (
-                    [.. (await Schema.ReadAsync(database, transaction)).SelectMany(static table => table)],
-                    [
-                        .. await lease.Connection.QueryAsync<string>(
-                            isSqlite
-                                ? "select name from sqlite_master where type = 'view'"
-                                : "select viewname::text from pg_views where schemaname = current_schema()"
-                        ),
-                    ],
-                    [
-                        .. await lease.Connection.QueryAsync<(string, string)>(
-                            isSqlite
-                                ? "select t.name, group_concat(c.name) from pragma_table_list t, pragma_index_list(t.name) i, pragma_index_info(i.name) c where i.\"unique\" group by i.name"
-                                : "select tablename::text, substring(indexdef from '\\((.*?)\\)') from pg_indexes where schemaname = current_schema() and indexdef like 'CREATE UNIQUE%'"
-                        ),
-                    ]
-                );
-                var now = known[version];
-                var old = known[Math.Max(from, steps.Take(version).Max(static step => step.Oldest))];
-                var (tables, was) = (
-                    old.Columns.Select(static it => it.Table).ToHashSet(),
-                    old.Columns.ToDictionary(static it => (it.Table, it.Name))
-                );
-                string[] found =
-                [
-                    .. was
-                        .Values.Select(static it => (it.Table, it.Name, it.Type))
-                        .Except(now.Columns.Select(static it => (it.Table, it.Name, it.Type)))
-                        .Select(static it => $"{it} is gone"),
-                    .. old.Views.Except(now.Views).Select(static it => $"{it} is gone"),
-                    .. now
-                        .Columns.Where(it =>
-                            tables.Contains(it.Table)
-                            && it.NotNull
-                            && (
-                                was.GetValueOrDefault((it.Table, it.Name)) is { } before
-                                    ? !before.NotNull || (before.Fills && !it.Fills)
-                                    : !it.Fills
-                            )
-                        )
-                        .Select(static it => $"{it.Table}.{it.Name} needs a value"),
-                    // A new rule on a new column is met by the null that an older program leaves there.
-                    .. now
-                        .Unique.Except(old.Unique)
-                        .Where(it => it.Rule.Split(',').All(name => was.ContainsKey((it.Table, name.Trim()))))
-                        .Select(static it => $"{it} has to be unique"),
-                ];
-                breaks.AddRange(found.Length == 0 ? [] : [$"{steps[version - 1].Name}: {string.Join("; ", found)}"]);
-            }
-        }
-
-        Directory.Delete(folder, recursive: true);
-        return breaks;
     }
 
     private async Task<IReadOnlyList<long>> AppliedAsync() =>

@@ -60,12 +60,19 @@ public sealed class ProviderSignatureTests
             Gateway = new Uri("https://example.cn"),
             Id = "1",
             App = "2",
+            Products = [PayProduct.Wap],
             PrivateKey = Convert.ToBase64String(Key.ExportPkcs8PrivateKey()),
             ProviderKey = providerKey ?? Convert.ToBase64String(Key.ExportSubjectPublicKeyInfo()),
         };
 
         Assert.Equal(fault, string.Concat(merchant.Faults("m").Select(static it => it.En)));
     }
+
+    [Fact]
+    public void An_Alipay_merchant_has_to_name_its_products() =>
+        Assert.Contains(new Merchant { Channel = PayChannel.Alipay }.Faults("m"), static it =>
+            it.En == "m:Products is missing"
+        );
 
     [Theory]
     [InlineData(PayProduct.Jsapi, "m:AppSecret is missing")]

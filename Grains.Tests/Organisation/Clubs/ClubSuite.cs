@@ -30,7 +30,7 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
         _club = "l-" + Convert.ToBase64String(Guid.NewGuid().ToByteArray())[..22].Replace('+', '-').Replace('/', '_');
         var founding = new FoundVirtual(TreeScene.Request(), "羽毛球社", "运动", "", null, true, 1, 1, null);
         Assert.Null(
-            (await hub.Grains.GetGrain<IBranchGrain>(_club).Submit(await ActorAsync(_leader), founding)).Refusal
+            (await hub.Grains.GetGrain<IVirtualBranchGrain>(_club).Submit(await ActorAsync(_leader), founding)).Refusal
         );
     }
 

@@ -55,9 +55,9 @@ public sealed class MemberTests(HubFixture hub) : IClassFixture<HubFixture>
         {
             Assert.Equal(
                 PointRules.Visit,
-                Assert.Single((await node.NextAsync()).Points!.Cast<PointsPush>()).Entry.Rule
+                Assert.Single((await node.NextAsync()).Contents!.Cast<PointsPush>()).Entry.Rule
             );
-            var push = Assert.Single((await node.NextAsync()).Points!.Cast<PointsPush>());
+            var push = Assert.Single((await node.NextAsync()).Contents!.Cast<PointsPush>());
             Assert.Equal((5, 6, 5), (push.Entry.Points, push.Today, push.CapLeft));
         }
 

@@ -89,7 +89,7 @@ public abstract class JoinCostSuite(MeteredGrains hub, ITestOutputHelper output)
     {
         var actor = await hub.Services.GetRequiredService<IOrganisationStore>().Actor(member, Scene.None);
         var answer = await hub
-            .Grains.GetGrain<IBranchGrain>(branch)
+            .Grains.GetGrain<IVirtualBranchGrain>(branch)
             .Submit(actor!, new JoinVirtual(VirtualWorld.NewId("r-"), Rules: 1));
         Assert.Equal("joined", answer.Result);
     }

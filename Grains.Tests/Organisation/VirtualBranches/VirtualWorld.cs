@@ -42,7 +42,7 @@ internal sealed class VirtualWorld(GrainsOverStorage hub)
 
     public static string Request() => Guid.NewGuid().ToString("N");
 
-    public IBranchGrain Grain(string id) => hub.Grains.GetGrain<IBranchGrain>(id);
+    public IVirtualBranchGrain Grain(string id) => hub.Grains.GetGrain<IVirtualBranchGrain>(id);
 
     public async Task<string> FoundAsync(string founder, bool open = false, string prefix = "v-", string? county = null)
     {

@@ -266,7 +266,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var leader = await _scene.MemberAsync(_scene.Branch);
         var id = "v-" + Scene.Id("")[..22];
         var founding = new FoundVirtual(StudyScene.Request(), "在路上的骑手", "骑手", "", null, true, 1, 1, null);
-        Assert.Null((await hub.Grains.GetGrain<IBranchGrain>(id).Submit(leader, founding)).Refusal);
+        Assert.Null((await hub.Grains.GetGrain<IVirtualBranchGrain>(id).Submit(leader, founding)).Refusal);
         leader = await _scene.ActorAsync(leader.Member);
         // Who is interested in couriers finds it before the others.
         Assert.Null(await Readers.Choose(leader, new ChooseStudy([StudyTopic.Couriers], [])));

@@ -122,27 +122,8 @@ public sealed class AuditQueries(HubDatabase database, IEnumerable<IAuditSource>
             )
         );
 
-    /// <summary>
-    /// Where a page begins, by a mark or a number. Numbers count only the lines that the reader reads, the oldest being 1, so trying
-    /// them finds no gap. Null: it marks nothing that the reader reads.
-    /// </summary>
-    public async Task<long?> PositionOf(Actor reader, string path, string before, CancellationToken cancellation)
-    {
-        if (!long.TryParse(before, out var number))
-        {
-            return await Marked(reader, path, before, cancellation);
-        }
-
-        return await database.First<long?>(
-            $"""
-            select a.id from audit a join node p on p.id = a.place where {ReadBy(reader, path)}
-            order by a.id limit 1 offset {Math.Clamp(number, 1, int.MaxValue) - 1}
-            """,
-            cancellation
-        ) ?? long.MaxValue;
-    }
-
-    private async Task<long?> Marked(Actor reader, string path, string mark, CancellationToken cancellation) =>
+    /// <summary>Where the page with this mark begins. Null if it marks nothing that the reader reads.</summary>
+    public async Task<long?> PositionOf(Actor reader, string path, string mark, CancellationToken cancellation) =>
         mark.Split('~') is [var moment, var action, var place]
         && long.TryParse(moment, out var at)
         && int.TryParse(place, out var nth)

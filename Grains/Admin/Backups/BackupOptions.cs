@@ -23,11 +23,8 @@ public sealed class BackupOptions : IChannelSettings
     /// <summary>What a backup leaves free on its disk. The default is above the reserve at which uploads stop.</summary>
     public int FreeMegabytes { get; set; } = 2048;
 
-    /// <summary>
-    /// Each daily file holds all media again. Null: only on a hub that made such files before it was upgraded, and has no
-    /// off-site backups.
-    /// </summary>
-    public bool? SelfContained { get; set; }
+    /// <summary>Each daily file holds all media again, instead of sharing them with the others.</summary>
+    public bool SelfContained { get; set; }
 
     /// <summary>Operators keep a copy off the disk in a way that the hub cannot see, so it stops asking for one.</summary>
     public bool CopiedElsewhere { get; set; }

@@ -38,11 +38,7 @@ public sealed record BackupPlan(DailyState State, string Folder)
             database is not null
             && await database.HasTableAsync("daily_backup", cancellation)
             && await new RestoreHold(database).IsOn();
-        var wasSelfContained =
-            database is not null
-            && await database.HasTableAsync("backup_copy", cancellation)
-            && await database.First<long>($"select self_contained from daily_backup", cancellation) == 1;
-        return Of(options, storage.Data, new(isDemo, wasSelfContained, hasOffsite), isHeld);
+        return Of(options, storage.Data, new(isDemo, hasOffsite), isHeld);
     }
 
     /// <param name="database">Of any schema; null where there is none yet.</param>
@@ -101,10 +97,7 @@ public sealed record BackupPlan(DailyState State, string Folder)
             !(options.Daily ?? (!defaults.IsDemo || options.Folder.Length > 0 || defaults.HasOffsite)) ? DailyState.Off
             : isHeld ? DailyState.Held
             : DailyState.On;
-        return new BackupPlan(state, FolderOf(options, data))
-        {
-            IsSelfContained = options.SelfContained ?? (defaults.WasSelfContained && !defaults.HasOffsite),
-        };
+        return new BackupPlan(state, FolderOf(options, data)) { IsSelfContained = options.SelfContained };
     }
 
     /// <summary>The hub's own media that the next backup need not write again.</summary>
@@ -132,5 +125,5 @@ public sealed record BackupPlan(DailyState State, string Folder)
     }
 
     /// <summary>What decides where the settings are silent.</summary>
-    internal sealed record Defaults(bool IsDemo, bool WasSelfContained, bool HasOffsite);
+    internal sealed record Defaults(bool IsDemo, bool HasOffsite);
 }

@@ -67,7 +67,7 @@ public sealed partial class DailyBackups(
     public async Task<bool> RunIfDue(CancellationToken cancellation = default)
     {
         var (row, now) = (await Row(cancellation), clock.Now());
-        var plan = await Plan(row);
+        var plan = await Plan();
         if (plan.State is DailyState.Off or DailyState.Held)
         {
             return false;
@@ -86,7 +86,7 @@ public sealed partial class DailyBackups(
     public async Task<bool?> RunNow(CancellationToken cancellation = default)
     {
         var row = await Row(cancellation);
-        var plan = await Plan(row);
+        var plan = await Plan();
         var isTaken = row.Writing is not null && row.IsTaken(clock.Now());
         return isTaken || plan.State is DailyState.Off or DailyState.Held
             ? null
@@ -129,7 +129,7 @@ public sealed partial class DailyBackups(
     public async Task<DailyBackupView> Read(CancellationToken cancellation = default)
     {
         var row = await Row(cancellation);
-        var plan = await Plan(row);
+        var plan = await Plan();
         var place = offsite.Value.IsOn ? offsite.Value.Place : null;
         var copies = await BackupCopy.All(database, cancellation);
         return new DailyBackupView(
@@ -190,7 +190,7 @@ public sealed partial class DailyBackups(
         (
             await database.First<DailyRow>(
                 $"""
-                select self_contained, writing, case when failed_at is null then 0 else 1 end as has_failed, taken_until,
+                select writing, case when failed_at is null then 0 else 1 end as has_failed, taken_until,
                     coalesce((select f.at {BackupShelf.Noted} {BackupShelf.NewestFirst} limit 1),
                         (select applied_at from schema_version where version = 1)) as since
                 from daily_backup
@@ -199,8 +199,8 @@ public sealed partial class DailyBackups(
             )
         )!;
 
-    private async Task<BackupPlan> Plan(DailyRow row) =>
-        BackupPlan.Of(Options, database.Folder, new(IsDemo, row.SelfContained, offsite.Value.IsOn), await hold.IsOn());
+    private async Task<BackupPlan> Plan() =>
+        BackupPlan.Of(Options, database.Folder, new(IsDemo, offsite.Value.IsOn), await hold.IsOn());
 
     /// <summary>The first set time after the last backup, so a day that was missed is due at once. So is one after a backup dated ahead.</summary>
     private DateTimeOffset NextNight(DailyRow row, DateTimeOffset now)
@@ -311,13 +311,7 @@ public sealed partial class DailyBackups(
 
     /// <param name="Since">The last daily backup or, before the first, the installation.</param>
     [method: ExplicitConstructor]
-    private sealed record DailyRow(
-        bool SelfContained,
-        string? Writing,
-        bool HasFailed,
-        DateTimeOffset TakenUntil,
-        DateTimeOffset Since
-    )
+    private sealed record DailyRow(string? Writing, bool HasFailed, DateTimeOffset TakenUntil, DateTimeOffset Since)
     {
         // A clock that was once ahead must not put backups off until then.
         public bool IsTaken(DateTimeOffset now) => TakenUntil > now && TakenUntil <= now + Retry + Turn;

@@ -11,7 +11,6 @@ public sealed record UpgradeStep(string Name, long Rows);
 /// <summary>What this program would do to the database. Making the plan changes nothing.</summary>
 /// <param name="Schema">The database's version.</param>
 /// <param name="Program">The last version that this program knows.</param>
-/// <param name="SideBySide">Hubs of the database's version can go on serving, and restart, after the steps.</param>
 /// <param name="Seconds">An estimate.</param>
 /// <param name="NeededBytes">An estimate of the room that the steps need beside the database.</param>
 /// <param name="FreeBytes">On the database's disk; null on PostgreSQL, whose disk the hub cannot see.</param>
@@ -19,7 +18,6 @@ public sealed record UpgradePlan(
     long Schema,
     long Program,
     UpgradeStep[] Steps,
-    bool SideBySide,
     long Seconds,
     long DatabaseBytes,
     long NeededBytes,
@@ -87,7 +85,6 @@ public sealed record UpgradePlan(
             version,
             known[^1].Version,
             [.. steps],
-            !isSqlite && due.TrueForAll(step => step.Oldest <= version),
             steps.Count == 0 ? 0 : 1 + (touched / RowsASecond),
             bytes,
             steps.Count == 0 ? 0 : LeastBytes + Math.Min(2 * bytes, touched * RowBytes),

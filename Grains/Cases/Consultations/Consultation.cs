@@ -322,9 +322,6 @@ public sealed record ConsultationPush(
     [property: Id(1)] ConsultationEntry[] Entries
 ) : IPushContent;
 
-[RegisterSerializer]
-internal sealed class ConsultationPushCodec : DefaultTypeCodec<IPushContent, ConsultationPush>;
-
 /// <summary>Limits of a consultation; texts of messages have those of a room.</summary>
 public static class ConsultationLimits
 {

@@ -167,7 +167,7 @@ internal sealed class ConsultationGrain(
 
             foreach (var party in draft.Readers(state.Row.Member))
             {
-                GrainFactory.Tell(party, new MemberPush(Content: push));
+                GrainFactory.Tell(party, new MemberPush(Contents: [push]));
             }
 
             state.Committed();

@@ -4,15 +4,11 @@ namespace Grains.Core;
 [GenerateSerializer, Immutable, Alias("member-push")]
 public sealed record MemberPush(
     [property: Id(0)] Notice? Notice = null,
-    [property: Id(1)] IPushContent? Content = null,
-    [property: Id(2)] IPointsPush[]? Points = null
+    [property: Id(1)] IPushContent[]? Contents = null
 );
 
 /// <summary>A message of a higher area. Core carries it without knowing its type.</summary>
 public interface IPushContent;
-
-/// <summary>Points have a field of their own, because that is where nodes of earlier releases look for them.</summary>
-public interface IPointsPush : IPushContent;
 
 [GenerateSerializer, Immutable, Alias("member-notice")]
 public sealed record MemberNotice([property: Id(0)] string Member, [property: Id(1)] Notice Notice);

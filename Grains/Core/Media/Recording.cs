@@ -35,27 +35,6 @@ public sealed record Recording(string ContentType, double Duration, bool IsHdr =
     }
 
     /// <summary>
-    /// Opus or Vorbis in WebM or Ogg, which voice messages may also be. A browser may write these as a stream that tells no length, so the
-    /// duration is 0. Null for any other file.
-    /// </summary>
-    public static Recording? ProbeStreamedVoice(Stream file)
-    {
-        Span<byte> head = stackalloc byte[1024];
-        file.Position = 0;
-        head = head[..file.ReadAtLeast(head, head.Length, throwOnEndOfStream: false)];
-        return head switch
-        {
-            [0x1A, 0x45, 0xDF, 0xA3, ..] when head.IndexOf("webm"u8) >= 0 && head.IndexOf("V_VP"u8) < 0 => new(
-                "audio/webm",
-                0
-            ),
-            _ when head.StartsWith("OggS"u8) && (head.IndexOf("OpusHead"u8) >= 0 || head.IndexOf("vorbis"u8) >= 0) =>
-                new("audio/ogg", 0),
-            _ => null,
-        };
-    }
-
-    /// <summary>
     /// Reads the format, codecs and length from the file's structure, without decoding it. Null for any other or a
     /// damaged file.
     /// </summary>

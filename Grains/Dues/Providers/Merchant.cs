@@ -44,14 +44,16 @@ public sealed class Merchant
 
     /// <summary>
     /// Without the setting, 微信支付 is asked for every product, because it tells Hub when it refuses one. 支付宝 tells
-    /// only the payer, so such a merchant keeps the one contract that Hub used to ask for.
+    /// only the payer, so its merchant has to name them.
     /// </summary>
     public PayProduct[] Contracted() =>
         Channel switch
         {
             PayChannel.Wallet => [PayProduct.Wallet],
-            _ when Products.Count > 0 => [.. Products.Where(product => product.Channel() == Channel)],
-            PayChannel.Alipay => [PayProduct.FaceToFace],
+            _ when Products.Count > 0 || Channel == PayChannel.Alipay =>
+            [
+                .. Products.Where(product => product.Channel() == Channel),
+            ],
             _ when AppSecret.Length > 0 => [PayProduct.Native, PayProduct.Jsapi, PayProduct.H5],
             _ => [PayProduct.Native, PayProduct.H5],
         };
@@ -73,6 +75,7 @@ public sealed class Merchant
                 (nameof(Secret), Channel == PayChannel.Alipay || Secret.Length > 0),
                 (nameof(PrivateKey), isWallet || PrivateKey.Length > 0),
                 (nameof(ProviderKey), isWallet || ProviderKey.Length > 0),
+                (nameof(Products), Channel != PayChannel.Alipay || Products.Count > 0),
                 (nameof(AppSecret), !Products.Contains(PayProduct.Jsapi) || AppSecret.Length > 0)
             ),
             .. keys.Where(key => !isWallet && key.Text.Length > 0 && MerchantKeys.Blocks(key.Text).Count == 0)

@@ -58,8 +58,8 @@ public sealed record MinutesBody(
 )
 {
     /// <summary>
-    /// With the two that follow, only in minutes that the first release drafted. For others <see cref="MinutesTalk"/>
-    /// reads the log.
+    /// With the two that follow, only in minutes that the first release drafted. They are kept as they
+    /// were stored, and nothing shows them.
     /// </summary>
     [Id(3)]
     public int? Messages { get; init; }
@@ -78,12 +78,7 @@ public sealed record TopPost(
     [property: Id(1)] string AuthorName,
     [property: Id(2)] string Text,
     [property: Id(3)] int Weight
-)
-{
-    /// <inheritdoc cref="MinutesQuote.Author"/>
-    [Id(4), JsonIgnore]
-    public string? Author { get; init; }
-}
+);
 
 /// <summary>Copied at the signature, because attendance can be corrected later and the log is erased.</summary>
 [GenerateSerializer, Immutable, Alias("minutes-record")]

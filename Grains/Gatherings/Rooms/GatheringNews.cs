@@ -11,6 +11,3 @@ public sealed record GatheringNews(
     [property: Id(1)] GatheringBrief Gathering,
     [property: Id(2)] string[]? Only
 ) : INews;
-
-[RegisterSerializer]
-internal sealed class GatheringNewsCodec : DefaultTypeCodec<INews, GatheringNews>;

@@ -15,7 +15,7 @@ internal sealed record DecisionRecord
     private readonly string _subject;
     private readonly string _what = "";
 
-    /// <param name="subject">What it is listed under. Older nodes fail on a new kind under a subject that they list.</param>
+    /// <param name="subject">What it is listed under.</param>
     /// <param name="what">Names the thing to a reader, such as its title.</param>
     public DecisionRecord(AmendmentKind kind, string subject, string what = "") =>
         (_kind, _subject, _what) = (kind, subject, what);

@@ -75,16 +75,6 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
 
     public Task<int> Count() => Task.FromResult(Counted());
 
-    public Task<CommandOutcome> Submit(Actor by, VirtualCommand command) => Virtual.Submit(by, command);
-
-    public Task<bool> HasVoted(string member) => Virtual.HasVoted(member);
-
-    public Task Seen(Actor by) => Virtual.Seen(by);
-
-    public Task Tick() => Virtual.Tick();
-
-    private IVirtualBranchGrain Virtual => GrainFactory.GetGrain<IVirtualBranchGrain>(this.GetPrimaryKeyString());
-
     private Task Tell()
     {
         Expire(_reports, r => r.RenewedAt);

@@ -2,8 +2,7 @@ namespace Grains.Organisation;
 
 /// <summary>
 /// A branch as a live object, formal or virtual: who is online. Nodes report, it counts, watchers are told at most once a
-/// second. All of it is live state: after a restart the nodes' next report fills it again. It also passes calls on to an
-/// <see cref="IVirtualBranchGrain"/>. Key: the node id.
+/// second. All of it is live state: after a restart the nodes' next report fills it again. Key: the node id.
 /// </summary>
 [Alias("branch")]
 public interface IBranchGrain : IGrainWithStringKey
@@ -42,22 +41,6 @@ public interface IBranchGrain : IGrainWithStringKey
     /// <summary>How many are online, for everyone who sees the page.</summary>
     [Alias("count"), AlwaysInterleave]
     Task<int> Count();
-
-    /// <inheritdoc cref="IVirtualBranchGrain.Submit"/>
-    [Alias("submit")]
-    Task<CommandOutcome> Submit(Actor by, VirtualCommand command);
-
-    /// <inheritdoc cref="IVirtualBranchGrain.HasVoted"/>
-    [Alias("has-voted")]
-    Task<bool> HasVoted(string member);
-
-    /// <inheritdoc cref="IVirtualBranchGrain.Seen"/>
-    [Alias("seen")]
-    Task Seen(Actor by);
-
-    /// <inheritdoc cref="IVirtualBranchGrain.Tick"/>
-    [Alias("tick")]
-    Task Tick();
 }
 
 /// <summary>A web node's observer of one branch page.</summary>

@@ -88,7 +88,7 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
     {
         if (pushes.Length > 0)
         {
-            GrainFactory.Tell(Id, new MemberPush(Points: [.. pushes]));
+            GrainFactory.Tell(Id, new MemberPush(Contents: [.. pushes]));
         }
     }
 }

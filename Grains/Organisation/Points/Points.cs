@@ -66,10 +66,7 @@ public sealed record PointsPush(
     [property: Id(2)] string En,
     [property: Id(3)] int Today,
     [property: Id(4)] int? CapLeft
-) : IPointsPush;
-
-[RegisterSerializer]
-internal sealed class PointsPushCodec : DefaultTypeCodec<IPointsPush, PointsPush>;
+) : IPushContent;
 
 /// <summary>Loads a member's ledger; writing goes through the journal.</summary>
 public interface ILedgerStore

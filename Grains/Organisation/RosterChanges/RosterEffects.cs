@@ -266,7 +266,10 @@ public sealed class RosterEffects(
         {
             foreach (var place in person.Memberships.Where(static it => OutsideTree.IsOutside(it.Path)))
             {
-                grains.GetGrain<IBranchGrain>(place.Node).Submit(person, new LeaveVirtual(Ids.New("r-"))).Ignore();
+                grains
+                    .GetGrain<IVirtualBranchGrain>(place.Node)
+                    .Submit(person, new LeaveVirtual(Ids.New("r-")))
+                    .Ignore();
             }
         }
     }

@@ -338,7 +338,7 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
         var posts =
             isTicks || cell.Length is 0 or > Table.CellMost
                 ? new RosterPosts([], [], [])
-                : RosterPost.Read(PastCells.WithoutDays(cell), isParty, EarlierExport.Is(row.Sheet));
+                : RosterPost.Read(PastCells.WithoutDays(cell), isParty);
         Add(
             cell.Length > Table.CellMost ? RosterProblem.TooLong(row.Line, RosterColumn.Post, Table.CellMost)
             : isParty && posts.Unknown.Count > 0 ? RosterProblem.PostWord(row.Line, posts.Unknown[0])

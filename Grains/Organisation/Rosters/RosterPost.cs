@@ -40,8 +40,7 @@ public static class RosterPost
 
     /// <summary>Reads a tidied cell. A portfolio that the hub doesn't know, such as 青年委员, is a plain 委员.</summary>
     /// <param name="isParty">The column lists Party posts only. Otherwise 财务 and 运营 are somebody's job.</param>
-    /// <param name="isEarlierExport">The cell is of an <see cref="EarlierExport"/>, where 财务 is a post.</param>
-    public static RosterPosts Read(string cell, bool isParty, bool isEarlierExport = false)
+    public static RosterPosts Read(string cell, bool isParty)
     {
         var (read, isInOtherBody) = (new RosterPosts([], [], []), false);
         foreach (var written in Parts(cell).Where(static it => !TableText.IsNothing(it) && !NoPost.IsMatch(it)))
@@ -54,9 +53,7 @@ public static class RosterPost
                 Body.IsMatch(part) || (isInOtherBody && part == ending && (!isParty || role == Role.CommitteeMember));
             // 机关党委财务 names whose post it is.
             var isJob =
-                !isParty
-                && (ending == "运营" || (ending == "财务" && !isEarlierExport))
-                && RosterPath.Split(part[..^ending.Length])[^1].Kind is null;
+                !isParty && ending is "运营" or "财务" && RosterPath.Split(part[..^ending.Length])[^1].Kind is null;
             var isPost = part == ending && role is Role.Clerk or Role.DisciplineSecretary;
             if (!isPost && (isInOtherBody || Elsewhere.IsMatch(part) || isJob))
             {

@@ -4,10 +4,6 @@ namespace Grains.Organisation;
 /// A virtual branch (<c>v-…</c>) or life group (<c>l-…</c>): its settings, applications and election. It never loads the
 /// roster, so joining costs the same with one member and with fifty thousand. Key: the node id.
 /// </summary>
-/// <remarks>
-/// Call it through <see cref="IBranchGrain"/> for as long as a cluster may hold silos of 24865ef7. They don't know this
-/// grain and decide in that one, and a sealed tally must have a single writer.
-/// </remarks>
 [Alias("virtual-branch")]
 public interface IVirtualBranchGrain : IGrainWithStringKey
 {

@@ -5,7 +5,7 @@ public sealed class VirtualSender(IGrainFactory grains, CommandStore commands) :
 {
     public Task<CommandOutcome> Submit(string id, Actor by, VirtualCommand command)
     {
-        var branch = grains.GetGrain<IBranchGrain>(id);
+        var branch = grains.GetGrain<IVirtualBranchGrain>(id);
         // No fingerprint is taken of a ballot.
         return command is CastVote || !RequestId.IsValid(command.RequestId)
             ? branch.Submit(by, command)

@@ -38,7 +38,7 @@ public sealed class VirtualService(
     {
         foreach (var node in await queries.Due(now, WokenMost, cancellation))
         {
-            await JobTurn.Beside(grains.GetGrain<IBranchGrain>(node).Tick);
+            await JobTurn.Beside(grains.GetGrain<IVirtualBranchGrain>(node).Tick);
         }
     }
 

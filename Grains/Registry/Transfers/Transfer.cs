@@ -398,16 +398,6 @@ public sealed class TransferOptions
     /// </summary>
     [Between(1, 3_600)]
     public TimeSpan FilingRetry { get; set; } = TimeSpan.FromMinutes(1);
-
-    /// <summary>
-    /// The former key of <see cref="CalendarOptions.Holidays"/>. Its days count as if they stood there.
-    /// </summary>
-    [Applies(Applies.AfterRestart)]
-    public IList<DateOnly> Holidays { get; set; } = [];
-
-    /// <summary>The former key of <see cref="CalendarOptions.WorkedWeekends"/>.</summary>
-    [Applies(Applies.AfterRestart)]
-    public IList<DateOnly> WorkedWeekends { get; set; } = [];
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

@@ -24,7 +24,7 @@ public sealed class AgencyLinks(CommandRunner commands, HubDatabase database, Ti
 {
     public static readonly TimeSpan Life = TimeSpan.FromDays(365);
 
-    /// <summary>When the link of the row of <c>agency_contact</c> ends. A node of an earlier release stores no end.</summary>
+    /// <summary>When the link of the row of <c>agency_contact</c> ends. A row that an earlier release stored may have no end.</summary>
     internal static Sql Until => $"coalesce(link_until, linked_at + {(long)Life.TotalMilliseconds})";
 
     /// <param name="code">Is made like the code of a case.</param>

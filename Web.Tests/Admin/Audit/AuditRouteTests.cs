@@ -200,30 +200,6 @@ public sealed class AuditRouteTests(HubServer hub) : IClassFixture<HubServer>
     }
 
     [Fact]
-    public async Task A_numeric_before_counts_only_the_lines_that_the_reader_reads()
-    {
-        var secretary = await hub.AddSecretaryAsync();
-        using var reader = await hub.SignInAsync(secretary);
-        var hidden = new Changes().Audit(ConsultationActions.Close, secretary.Node);
-        Assert.Null(await hub.Services.GetRequiredService<CommandRunner>().Run(hidden));
-
-        // A look is noted once its answer is read, so it stands in the next one.
-        await CountAsync(long.MaxValue);
-        var all = await CountAsync(long.MaxValue);
-        Assert.InRange(all, 3, 49);
-        for (var before = 1; before <= all + 1; before++)
-        {
-            Assert.Equal(before - 1, await CountAsync(before));
-        }
-
-        async Task<int> CountAsync(long before) =>
-            (await reader.GetAsync($"/api/audit?before={before}"))
-                .Expect(HttpStatusCode.OK)
-                .Json.GetProperty("entries")
-                .GetArrayLength();
-    }
-
-    [Fact]
     public async Task A_member_is_told_who_looked_at_lists_with_the_member_on_them()
     {
         var scene = await Scene.SetAsync(hub);

@@ -52,26 +52,6 @@ public sealed class SharedMediaTests
     }
 
     [Fact]
-    public async Task A_hub_that_made_self_contained_files_before_its_upgrade_goes_on_until_it_is_told_otherwise()
-    {
-        await using var hub = await StoredHub.OpenAsync(fill: static async it =>
-        {
-            await using var old = await HubDatabase.OpenAsIsAsync(it.Storage);
-            await Migrator.RunAsync(old, [.. Migration.All.Take(139)], default);
-            await old.Execute(
-                $"insert into daily_backup_file (file, folder, begun_at, at) values ('hub-1.zip', '/old', 1, 1)"
-            );
-        });
-        var daily = hub.Get<DailyBackups>();
-
-        Assert.True((await daily.Read()).SelfContained);
-        hub.Backups.SelfContained = false;
-        Assert.False((await daily.Read()).SelfContained);
-        (hub.Backups.SelfContained, hub.Offsite.Folder) = (null, hub.Folder["second"]);
-        Assert.False((await daily.Read()).SelfContained);
-    }
-
-    [Fact]
     public async Task A_folder_whose_disk_is_no_longer_mounted_is_not_made_anew_or_filled()
     {
         await using var hub = await BackupScenes.OpenAsync();

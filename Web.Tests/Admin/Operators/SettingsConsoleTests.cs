@@ -75,7 +75,7 @@ public sealed class SettingsConsoleTests(HubServer hub) : IClassFixture<HubServe
     [Theory]
     [InlineData("Room:AttendedShare", "60", "setting.value")]
     [InlineData("Room:MemberBurst", "0", "setting.value")]
-    [InlineData("Transfer:Holidays", "10月1日", "setting.value")]
+    [InlineData("Calendar:Holidays", "10月1日", "setting.value")]
     [InlineData("DingTalk:Secret", "•••", "setting.value")]
     [InlineData("DingTalk:Secret", "alone", "setting.incomplete")]
     [InlineData("DingTalk:Base", "https://elsewhere.example.cn", "setting.locked")]

@@ -21,7 +21,7 @@ public sealed class ConsultationFileTests(TalkativeHub hub) : IClassFixture<Talk
         using var member = await hub.SignInAsync(asker);
         using var officer = await hub.CallAsync(Tenant.Officer);
         var id = Questions.NewId();
-        var asked = await UploadAsync(member, $"{id}&draft=true", Paper);
+        var asked = await UploadAsync(member, id, Paper);
         (await member.PostAsync("/api/consultations", Questions.Body(id, extra: $",\"file\":{asked}"))).Expect(
             HttpStatusCode.Created
         );
@@ -55,7 +55,7 @@ public sealed class ConsultationFileTests(TalkativeHub hub) : IClassFixture<Talk
         using var member = await hub.SignInAsync(asker);
         using var officer = await hub.CallAsync(Tenant.Officer);
         var file = await UploadAsync(member, id, Paper);
-        var elsewhere = await UploadAsync(member, $"{Questions.NewId()}&draft=true", Paper);
+        var elsewhere = await UploadAsync(member, Questions.NewId(), Paper);
         var renamed = file.GetRawText().Replace("paper.pdf", "other.exe", StringComparison.Ordinal);
 
         (await SayAsync(officer, id, file)).Expect(HttpStatusCode.BadRequest, "post.file");

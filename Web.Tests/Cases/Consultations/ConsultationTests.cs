@@ -106,7 +106,7 @@ public sealed class ConsultationTests(TalkativeHub hub) : IClassFixture<Talkativ
         using var member = await hub.SignInAsync(Tenant.OffRoster);
         var bytes = Pictures.Png(40, 30);
         var upload = Pictures.Upload("", bytes);
-        upload.RequestUri = new Uri($"/api/media?consultation={id}&draft=true", UriKind.Relative);
+        upload.RequestUri = new Uri($"/api/media?consultation={id}", UriKind.Relative);
         var media = (await member.SendAsync(upload))
             .Expect(HttpStatusCode.Created)
             .Json.GetProperty("media")
@@ -134,7 +134,7 @@ public sealed class ConsultationTests(TalkativeHub hub) : IClassFixture<Talkativ
 
         using var stranger = await hub.SignInAsync(Tenant.Member);
         var push = Pictures.Upload("", bytes);
-        push.RequestUri = new Uri($"/api/media?consultation={id}&draft=true", UriKind.Relative);
+        push.RequestUri = new Uri($"/api/media?consultation={id}", UriKind.Relative);
         (await stranger.SendAsync(push)).Expect(HttpStatusCode.NotFound);
         var own = await hub.AskAsync();
         (
@@ -166,21 +166,6 @@ public sealed class ConsultationTests(TalkativeHub hub) : IClassFixture<Talkativ
         Assert.Contains((Tenant.Officer.Id, "consultation.take"), await Audit.OfAsync(hub, id));
         Assert.Empty(await Audit.HoldingAsync(hub, Secret));
         Assert.DoesNotContain(Secret, hub.Logs.Text, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task An_upload_that_is_no_draft_needs_its_consultation()
-    {
-        using var member = await hub.SignInAsync(Tenant.Member);
-        var own = await hub.AskAsync();
-        foreach (
-            var (id, status) in new[] { (Questions.NewId(), HttpStatusCode.NotFound), (own, HttpStatusCode.Created) }
-        )
-        {
-            var upload = Pictures.Upload("", Pictures.Png(40, 30));
-            upload.RequestUri = new Uri($"/api/media?consultation={id}&draft=false", UriKind.Relative);
-            (await member.SendAsync(upload)).Expect(status);
-        }
     }
 
     [Fact]

@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Bench.Releases;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.OpenApi;
@@ -74,7 +76,7 @@ public sealed class ApiDocumentTests(ApiDocumentTests.DescribedHub hub) : IClass
     }
 
     [Fact]
-    public async Task The_reference_says_who_may_call_each_operation_and_changes_nothing_else()
+    public async Task The_reference_says_who_may_call_each_operation_and_whether_it_is_public_and_changes_nothing_else()
     {
         using var caller = await hub.CallAsync(Tenant.Member);
         var answer = (await caller.GetAsync("/api/reference/openapi.json")).Expect(HttpStatusCode.OK);
@@ -88,9 +90,49 @@ public sealed class ApiDocumentTests(ApiDocumentTests.DescribedHub hub) : IClass
             Assert.Matches(@"^\*\*Who may call:\*\* \S", description ?? route);
             Assert.EndsWith((string?)originals[route]["description"] ?? "", description, StringComparison.Ordinal);
             originals[route]["description"] = description;
+            Assert.Equal(
+                PublicApi.IsMarked(originals[route]) ? "Public API" : "The app's own",
+                (string?)operation["x-badges"]![0]!["name"]
+            );
+            operation.AsObject().Remove("x-badges");
         }
 
         Assert.True(JsonNode.DeepEquals(known, reference));
+    }
+
+    [Fact]
+    public async Task What_a_token_opens_or_the_manual_names_is_public()
+    {
+        var operations = RouteNotes.Operations(JsonNode.Parse(await File.ReadAllTextAsync(Known()))!);
+        var marked = operations.Where(static it => PublicApi.IsMarked(it.Value)).Select(static it => it.Key).ToList();
+        Assert.Equal(
+            operations
+                .Where(static it => it.Value["security"] is not null)
+                .Select(static it => it.Key)
+                .Concat(PublicApi.Documented)
+                .Order(),
+            marked.Order()
+        );
+
+        var (all, open) = (
+            operations.Keys.Select(JsonTerms.WithoutNames).ToList(),
+            marked.ConvertAll(JsonTerms.WithoutNames)
+        );
+        var named = Directory
+            .GetFiles(Path.Combine(Repository.Root(), "docs", "api"), "*.md")
+            .Concat(Directory.GetFiles(Path.Combine(Repository.Root(), "samples"), "*.cs", SearchOption.AllDirectories))
+            .Select(static file =>
+                File.ReadAllText(file).Replace("…/", "/api/gatherings/{id}/", StringComparison.Ordinal)
+            )
+            .SelectMany(static text => Regex.Matches(JsonTerms.WithoutNames(text), "([A-Z]+ )?/api(/[a-z{}-]+)+"))
+            .Select(static it => it.Value)
+            .ToList();
+        Assert.NotEmpty(named);
+        // A path without a method needs one public operation.
+        Assert.DoesNotContain(named, name =>
+            all.Exists(it => it.EndsWith(name, StringComparison.Ordinal))
+            && !open.Exists(it => it.EndsWith(name, StringComparison.Ordinal))
+        );
     }
 
     private static string Known() => Path.Combine(Repository.Root(), "Web", "ClientApp", "openapi.json");

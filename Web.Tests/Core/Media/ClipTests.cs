@@ -210,6 +210,7 @@ public sealed class ClipTests(HubServer hub) : IClassFixture<HubServer>
             var (kind, bytes) in new (string, byte[])[]
             {
                 ("video", SampleRecordings.Read("opus.webm")),
+                ("voice", SampleRecordings.Read("opus.webm")),
                 ("video", SampleRecordings.Read("vp9.mp4")),
                 ("voice", [.. "OggS"u8, 0, 2, .. new byte[100]]),
             }

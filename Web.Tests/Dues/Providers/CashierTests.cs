@@ -230,13 +230,15 @@ public sealed class CashierTests(PayingHub paying) : PayingSuite(paying), IClass
     [Theory]
     [InlineData("phoneBrowser", "url")]
     [InlineData("computer", "qrCode")]
-    public async Task An_Alipay_merchant_without_the_setting_Products_stays_on_its_face_to_face_contract(
+    public async Task An_Alipay_merchant_with_only_the_face_to_face_contract_is_paid_through_it(
         string device,
         string way
     )
     {
         Bank.SetFaults([PaymentFault.OnlyFaceToFace]);
-        await SetMerchantAsync(PayChannel.Alipay, static settings => settings.Remove("products"));
+        await SetMerchantAsync(PayChannel.Alipay, static settings =>
+            settings["products"] = new JsonArray("FaceToFace")
+        );
         using var payer = await MemberOnAsync(device);
         var checkout = await payer.OrderAsync("alipay");
 

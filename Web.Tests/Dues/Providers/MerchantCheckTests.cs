@@ -37,7 +37,7 @@ public sealed class MerchantCheckTests(PayingHub paying) : PayingSuite(paying), 
     [InlineData("WeChat", "ProviderSerial", "", "Warn", "ProviderSerial")]
     [InlineData("Alipay", "App", "2021", "Fail", "isv.invalid-app-id (request ")]
     [InlineData("Alipay", "ProviderKey", "{own public}", "Fail", "merchant's own")]
-    [InlineData("Alipay", "Products", "", "Warn", "Wap,Page")]
+    [InlineData("Alipay", "Products", "FaceToFace", "Warn", "Wap,Page")]
     [InlineData("Wallet", "Secret", "wrong", "Fail", "401")]
     public async Task A_wrong_setting_is_named(
         string channel,

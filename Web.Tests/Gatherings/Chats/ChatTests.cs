@@ -383,6 +383,8 @@ public sealed partial class ChatTests : IClassFixture<HubServer>
 
     private async Task DoAsync(string group, Person who, VirtualCommand command) =>
         Assert.Null(
-            (await _hub.GrainFactory.GetGrain<IBranchGrain>(group).Submit(await _hub.ActorAsync(who), command)).Refusal
+            (
+                await _hub.GrainFactory.GetGrain<IVirtualBranchGrain>(group).Submit(await _hub.ActorAsync(who), command)
+            ).Refusal
         );
 }

@@ -283,7 +283,7 @@ public sealed partial class MeetingRecordTests
                 minutes = 60,
                 present,
             };
-            return $"{(await Do(Secretary, $"/api/nodes/{Tenant.Branch}/late-entries", asked)).Json.GetProperty("id")}";
+            return $"{(await Do(Secretary, $"/api/nodes/{Tenant.Branch}/backfills", asked)).Json.GetProperty("meeting")}";
         }
     }
 

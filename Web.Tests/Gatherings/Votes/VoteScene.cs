@@ -109,8 +109,7 @@ public sealed record VoteScene(string Meeting = "g-none")
             or "POST /api/gatherings/{id}/record/discard"
             or "POST /api/backfills/{id}/decide"
             or "POST /api/backfills/{id}/void" => $$"""{"requestId":"{{Moves.Request()}}"}""",
-            "POST /api/nodes/{id}/late-entries" or "POST /api/nodes/{id}/backfills" =>
-                $$"""{"requestId":"{{Moves.Request()}}","type":"branchMeeting"}""",
+            "POST /api/nodes/{id}/backfills" => $$"""{"requestId":"{{Moves.Request()}}","type":"branchMeeting"}""",
             "POST /api/nodes/{id}/duties/reason" => $$"""{"requestId":"{{Moves.Request()}}","reason":"busy"}""",
             "POST /api/nodes/{id}/talks" => $$"""{"requestId":"{{Moves.Request()}}","member":"{{Tenant.Spare.Id}}"}""",
             "POST /api/nodes/{id}/activist-reviews" =>

@@ -159,7 +159,7 @@ public sealed class OwnPagesTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Equal(hub.DatabaseKind, ready.GetProperty("database").GetString());
         // Nothing else: how many members there are is nobody's business.
         Assert.Equal(
-            ["status", "database", "version", "protocol", "runtime"],
+            ["status", "database", "version", "protocol"],
             ready.EnumerateObject().Select(static field => field.Name)
         );
     }

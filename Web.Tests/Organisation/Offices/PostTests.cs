@@ -146,9 +146,9 @@ public sealed class PostTests(HubServer hub) : IClassFixture<HubServer>
             present = new[] { clerk.Id },
         };
 
-        var entered = await hub.DoAsync(clerk, $"/api/nodes/{secretary.Node}/late-entries", asked);
+        var entered = await hub.DoAsync(clerk, $"/api/nodes/{secretary.Node}/backfills", asked);
 
-        var path = $"/api/gatherings/{entered.Json.GetProperty("id")}";
+        var path = $"/api/gatherings/{entered.Json.GetProperty("meeting")}";
         Assert.Empty((await hub.ReadAsync(clerk, "/api/desk")).Each("matters", "kind"));
         await hub.DoAsync(clerk, $"{path}/minutes", new { version = 1 }, "right.officer-only");
         await hub.DoAsync(clerk, $"{path}/void", new { requestId = Request, reason = "错" }, "right.officer-only");
@@ -323,7 +323,7 @@ public sealed class PostTests(HubServer hub) : IClassFixture<HubServer>
             minutes = 60,
             present = new[] { secretary.Id },
         };
-        await hub.DoAsync(secretary, $"/api/nodes/{secretary.Node}/late-entries", asked);
+        await hub.DoAsync(secretary, $"/api/nodes/{secretary.Node}/backfills", asked);
 
         var line = (await hub.ReadAsync(secretary, "/api/desk"))
             .GetProperty("matters")

@@ -30,7 +30,7 @@ public static class OrganisationScene
             );
         // Led by an officer elsewhere, and nobody of the branch is in it.
         await hub
-            .GrainFactory.GetGrain<IBranchGrain>(Club)
+            .GrainFactory.GetGrain<IVirtualBranchGrain>(Club)
             .Submit(
                 await hub.ActorAsync(Tenant.OfficerElsewhere),
                 new FoundVirtual("r-scene-club", "矩阵社", "矩阵", "", null, true, 1, 1, null)

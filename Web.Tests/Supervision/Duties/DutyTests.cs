@@ -24,12 +24,12 @@ public sealed class DutyTests(HubServer hub) : IClassFixture<HubServer>
         var held = hub.Clock.Now().AddHours(-2);
         var id = (
             await secretary.PostAsync(
-                $"/api/nodes/{person.Node}/late-entries",
+                $"/api/nodes/{person.Node}/backfills",
                 $$"""
                 {"requestId":"{{Moves.Request()}}","type":"themeDay","topic":"植树","heldAt":{{held.ToUnixTimeMilliseconds()}},"minutes":60,"present":["{{person.Id}}"]}
                 """
             )
-        ).Expect(HttpStatusCode.OK).Json.GetProperty("id").GetString();
+        ).Expect(HttpStatusCode.OK).Json.GetProperty("meeting").GetString();
         Assert.Equal((DutyIds.ThemeDay, "toSign"), await Proved());
 
         (
@@ -94,7 +94,7 @@ public sealed class DutyTests(HubServer hub) : IClassFixture<HubServer>
 
         Task<Reply> Enter(HubCaller by) =>
             by.PostAsync(
-                $"/api/nodes/{person.Node}/late-entries",
+                $"/api/nodes/{person.Node}/backfills",
                 $$"""
                 {"requestId":"{{Moves.Request()}}","type":"themeDay","topic":"植树","heldAt":{{held}},"minutes":60,"present":["{{person.Id}}"]}
                 """

@@ -24,7 +24,8 @@ public sealed class ConsultationMedia(
             return Rulebook.NotFound;
         }
 
-        if (place.Draft && await consultations.Find(place.Id, cancellation) is null)
+        // The consultation need not exist yet, because its first message needs the upload before that.
+        if (await consultations.Find(place.Id, cancellation) is null)
         {
             return await consultations.Desk(member, clock.GetUtcNow(), cancellation) is null
                 ? ConsultationRefusals.NoDesk

@@ -21,7 +21,9 @@ internal static partial class RouteNotes
         from route in note.Groups["route"].Captures
         select (route.Value.Trim(), note.Groups["text"].Value.Trim());
 
-    /// <summary>The API document, with each note at the start of its operation's description.</summary>
+    /// <summary>
+    /// The API document, with each note at the start of its operation's description, and a badge that says whether it is public.
+    /// </summary>
     public static byte[] AnnotateDocument()
     {
         var document = JsonNode.Parse(ReadResource("openapi.json"))!;
@@ -32,6 +34,12 @@ internal static partial class RouteNotes
             {
                 operation["description"] = operation["description"] is { } own ? $"{text}\n\n{own}" : text;
             }
+        }
+
+        foreach (var operation in operations.Values)
+        {
+            var name = PublicApi.IsMarked(operation) ? "Public API" : "The app's own";
+            operation["x-badges"] = new JsonArray(new JsonObject { ["name"] = name });
         }
 
         return Encoding.UTF8.GetBytes(document.ToJsonString());

@@ -4,7 +4,7 @@ namespace Web.Core;
 
 /// <summary>
 /// Cookies that work on both schemes of one host. Over HTTP a browser neither sends nor replaces a cookie that it got as
-/// Secure, so there each is also set under a name of HTTP's own. The usual name stays, for programs and earlier releases.
+/// Secure, so there each is also set under a name of HTTP's own. The usual name stays, for programs.
 /// </summary>
 public static class SchemeCookies
 {

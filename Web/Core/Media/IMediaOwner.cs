@@ -22,8 +22,7 @@ public interface IMediaOwner
 }
 
 /// <summary>Where an upload belongs. One of the three ids is set.</summary>
-/// <param name="Draft">The place need not exist yet, because its first message needs the upload before that.</param>
-public sealed record MediaPlace(string? Gathering, string? Consultation, string? Transfer, bool Draft = false)
+public sealed record MediaPlace(string? Gathering, string? Consultation, string? Transfer)
 {
     public string Id => Gathering ?? Consultation ?? Transfer ?? "";
 }

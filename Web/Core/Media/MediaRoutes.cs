@@ -59,7 +59,6 @@ public sealed class MediaRoutes : IRoutes
         string? gathering,
         string? consultation,
         string? transfer,
-        bool? draft,
         CancellationToken cancellation
     )
     {
@@ -69,7 +68,7 @@ public sealed class MediaRoutes : IRoutes
             return Answers.Refused(Rulebook.Invalid);
         }
 
-        var place = new MediaPlace(OrNull(gathering), OrNull(consultation), OrNull(transfer), draft ?? true);
+        var place = new MediaPlace(OrNull(gathering), OrNull(consultation), OrNull(transfer));
         var owner = owners.Single(owner => owner.Owns(place));
         // Asked before a byte of the body is read.
         if (await owner.AskUploadAsync(place, member, cancellation) is { } refusal)
@@ -258,15 +257,8 @@ public sealed class MediaRoutes : IRoutes
     }
 }
 
-/// <summary>What is sent: a picture, with a small one beside it, a recording that lasts so many seconds, or a file.</summary>
-public sealed record MediaForm(
-    Stream? Picture,
-    Stream? Thumb,
-    Stream? Voice,
-    Stream? Video,
-    int? Seconds,
-    Stream? File
-);
+/// <summary>What is sent: a picture, with a small one beside it, a recording, or a file.</summary>
+public sealed record MediaForm(Stream? Picture, Stream? Thumb, Stream? Voice, Stream? Video, Stream? File);
 
 /// <summary>A picture that was taken in.</summary>
 public sealed record MediaView(string Media, int Width, int Height);

@@ -28,9 +28,6 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
     private const int BoundaryMost = 100;
     private static readonly PictureSize ThumbSize = new(360, 360, ThumbMost);
 
-    /// <summary>Believed only of a recording that does not tell its length.</summary>
-    private int _statedSeconds;
-
     public SpooledPicture? Picture { get; private set; }
 
     public SpooledPicture? Thumb { get; private set; }
@@ -44,7 +41,7 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
     public string FileName { get; private set; } = "";
 
     /// <summary>Length of the recording as measured.</summary>
-    public int Seconds => Clip?.Recording is { Duration: > 0 } recording ? recording.Seconds : _statedSeconds;
+    public int Seconds => Clip?.Recording is { Duration: > 0 } recording ? recording.Seconds : 0;
 
     /// <summary>
     /// Reads the whole body; a refusal where it is not a picture (with or without a thumbnail) within its limits.
@@ -169,17 +166,7 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
                     || !await Spool.CopyAsync(section.Body, File, UploadLimits.FileMost, cancellation)
                     ? MediaRefusals.FileSize
                     : await MakeViewableAsync(File, cancellation);
-            case "seconds":
-                var digits = new byte[8];
-                var length = await section.Body.ReadAtLeastAsync(
-                    digits,
-                    digits.Length,
-                    throwOnEndOfStream: false,
-                    cancellation
-                );
-                _statedSeconds = int.TryParse(digits.AsSpan(0, length), out var seconds) ? seconds : 0;
-                return null;
-            case "width" or "height":
+            case "seconds" or "width" or "height":
                 // What the file itself says is believed instead.
                 return null;
             default:

@@ -52,7 +52,7 @@ public sealed class SpooledClip : IAsyncDisposable
                 return (null, refusal);
             }
 
-            if ((Recording.Probe(file) ?? Recording.ProbeStreamedVoice(file)) is { } recording)
+            if (Recording.Probe(file) is { } recording)
             {
                 return (new SpooledClip(file, recording), null);
             }

@@ -80,10 +80,7 @@ public sealed record MinutesView(
     string? SignedBy,
     DateTimeOffset? SignedAt,
     string? Reason,
-    string[] Decisions,
-    [property: SaidInRoom] TopPostView[] TopPosts,
-    int Messages,
-    int Speakers
+    string[] Decisions
 )
 {
     /// <summary>How many people it names, if they are over 300. They are then read a page at a time.</summary>
@@ -109,15 +106,6 @@ public sealed record MinutesView(
     /// <summary>Of a 党员大会 that names its people: those who had a vote.</summary>
     internal VoterCount? PrintedVoters { get; init; }
 }
-
-/// <summary>The beginning of a message. Its weight is the number of its reactions and replies.</summary>
-public sealed record TopPostView(
-    long Seq,
-    [property: NameOf("Member")] string Author,
-    string Text,
-    int Weight,
-    [property: JsonIgnore] string? Member
-);
 
 /// <summary>The name is empty if its owner withholds it from this reader.</summary>
 public sealed record MinutesName(
@@ -153,7 +141,6 @@ public sealed class MinutesReader(
     ShownPeople shown,
     IAttendanceDisputes disputes,
     NotJoinedQueries notJoined,
-    MinutesTalk talks,
     Discussions discussions,
     Amendments amendments,
     Breakouts breakouts,
@@ -230,7 +217,6 @@ public sealed class MinutesReader(
             return new MinutesListView([], null, false, false, false) { CanEdit = canEdit };
         }
 
-        var talk = await talks.Of(meeting.Charter, versions[0].Body, entrance.Actor.Member, entrance.Officer);
         var (own, firstSigned) = (await Own(meeting), Array.FindLast(versions, static it => it.SignedBy is not null));
         var (newest, current) = (await ContentOf(versions[0]), Current(meeting));
         var canSign = PlanRules.MaySign(meeting.Charter, entrance.Actor) && !meeting.Terms.Voided;
@@ -246,7 +232,7 @@ public sealed class MinutesReader(
             await Task.WhenAll(
                 versions.Select(
                     async (version, nth) =>
-                        await View(entrance, version, current, talk, withAnnex) with
+                        await View(entrance, version, current, withAnnex) with
                         {
                             Content = nth == 0 ? null : IfDifferent(await ContentOf(version)),
                         }
@@ -277,7 +263,7 @@ public sealed class MinutesReader(
     }
 
     public Task<MinutesView> View(Entrance entrance, MinutesVersion version) =>
-        View(entrance, version, Current(entrance.Gathering), talk: null, withAnnex: false);
+        View(entrance, version, Current(entrance.Gathering), withAnnex: false);
 
     /// <summary>Thousands of names may stand in it, so one answer reads it at most once.</summary>
     private Lazy<Task<MinutesRecord>> Current(GatheringSummary meeting) => new(() => minutes.Current(meeting));
@@ -286,13 +272,11 @@ public sealed class MinutesReader(
         Entrance entrance,
         MinutesVersion version,
         Lazy<Task<MinutesRecord>> current,
-        Talk? talk,
         bool withAnnex
     )
     {
         var (body, record) = (version.Body, await RecordOf(entrance.Gathering, version, current));
         var charter = entrance.Gathering.Charter;
-        talk ??= await talks.Of(charter, body, entrance.Actor.Member, entrance.Officer);
         var discussion = version.SignedBy is null
             ? await discussions.Of(charter, isOfficer: true, signed: null)
             : await discussions.StillShown(entrance.Id, record.Discussion);
@@ -315,18 +299,7 @@ public sealed class MinutesReader(
             version.SignedByName,
             version.SignedAt,
             version.Reason,
-            body.Decisions,
-            [
-                .. talk.TopPosts.Select(static it => new TopPostView(
-                    it.Seq,
-                    it.AuthorName,
-                    it.Text,
-                    it.Weight,
-                    it.Author
-                )),
-            ],
-            talk.Messages,
-            talk.Speakers
+            body.Decisions
         )
         {
             Annex = annex,

@@ -51,14 +51,6 @@ public sealed class VoteRoutes : IRoutes
         api.MapPost("/gatherings/{id}/opinions", (OpinionRequest asked, VotingRoom room, Acting by) =>
             room.Conduct(by, new SendOpinion(asked.Subject, asked.Choice))
         );
-        api.MapPost(
-            "/nodes/{id}/late-entries",
-            async Task<Answer<LateEntryView>> (string id, EnterLate asked, Acting by, LateEntries entries) =>
-            {
-                var (refusal, meeting) = await entries.Enter(by, id, asked);
-                return refusal is null ? new LateEntryView(meeting) : refusal;
-            }
-        );
     }
 
     private static Task<Answer<MeetingVotes>> Votes(VotingRoom room, Acting by, Showing showing) =>
@@ -152,8 +144,6 @@ public sealed record PaperCountRequest(
 );
 
 public sealed record CloseVoteRequest(TypedMarks? Hands = null);
-
-public sealed record LateEntryView(string Id);
 
 public sealed record VoidVoteRequest([Text(RoomLimits.ReasonCodePoints)] string? Reason);
 

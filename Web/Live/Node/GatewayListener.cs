@@ -53,10 +53,9 @@ public sealed class GatewayListener(
             Push(People(devices), Events.Notice(notice));
         }
 
-        Deliver(push.Content, member, devices);
-        foreach (var points in push.Points ?? [])
+        foreach (var content in push.Contents ?? [])
         {
-            Deliver(points, member, devices);
+            Deliver(content, member, devices);
         }
     }
 
@@ -102,7 +101,7 @@ public sealed class GatewayListener(
         }
     }
 
-    private static void Deliver(IPushContent? content, string member, LiveConnection[] devices)
+    private static void Deliver(IPushContent content, string member, LiveConnection[] devices)
     {
         switch (content)
         {

@@ -48,26 +48,4 @@ public static class AskShape
                 electorate
             )
             : null;
-
-    /// <summary>Whether it is a text, true, false or null.</summary>
-    /// <param name="reason">Null ends the muting.</param>
-    public static bool MuteReason(JsonElement told, out string? reason)
-    {
-        try
-        {
-            reason = told.ValueKind switch
-            {
-                JsonValueKind.True => "未说明理由",
-                JsonValueKind.False or JsonValueKind.Null => null,
-                _ => Shape.Short(told.GetString()),
-            };
-            return true;
-        }
-        catch (InvalidOperationException)
-        {
-            // No text, or one with half a surrogate pair.
-            reason = null;
-            return false;
-        }
-    }
 }

@@ -1,9 +1,7 @@
 namespace Web.Live;
 
-/// <summary>
-/// What Hello is told. <paramref name="Locale"/> is kept for later: every event carries both languages.
-/// </summary>
-public sealed record HelloAsk(long? PointsSeq, string? Locale);
+/// <summary>What Hello is told.</summary>
+public sealed record HelloAsk(long? PointsSeq);
 
 /// <summary>What Arrive is told: the arguments of Hello and the form of Listen. What is left out is not done.</summary>
 public sealed record ArriveAsk(HelloAsk? Hello, string? Listen);

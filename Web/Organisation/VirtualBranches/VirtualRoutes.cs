@@ -228,7 +228,7 @@ public sealed class VirtualRoutes : IRoutes
         var (leads, inCharge) = (row.Secretary == by.Member, row.IsUnder(by));
         if (leads && clock.Now() - row.SeenAt >= VirtualBranchLimits.SeenEvery)
         {
-            await grains.GetGrain<IBranchGrain>(id).Seen(by);
+            await grains.GetGrain<IVirtualBranchGrain>(id).Seen(by);
         }
 
         var place = await queries.Place(id, by.Member, cancellation);
@@ -274,7 +274,7 @@ public sealed class VirtualRoutes : IRoutes
                     election.OpenedAt.ToUnixTimeMilliseconds(),
                     election.ClosesAt.ToUnixTimeMilliseconds(),
                     election.Ballots,
-                    place.Elector && await grains.GetGrain<IBranchGrain>(id).HasVoted(by.Member),
+                    place.Elector && await grains.GetGrain<IVirtualBranchGrain>(id).HasVoted(by.Member),
                     election.Candidates.Contains(by.Member),
                     [.. election.Candidates.Select(c => new CandidateView(c, NameOf(c) ?? ""))]
                 )

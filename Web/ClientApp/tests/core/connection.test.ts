@@ -37,7 +37,7 @@ function setUp(fails: boolean[] = []) {
       wires.push(wire)
       return wire
     },
-    hello: () => ({ pointsSeq: null, locale: 'zh' }),
+    hello: () => ({ pointsSeq: null }),
     onStatus: () => undefined,
     onHello: () => undefined,
     onBye: () => undefined,

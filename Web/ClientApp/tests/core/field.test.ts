@@ -95,13 +95,4 @@ describe('The draft of a field', () => {
     expect(about.value).toBe('长'.repeat(400))
     expect(sheet.get<HTMLInputElement>('[type=radio]').element.checked).toBe(true)
   })
-
-  it('is found where release 0.4.0 kept it, under its label', async () => {
-    localStorage.setItem(DRAFT, '[["简介","去年写了一半"],["简介 later",true]]')
-    const { about } = studioForm()
-    await flushPromises()
-
-    expect(about.value).toBe('去年写了一半')
-    expect(localStorage.getItem(DRAFT)).toBe('[["FoundStudio.about","去年写了一半"],["when later",true]]')
-  })
 })

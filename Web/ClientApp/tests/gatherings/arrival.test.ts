@@ -29,7 +29,7 @@ async function arrive(answer: () => Promise<unknown>) {
         return method === 'Arrive' ? answer() : Promise.resolve({})
       },
     }),
-    hello: () => ({ pointsSeq: null, locale: 'zh' }),
+    hello: () => ({ pointsSeq: null }),
     onStatus: ignore,
     onHello: ignore,
     onBye: ignore,

@@ -25,7 +25,7 @@ async function connect() {
         return answerLeave()
       },
     }),
-    hello: () => ({ pointsSeq: null, locale: 'zh' }),
+    hello: () => ({ pointsSeq: null }),
     onStatus: ignore,
     onHello: ignore,
     onBye: ignore,

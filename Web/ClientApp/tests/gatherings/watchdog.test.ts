@@ -24,7 +24,7 @@ async function inCall(isNeeded = true, listeners = 1) {
       }
     })
   const [onHello, stalled, recovered, ignore] = [vi.fn(), vi.fn(), vi.fn(), vi.fn()]
-  const hello = () => ({ pointsSeq: null, locale: 'zh' })
+  const hello = () => ({ pointsSeq: null })
   const connection = new LiveConnection({
     wire,
     hello,

@@ -8,5 +8,4 @@ export default [
     component: () => import('./Org.vue'),
     meta: { officer: true, posts: POSTS },
   },
-  { path: '/org/meetings', redirect: '/meetings' },
 ] satisfies RouteRecordRaw[]

@@ -28,11 +28,9 @@ export function uploadClip(
   room: string,
   kind: Clip['kind'],
   recording: Blob,
-  seconds: number,
   progress: (share: number) => void,
 ): Promise<Clip> {
   const form = new FormData()
-  form.set('seconds', String(seconds))
   form.set(kind, recording, kind)
   return upload<Clip>(room, form, progress)
 }

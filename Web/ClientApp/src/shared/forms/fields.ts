@@ -22,20 +22,16 @@ function labelOf(field: Field): string {
   return field.getAttribute('aria-label') ?? parts.map((it) => it.textContent?.trim()).find(Boolean) ?? ''
 }
 
-/** Drafts of release 0.4.0 know a tick, and a field without a test id, by its label. */
-export const formerName = (field: Field): string =>
-  isTick(field) ? `${labelOf(field)} ${field.value}` : (field.dataset.testid ?? labelOf(field))
-
 function ownName(field: Field): string {
   const name = field.dataset.testid ?? field.dataset.name
   return isTick(field) ? `${name ?? (field.name || labelOf(field))} ${field.value}` : (name ?? labelOf(field))
 }
 
 /** By a name that is the same when the form is opened again. */
-export function fieldsByName(form?: HTMLFormElement, nameOf = ownName): Map<string, Field> {
+export function fieldsByName(form?: HTMLFormElement): Map<string, Field> {
   const found = new Map<string, Field>()
   for (const field of fieldsOf(form)) {
-    let name = nameOf(field)
+    let name = ownName(field)
     while (found.has(name)) name += '+'
     found.set(name, field)
   }

@@ -2,7 +2,7 @@ import { nextTick, ref, watch, type Ref } from 'vue'
 import { draftKey } from '@/shared/live/outboxStore'
 import { deviceStorage } from '@/shared/storage'
 import { useSession } from '@/shared/stores/session'
-import { fieldsByName, fieldsOf, fill, formerName, valueOf, type Field, type Value } from './fields'
+import { fieldsByName, fieldsOf, fill, valueOf, type Field, type Value } from './fields'
 
 export interface FormDraft {
   isRestored: Ref<boolean>
@@ -37,20 +37,10 @@ export function useFormDraft(
   let isReshaped = false
   let beforeButton: string | undefined
 
-  function renameFormer(fields: Map<string, Field>): void {
-    const names = new Map([...fields].map(([name, field]) => [field, name]))
-    for (const [former, field] of fieldsByName(form.value, formerName)) {
-      if (!waiting.has(former) || fields.has(former)) continue
-      waiting.set(names.get(field)!, waiting.get(former)!)
-      waiting.delete(former)
-    }
-  }
-
   /** One field at a time, because a choice may replace the fields below it. */
   function restore(): void {
     if (!waiting.size) return
     const fields = fieldsByName(form.value)
-    renameFormer(fields)
     for (const field of fields.values()) if (!blank.has(field)) blank.set(field, valueOf(field))
     const filled = [...fields].find(([name, it]) => waiting.has(name) && fill(it, waiting.get(name)!))
     if (!filled) return

@@ -24,7 +24,7 @@ export interface Wire {
 
 export interface ConnectionOptions {
   wire: () => Wire | Promise<Wire>
-  hello: () => { pointsSeq: number | null; locale: string }
+  hello: () => { pointsSeq: number | null }
   onStatus: (status: Status) => void
   onHello: (hello: Hello) => void
   onBye: (bye: Bye) => void

@@ -18,7 +18,7 @@ export async function waitForTurn(id: string): Promise<Me> {
       if (me) return me
     } catch (error) {
       if ((error as RefusedError).status === 401) throw error
-      // The member has to set a password first, or the node is of an older version.
+      // The member has to set a password first.
       return call('GET', '/api/me') as Promise<Me>
     } finally {
       clearInterval(lost)

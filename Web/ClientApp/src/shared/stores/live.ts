@@ -16,7 +16,6 @@ import { openWire } from '@/shared/live/signalr'
 import { deviceStorage } from '@/shared/storage'
 import { useOwn } from './own'
 import { usePoints } from './points'
-import { usePrefs } from './prefs'
 import { useSession } from './session'
 
 /** The connection and the outbox of whoever is signed in. */
@@ -56,7 +55,7 @@ export const useLive = defineStore('live', () => {
   const options: ConnectionOptions = {
     wire: () =>
       prefersPolling() ? import('@/shared/live/polling').then((it) => it.openPolling()) : openWire(),
-    hello: () => ({ pointsSeq: points.seen, locale: usePrefs().locale }),
+    hello: () => ({ pointsSeq: points.seen }),
     onStatus: (next) => {
       status.value = next
       if (next === 'live') unreachable.value = undefined

@@ -110,7 +110,7 @@ const loss = (column: string) =>
         </div>
       </dl>
       <p>{{ t('backups.check') }} <code>hub upgrade --check</code></p>
-      <p class="small quiet">{{ t(data.database === 'sqlite' ? 'backups.alone' : 'backups.rolling') }}</p>
+      <p class="small quiet">{{ t('backups.alone') }}</p>
     </section>
     <ConfirmSheet
       v-if="confirming"

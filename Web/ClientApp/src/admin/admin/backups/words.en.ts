@@ -68,6 +68,5 @@ const words: typeof zh = {
   free: 'Free on the disk',
   check: 'Make a backup first. The new program then shows the steps, the time and the space it needs:',
   alone: 'Then stop the old version and start the new one.',
-  rolling: 'Then replace the nodes one by one. The two versions can run side by side.',
 }
 export default words

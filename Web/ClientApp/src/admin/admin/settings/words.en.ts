@@ -231,8 +231,6 @@ const words: typeof zh = {
       'Public holidays ⚠ They add to those of 2026 and 2027, and to the statutory days of later years. Running deadlines move with them.',
     'Calendar:WorkedWeekends': 'Weekend days that are worked',
     'Clock:MaxGapHours': 'Hours of a stop or a jump after which deletions wait for a confirmation (0: never)',
-    'Transfer:Holidays': 'Public holidays (the former setting, which still counts; use “Holidays” instead)',
-    'Transfer:WorkedWeekends': 'Weekend days that are worked (the former setting, which still counts)',
     'Units:FullForBranch': "Full members needed for a branch ⚠ The Party's constitution says 3.",
     'Units:JointUnitsMost': 'Units in a joint branch above which the hub warns',
     'Units:FullForBranchCommittee': 'Full members needed for a branch committee',

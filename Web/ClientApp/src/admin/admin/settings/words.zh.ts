@@ -210,8 +210,6 @@ export default {
       '法定节假日 ⚠ 已内置 2026、2027 年的安排和以后各年的法定节假日，这里填写的日期与之合并；未办结事项的时限随之顺延。',
     'Calendar:WorkedWeekends': '调休上班的周末',
     'Clock:MaxGapHours': '停机或时钟跳变超过多少小时，删除须确认后才继续（0 表示不检查）',
-    'Transfer:Holidays': '法定节假日（旧设置，仍然有效；请改填在「节假日」里）',
-    'Transfer:WorkedWeekends': '调休上班的周末（旧设置，仍然有效）',
     'Units:FullForBranch': '单独建支部所需的正式党员数 ⚠ 党章规定为 3 人。',
     'Units:JointUnitsMost': '联合支部覆盖几家单位以上时提醒',
     'Units:FullForBranchCommittee': '设支委会所需的正式党员数',

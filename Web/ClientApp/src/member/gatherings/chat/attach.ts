@@ -21,8 +21,7 @@ export async function attach(
   let whyFile: Refusal | undefined
   try {
     // The hub measures the length: this browser may be unable to play it.
-    if (goesAsVideo(room, file))
-      return { content: { clip: await uploadClip(room, 'video', file, 0, progress) } }
+    if (goesAsVideo(room, file)) return { content: { clip: await uploadClip(room, 'video', file, progress) } }
     const made = faultOf(file) ? undefined : await preparePicture(file).catch(() => undefined)
     if (made) return { content: { picture: await uploadPicture(room, made, progress) } }
   } catch (error) {

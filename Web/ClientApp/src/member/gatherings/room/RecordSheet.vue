@@ -38,13 +38,7 @@ async function send() {
   try {
     emit(
       'done',
-      await uploadClip(
-        props.gathering,
-        kind.value,
-        clip.blob,
-        seconds.value,
-        (share) => (progress.value = share),
-      ),
+      await uploadClip(props.gathering, kind.value, clip.blob, (share) => (progress.value = share)),
     )
   } catch (error) {
     refusal.value = refusalOf(error)

@@ -2,11 +2,10 @@ using Grains.Core;
 
 namespace Grains.Tests.Core;
 
-public sealed class EarlierExportTests
+public sealed class FinancePostTests
 {
     [Theory]
-    [InlineData("", "财务", "b-q")]
-    [InlineData(",登记号码", "财务", "b-q")]
+    [InlineData("", "财务", null)]
     [InlineData("", "远山集团党委财务", "b-r")]
     [InlineData(",工号,部门", "财务官", "b-q")]
     [InlineData(",工号,部门", "财务", null)]
