@@ -1,7 +1,7 @@
+using Modules.Meetings;
+using Modules.Study;
+using Platform.Http;
 using Silo.Commands;
-using Web.Core;
-using Web.Gatherings;
-using Web.Study;
 
 // A round over thousands of sockets holds a thread for a while. On one core the pool would have no other, and the grains
 // would answer after it. More than three cost a tenth more processor time, because each piece of work wakes another.

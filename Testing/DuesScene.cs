@@ -1,9 +1,9 @@
 using System.Globalization;
-using Grains.Core;
-using Grains.Dues;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Dues;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Testing;
 

@@ -1,8 +1,8 @@
 using System.Reflection;
-using Grains;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules;
+using Platform.Storage;
 
 namespace Testing;
 

@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage.Journal;
+using Grains.Members;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Journal;
 
 namespace Testing;
 

@@ -1,6 +1,6 @@
-using Grains.Core;
-using Grains.Supervision;
-using Storage;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Testing;
 

@@ -1,4 +1,4 @@
-using Storage;
+using Platform.Storage;
 
 namespace Testing;
 
@@ -7,7 +7,7 @@ namespace Testing;
 /// </summary>
 public static class Migrated
 {
-    private const string FileName = Storage.Sqlite.SqliteDatabase.FileName;
+    private const string FileName = Platform.Storage.Sqlite.SqliteDatabase.FileName;
 
     private static readonly Lazy<Task<string>> Template = new(static async () =>
     {

@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Grains.Core;
+using Platform.Core;
 
 namespace Testing;
 

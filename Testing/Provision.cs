@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Testing;
 

@@ -1,5 +1,5 @@
-using Storage;
-using Storage.Migrations;
+using Platform.Storage;
+using Platform.Storage.Migrations;
 
 namespace Testing;
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Text;
 using Amazon.Runtime;
 using Amazon.S3;
-using Grains.Core;
+using Platform.Core;
 
 namespace Testing;
 

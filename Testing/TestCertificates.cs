@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Grains.Admin;
+using Modules.Admin;
 
 namespace Testing;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using Storage;
+using Platform.Storage;
 
 namespace Testing;
 

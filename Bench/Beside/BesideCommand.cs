@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Bench.Voice;
-using Storage;
+using Platform.Storage;
 
 namespace Bench.Beside;
 

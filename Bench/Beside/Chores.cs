@@ -2,10 +2,10 @@ using System.Diagnostics;
 using System.Text;
 using System.Text.Json;
 using Bench.Handbook;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Study;
-using Storage;
+using Modules.Study;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Bench.Beside;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Grains.Study;
-using Storage;
+using Modules.Study;
+using Platform.Storage;
 
 namespace Bench.Beside;
 

@@ -1,11 +1,11 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Demo.Simulate;
-using Grains.Core;
-using Grains.Dues;
 using Microsoft.AspNetCore.Builder;
-using Storage;
-using Web.Core;
+using Modules.Dues;
+using Platform.Core;
+using Platform.Http;
+using Platform.Storage;
 
 namespace Bench.Dues;
 

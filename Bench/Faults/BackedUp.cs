@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using Demo.Simulate;
-using Storage;
-using Storage.Audit;
-using Storage.Backups;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Backups;
 
 namespace Bench.Faults;
 

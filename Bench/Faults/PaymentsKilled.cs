@@ -1,6 +1,6 @@
 using Bench.Dues;
 using Demo.Simulate;
-using Grains.Dues;
+using Modules.Dues;
 
 namespace Bench.Faults;
 

@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Storage;
 
 namespace Bench.Faults;
 

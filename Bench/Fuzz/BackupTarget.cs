@@ -1,7 +1,7 @@
 using System.IO.Compression;
-using Grains.Admin;
-using Storage;
-using Storage.Backups;
+using Modules.Admin;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
 namespace Bench.Fuzz;
 

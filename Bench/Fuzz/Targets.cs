@@ -1,13 +1,13 @@
 using System.Buffers;
 using System.Text;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.AspNetCore.SignalR.Protocol;
 using Microsoft.Extensions.Options;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Http;
+using Platform.Organisation;
 using Web.Live;
 
 namespace Bench.Fuzz;

@@ -4,7 +4,7 @@ using System.IO.Compression;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Bench.Fanout;
-using Storage;
+using Platform.Storage;
 
 namespace Bench.Handbook;
 

@@ -1,8 +1,8 @@
 using System.Text;
-using Grains.Core;
-using Grains.Gatherings;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Storage;
 using SkiaSharp;
-using Storage;
 
 namespace Bench.Handbook;
 

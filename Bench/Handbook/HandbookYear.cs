@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.IO.Compression;
 using System.Text.Json;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Bench.Handbook;
 

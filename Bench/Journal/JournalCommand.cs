@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.Diagnostics;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Bench.Journal;
 

@@ -1,5 +1,5 @@
 using Bench.Past;
-using Storage;
+using Platform.Storage;
 
 namespace Bench;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using Grains.Study;
+using Modules.Study;
 using Spectre.Console;
 
 namespace Bench.Noon;

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Diagnostics;
 using Bench.Past;
+using Platform.Storage;
 using Spectre.Console;
-using Storage;
 
 namespace Bench.Noon;
 

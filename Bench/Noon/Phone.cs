@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.IO.Compression;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Storage;
+using Platform.Storage;
 
 namespace Bench.Noon;
 

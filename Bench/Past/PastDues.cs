@@ -1,8 +1,8 @@
-using Grains.Core;
-using Grains.Dues;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
-using Storage.Journal;
+using Modules.Dues;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Bench.Past;
 

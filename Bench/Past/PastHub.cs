@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using Microsoft.Data.Sqlite;
 using Npgsql;
+using Platform.Storage;
 using Spectre.Console;
-using Storage;
 
 namespace Bench.Past;
 

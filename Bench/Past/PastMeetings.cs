@@ -1,7 +1,8 @@
 using Dapper;
-using Grains.Core;
 using Grains.Gatherings;
-using Storage;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Bench.Past;
 

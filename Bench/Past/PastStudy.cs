@@ -1,5 +1,5 @@
-using Grains.Core;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Bench.Past;
 

@@ -1,6 +1,6 @@
 using System.Data.Common;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
 namespace Bench.Past;
 

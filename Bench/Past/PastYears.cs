@@ -1,6 +1,6 @@
-using Grains.Core;
+using Platform.Core;
+using Platform.Storage;
 using Spectre.Console;
-using Storage;
 
 namespace Bench.Past;
 

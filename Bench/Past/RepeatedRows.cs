@@ -1,5 +1,5 @@
 using System.Globalization;
-using Storage;
+using Platform.Storage;
 
 namespace Bench.Past;
 

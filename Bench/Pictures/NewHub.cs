@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
-using Grains.Core;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Bench.Pictures;
 

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Storage;
+using Platform.Storage;
 
 namespace Bench.Province;
 

@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Cases;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Cases;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Bench.Province;
 

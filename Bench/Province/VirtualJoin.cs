@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
-using Storage;
+using Platform.Storage;
 
 namespace Bench.Province;
 

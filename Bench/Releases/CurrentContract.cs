@@ -3,10 +3,10 @@ using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Schema;
-using Grains.Core;
+using Platform.Core;
+using Platform.Http;
 using Silo.Commands;
 using Silo.Settings;
-using Web.Core;
 using Web.Live;
 
 namespace Bench.Releases;

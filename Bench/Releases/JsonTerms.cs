@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Web.Core;
+using Web.Reference;
 
 namespace Bench.Releases;
 

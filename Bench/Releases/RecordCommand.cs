@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Diagnostics;
 using System.Text.Json;
 using Npgsql;
-using Storage.Migrations;
+using Platform.Storage.Migrations;
 
 namespace Bench.Releases;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Grains.Core;
+using Platform.Core;
 using SkiaSharp;
 
 namespace Bench.Releases;

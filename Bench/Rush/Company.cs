@@ -1,7 +1,7 @@
 using Demo.Simulate;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Playwright;
-using Storage;
+using Platform.Storage;
 
 namespace Bench.Rush;
 

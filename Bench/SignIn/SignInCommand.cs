@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Storage;
-using Web.Organisation;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Bench.SignIn;
 

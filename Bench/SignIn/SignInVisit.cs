@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
-using Web.Core;
+using Platform.Http;
 
 namespace Bench.SignIn;
 

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using Bench.Faults.Cluster;
 using Bench.Noon;
+using Platform.Storage;
 using Spectre.Console;
-using Storage;
 
 namespace Bench.Sizing;
 

@@ -1,9 +1,9 @@
 using Demo.Seed;
-using Grains.Admin;
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Bench.Width;
 

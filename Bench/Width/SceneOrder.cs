@@ -1,5 +1,5 @@
 using Bench.Faults;
-using Storage;
+using Platform.Storage;
 
 namespace Bench.Width;
 

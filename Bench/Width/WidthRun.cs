@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Bench.Noon;
 using Bench.Past;
+using Platform.Storage;
 using Spectre.Console;
-using Storage;
 
 namespace Bench.Width;
 

@@ -1,9 +1,9 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Services;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
-using Storage.Journal;
+using Modules.Services;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Demo.Seed;
 

@@ -1,8 +1,8 @@
-using Grains.Cases;
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Registry;
-using Storage;
+using Modules.Cases;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Demo.Seed;
 

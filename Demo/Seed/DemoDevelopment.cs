@@ -1,9 +1,9 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Registry;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
-using Storage.Journal;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Demo.Seed;
 

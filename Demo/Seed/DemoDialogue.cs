@@ -1,9 +1,9 @@
-using Grains.Cases;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Study;
-using Storage;
+using Modules.Cases;
+using Modules.Study;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Demo.Seed;
 

@@ -1,9 +1,9 @@
-using Grains;
-using Grains.Cases;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Configuration;
-using Storage;
+using Modules;
+using Modules.Cases;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Demo.Seed;
 

@@ -1,8 +1,7 @@
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
-using Web.Organisation;
+using Platform.Core;
+using Platform.Http;
+using Platform.Organisation;
 
 namespace Demo.Seed;
 

@@ -1,8 +1,8 @@
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Demo.Seed;
 

@@ -1,6 +1,6 @@
-using Grains.Cases;
-using Grains.Core;
-using Grains.Registry;
+using Modules.Cases;
+using Modules.Registry;
+using Platform.Core;
 
 namespace Demo.Seed;
 

@@ -1,8 +1,8 @@
-using Grains.Core;
-using Grains.Study;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
-using Storage.Journal;
+using Modules.Study;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Demo.Seed;
 

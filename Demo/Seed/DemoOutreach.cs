@@ -1,10 +1,10 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Registry;
-using Grains.Supervision;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
-using Storage.Journal;
+using Modules.Registry;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Demo.Seed;
 

@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using Demo.Simulate;
-using Grains.Organisation;
 using Microsoft.Extensions.Configuration;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Demo.Seed;
 

@@ -1,8 +1,8 @@
-using Grains.Cases;
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Services;
-using Storage;
+using Modules.Cases;
+using Modules.Services;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Demo.Seed;
 

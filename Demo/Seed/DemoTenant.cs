@@ -1,10 +1,9 @@
 using System.Security.Cryptography;
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
-using Storage.Journal;
-using Web.Organisation;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Demo.Seed;
 

@@ -1,9 +1,9 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Study;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
-using Storage.Journal;
+using Modules.Study;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Demo.Seed;
 

@@ -6,10 +6,10 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Web;
-using Grains.Dues;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Primitives;
+using Modules.Dues;
 using Fields = System.Collections.Generic.Dictionary<string, string>;
 
 namespace Demo.Simulate;

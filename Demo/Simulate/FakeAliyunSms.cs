@@ -2,8 +2,8 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using Grains.Core;
 using Microsoft.AspNetCore.Http;
+using Platform.Core;
 
 namespace Demo.Simulate;
 

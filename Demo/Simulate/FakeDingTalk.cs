@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using Grains.Core;
 using Microsoft.AspNetCore.Http;
+using Platform.Core;
 
 namespace Demo.Simulate;
 

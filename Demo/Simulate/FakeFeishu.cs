@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using Grains.Core;
 using Microsoft.AspNetCore.Http;
+using Platform.Core;
 
 namespace Demo.Simulate;
 

@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Grains.Core;
 using Microsoft.AspNetCore.Http;
+using Platform.Core;
 
 namespace Demo.Simulate;
 

@@ -1,8 +1,8 @@
 using System.Buffers;
 using System.Net;
 using System.Net.Sockets;
-using Grains.Core;
 using MimeKit;
+using Platform.Core;
 using SmtpServer;
 using SmtpServer.Mail;
 using SmtpServer.Protocol;

@@ -1,10 +1,16 @@
-using Grains.Study;
 using Microsoft.AspNetCore.Http;
+using Modules.Study;
 
 namespace Demo.Simulate;
 
 /// <summary>A post on a simulated platform.</summary>
-internal sealed record PlayedPost(Platform Platform, string Id, PlatformText Text, DateTimeOffset At, int Edits = 0);
+internal sealed record PlayedPost(
+    ContentPlatform Platform,
+    string Id,
+    PlatformText Text,
+    DateTimeOffset At,
+    int Edits = 0
+);
 
 /// <summary>
 /// A gateway with 微信公众号, 微博 and a video account behind it. Their limits differ, so that every outcome can be tried.
@@ -14,11 +20,11 @@ internal sealed class PlatformsPlayed
     public const string Path = "/platforms";
     public const string Secret = "demo";
 
-    private static readonly Dictionary<Platform, Limits> All = new()
+    private static readonly Dictionary<ContentPlatform, Limits> All = new()
     {
-        [Platform.WeChat] = new(Posts: 1, TimeSpan.FromDays(1), Characters: 20_000, Edits: 1, CanRemove: true),
-        [Platform.Weibo] = new(Posts: 30, TimeSpan.FromHours(1), Characters: 5_000, Edits: 0, CanRemove: true),
-        [Platform.Video] = new(Posts: 5, TimeSpan.FromDays(1), Characters: 1_000, Edits: 0, CanRemove: false),
+        [ContentPlatform.WeChat] = new(Posts: 1, TimeSpan.FromDays(1), Characters: 20_000, Edits: 1, CanRemove: true),
+        [ContentPlatform.Weibo] = new(Posts: 30, TimeSpan.FromHours(1), Characters: 5_000, Edits: 0, CanRemove: true),
+        [ContentPlatform.Video] = new(Posts: 5, TimeSpan.FromDays(1), Characters: 1_000, Edits: 0, CanRemove: false),
     };
 
     private readonly Dictionary<string, PlayedPost> _posts = [];
@@ -38,10 +44,10 @@ internal sealed class PlatformsPlayed
                     : Results.NotFound()
             )
         );
-        app.MapPut(Post, (Platform platform, string id, PlatformText text, HttpContext call) =>
+        app.MapPut(Post, (ContentPlatform platform, string id, PlatformText text, HttpContext call) =>
             WithFaults(call, simulator, () => Publish(call, new PlayedPost(platform, id, text, simulator.Now)))
         );
-        app.MapDelete(Post, (Platform platform, string id, HttpContext call) =>
+        app.MapDelete(Post, (ContentPlatform platform, string id, HttpContext call) =>
             WithFaults(call, simulator, () => Remove(call, platform, id))
         );
     }
@@ -115,7 +121,7 @@ internal sealed class PlatformsPlayed
         return Answer(call, StatusCodes.Status200OK);
     }
 
-    private IResult Remove(HttpContext call, Platform platform, string id)
+    private IResult Remove(HttpContext call, ContentPlatform platform, string id)
     {
         if (_posts.ContainsKey(id) && !All[platform].CanRemove)
         {

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Grains.Dues;
+using Modules.Dues;
 
 namespace Demo.Simulate;
 

@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Grains.Core;
 using Microsoft.AspNetCore.Http;
+using Platform.Core;
 
 namespace Demo.Simulate;
 

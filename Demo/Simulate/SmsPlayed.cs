@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Grains.Core;
 using Microsoft.AspNetCore.Http;
+using Platform.Core;
 using StandardWebhooks;
 
 namespace Demo.Simulate;

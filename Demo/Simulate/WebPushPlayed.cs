@@ -3,9 +3,9 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
-using Grains.Core;
-using Grains.Notifications;
 using Microsoft.AspNetCore.Http;
+using Platform.Core;
+using Platform.Notifications;
 
 namespace Demo.Simulate;
 

@@ -1,5 +1,6 @@
-using Grains.Core;
 using Grains.Gatherings;
+using Modules.Meetings;
+using Platform.Core;
 
 namespace Grains.Tests.Support;
 

@@ -1,7 +1,8 @@
-using Grains.Core;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
-using Storage;
+using Modules;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Grains.Tests.Support;
 

@@ -1,8 +1,9 @@
-using Grains.Registry;
 using Grains.Tests.Registry;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Storage.Journal;
+using Modules;
+using Modules.Registry;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Support;
 

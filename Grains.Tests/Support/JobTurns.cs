@@ -1,5 +1,5 @@
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
 
 namespace Grains.Tests.Support;
 

@@ -1,6 +1,6 @@
 using Microsoft.Data.Sqlite;
-using Storage;
-using Storage.Sqlite;
+using Platform.Storage;
+using Platform.Storage.Sqlite;
 
 namespace Grains.Tests.Support;
 

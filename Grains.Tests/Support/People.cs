@@ -1,6 +1,6 @@
-using Grains.Core;
-using Grains.Organisation;
-using Storage;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Support;
 

@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Support;
 

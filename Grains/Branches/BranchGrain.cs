@@ -1,4 +1,6 @@
-namespace Grains.Organisation;
+using Platform.Organisation;
+
+namespace Grains.Branches;
 
 /// <summary>
 /// Counts who is online and tells the watchers, at most once a second; loses nothing by dying, for every node reports

@@ -1,7 +1,8 @@
 using Microsoft.Extensions.Logging;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Grains.Branches;
 
 /// <summary>
 /// Holds the tree's counts and brings them along the log of changes. Loses nothing by dying: it counts anew when it is

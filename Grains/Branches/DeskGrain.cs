@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Grains.Branches;
 
 [StatelessWorker(1)]
 public sealed class DeskGrain(HubDatabase database) : Grain, IDeskGrain

@@ -1,8 +1,7 @@
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Storage.Journal;
+using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 

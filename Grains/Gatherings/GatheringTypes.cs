@@ -1,5 +1,5 @@
-using Grains.Organisation;
-using static Grains.Core.GatheringType;
+using Platform.Organisation;
+using static Platform.Core.GatheringType;
 
 namespace Grains.Gatherings;
 

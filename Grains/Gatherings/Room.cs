@@ -1,4 +1,3 @@
-using Grains.Organisation;
 using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;

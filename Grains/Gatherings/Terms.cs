@@ -1,5 +1,5 @@
-using Storage;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 

@@ -1,4 +1,6 @@
-namespace Grains.Organisation;
+using Platform.Organisation;
+
+namespace Grains.Members;
 
 /// <summary>A member: serialises its points. Key: the member id.</summary>
 [Alias("member")]

@@ -1,6 +1,7 @@
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Grains.Members;
 
 /// <summary>
 /// One member's ledger in memory: the head and the days that awards touch. Enters awards in one batch; whoever's

@@ -1,7 +1,8 @@
-using Storage;
-using Storage.Journal;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
-namespace Grains.Organisation;
+namespace Grains.Members;
 
 /// <summary>
 /// Entries of one member's ledger, numbered densely from <see cref="Head"/> + 1, and the day's participation.

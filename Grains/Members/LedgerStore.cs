@@ -1,7 +1,8 @@
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Grains.Members;
 
 /// <summary>
 /// Reads ledgers; the journal writes them. Throws <see cref="System.Data.Common.DbException"/> while the database is

@@ -1,6 +1,7 @@
-using Storage.Journal;
+using Platform.Organisation;
+using Platform.Storage.Journal;
 
-namespace Grains.Organisation;
+namespace Grains.Members;
 
 /// <summary>
 /// Serialises a member's awards, so that caps are exact, and tells the member's devices after the commit. A commit that is

@@ -1,4 +1,6 @@
-namespace Grains.Organisation;
+using Platform.Organisation;
+
+namespace Grains.Members;
 
 /// <summary>
 /// Keeps its state by its runtime: nobody queries it, and it hangs together with no fact. Beside <see cref="MemberGrain"/>,
@@ -101,7 +103,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
         {
             // What the database holds now is read by the next call.
             DeactivateOnIdle();
-            return Storage.DiskSpace.IsExhausted(fault) ? Rulebook.DiskFull : Rulebook.Unavailable;
+            return Platform.Storage.DiskSpace.IsExhausted(fault) ? Rulebook.DiskFull : Rulebook.Unavailable;
         }
 
         GrainFactory.Tell(this.GetPrimaryKeyString(), new Notice(NoticeKinds.Own, key));

@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Organisation;
+namespace Grains.VirtualBranches;
 
 /// <summary>Where a virtual branch or life group stands. The names are stored; never rename one.</summary>
 public enum VirtualState

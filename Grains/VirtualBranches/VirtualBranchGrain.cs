@@ -1,7 +1,8 @@
 using Microsoft.Extensions.Options;
 using Orleans.Placement;
+using Platform.Organisation;
 
-namespace Grains.Organisation;
+namespace Grains.VirtualBranches;
 
 /// <summary>
 /// Decides one command after the other on its <see cref="VirtualBranchState"/>, and tells members and applicants what has

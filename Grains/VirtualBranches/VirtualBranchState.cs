@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Organisation;
+namespace Grains.VirtualBranches;
 
 /// <summary>
 /// What tells that a virtual branch has changed: its version, and what offices and the tree change without raising it.

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
+using Platform.Organisation;
 
-namespace Grains.Organisation;
+namespace Grains.VirtualBranches;
 
 /// <summary>Founds it; the founder is its secretary at once. Life groups have no texts to sign.</summary>
 /// <param name="County">Id of the committee in charge; null: the central queue.</param>

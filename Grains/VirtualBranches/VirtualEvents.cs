@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
-namespace Grains.Organisation;
+namespace Grains.VirtualBranches;
 
 // The journal stores these, and VirtualBranchState follows them.
 

@@ -1,4 +1,6 @@
-namespace Grains.Organisation;
+using Platform.Organisation;
+
+namespace Grains.VirtualBranches;
 
 /// <summary>
 /// Tells all members or applicants of a change that they can see, whichever page they have open. Joins and ballots come by

@@ -1,10 +1,11 @@
 using System.Security.Cryptography;
 using System.Text;
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Grains.VirtualBranches;
 
 /// <summary>A text that members sign, in one version. The names of documents are stored; never rename one.</summary>
 /// <param name="Signed">The member who asks has signed this version, or a later one.</param>

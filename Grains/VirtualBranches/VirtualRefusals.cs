@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Grains.VirtualBranches;
 
 public static class VirtualRefusals
 {

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Grains.VirtualBranches;
 
 /// <summary>The post: handing it over, standing, voting, and what time brings.</summary>
 internal sealed partial class VirtualRules

@@ -1,4 +1,6 @@
-namespace Grains.Organisation;
+using Platform.Organisation;
+
+namespace Grains.VirtualBranches;
 
 /// <summary>
 /// Decides commands on one virtual branch or life group: who may, and what comes of it. Pure: the same state, place, texts,

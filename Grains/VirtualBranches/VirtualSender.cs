@@ -1,4 +1,6 @@
-namespace Grains.Organisation;
+using Platform.Organisation;
+
+namespace Grains.VirtualBranches;
 
 /// <summary>Brings a request's command to its virtual branch.</summary>
 public sealed class VirtualSender(IGrainFactory grains, CommandStore commands) : IFeature

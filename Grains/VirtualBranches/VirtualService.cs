@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Options;
+using Platform.Organisation;
 
-namespace Grains.Organisation;
+namespace Grains.VirtualBranches;
 
 /// <summary>A new version of a text that members sign. Without <paramref name="EffectiveAt"/> it is in force at once.</summary>
 public sealed record PublishText(

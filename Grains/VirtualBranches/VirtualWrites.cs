@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Grains.VirtualBranches;
 
 /// <summary>
 /// Statements that change virtual branches and life groups. A change of one begins with <see cref="Save"/>, which compares

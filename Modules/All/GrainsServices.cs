@@ -1,11 +1,11 @@
-using Grains.Registry;
-using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
-using Storage;
+using Modules.Registry;
+using Modules.Study;
+using Platform.Storage;
 
-namespace Grains;
+namespace Modules;
 
 /// <summary>Wires every feature, and what they need beside storage: clock, calendar, settings.</summary>
 public static class GrainsServices

@@ -1,6 +1,6 @@
 using System.Reflection;
 
-namespace Grains;
+namespace Modules;
 
 /// <summary>
 /// The one list of Hub's libraries. Services, routes, settings, refusals and grains are looked for in these assemblies,

@@ -1,4 +1,4 @@
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>The database's clock, which is the one that all nodes can read.</summary>
 public static class DatabaseClock

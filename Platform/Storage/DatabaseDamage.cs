@@ -2,9 +2,9 @@ using System.Data.Common;
 using Dapper;
 using Microsoft.Data.Sqlite;
 using Npgsql;
-using Storage.Sqlite;
+using Platform.Storage.Sqlite;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>Reads the whole database to find damaged pages, while the hub goes on serving.</summary>
 public static class DatabaseDamage

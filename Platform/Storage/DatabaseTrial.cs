@@ -1,8 +1,8 @@
 using System.Data.Common;
 using Dapper;
-using Storage.Migrations;
+using Platform.Storage.Migrations;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>Something that the hub asks of its database, and what came of trying it.</summary>
 /// <param name="Fault">In the database's own words; null: it works.</param>

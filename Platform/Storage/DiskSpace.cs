@@ -1,7 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>Bytes on a folder's disk, as <c>df</c> counts them: what the system keeps for itself is neither used nor free.</summary>
 public sealed record DiskSpace(long Used, long Free, long Total)

@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
 using Npgsql;
-using Storage.Sqlite;
+using Platform.Storage.Sqlite;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// The file <c>hub.id</c>, which names the database that a data folder belongs to. With it, a database that is lost or swapped

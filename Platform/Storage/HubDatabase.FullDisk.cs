@@ -2,7 +2,7 @@ using System.Data.Common;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Storage;
+namespace Platform.Storage;
 
 public abstract partial class HubDatabase
 {

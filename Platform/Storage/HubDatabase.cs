@@ -4,12 +4,12 @@ using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using Dapper;
 using Microsoft.Extensions.Logging;
-using Storage.Journal;
-using Storage.Migrations;
-using Storage.Postgres;
-using Storage.Sqlite;
+using Platform.Storage.Journal;
+using Platform.Storage.Migrations;
+using Platform.Storage.Postgres;
+using Platform.Storage.Sqlite;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// The hub's database: SQLite in a folder or PostgreSQL. Opening it brings the schema up to date.
@@ -237,11 +237,7 @@ public abstract partial class HubDatabase : IAsyncDisposable
     /// Makes the rest of the transaction one after the other over all processes: ask right before the rows whose order
     /// counts (<c>organisation_change</c>, the audit), for others wait until the commit.
     /// </summary>
-    public abstract Task OrderAsync(
-        DbConnection connection,
-        DbTransaction transaction,
-        CancellationToken cancellation
-    );
+    public abstract Task OrderAsync(DbConnection connection, DbTransaction transaction, CancellationToken cancellation);
 
     /// <summary>Whether the error says that a row of this key exists already.</summary>
     public abstract bool IsConflict(Exception error);

@@ -1,6 +1,6 @@
 using System.Data.Common;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>Writes many rows of one table as fast as the product can, inside the caller's transaction.</summary>
 public interface IBulkWriter

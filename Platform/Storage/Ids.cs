@@ -1,7 +1,7 @@
 using System.Buffers.Text;
 using System.Security.Cryptography;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// Ids that say nothing about what they name: a prefix and 22 base64url characters (128 random bits).

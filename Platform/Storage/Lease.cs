@@ -1,6 +1,6 @@
 using System.Data.Common;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>An open connection on loan; giving it back is disposing of it, whatever happened meanwhile.</summary>
 public sealed class Lease(DbConnection connection, Action<DbConnection> giveBack) : IDisposable

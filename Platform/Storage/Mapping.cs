@@ -2,7 +2,7 @@ using System.Data;
 using System.Globalization;
 using Dapper;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// How rows become values, the same on both databases: moments are Unix milliseconds, dates yyyy-MM-dd.

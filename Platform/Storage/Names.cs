@@ -1,4 +1,4 @@
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// Enums as stored: their names. Looked up instead of formatted, because the journal asks for each entry.

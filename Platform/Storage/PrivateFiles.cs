@@ -1,4 +1,4 @@
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// Folders and files that only the hub's own user can open (0700 and 0600), whatever the umask says. Who reads the

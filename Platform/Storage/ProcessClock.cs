@@ -1,4 +1,4 @@
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// The clock that a hub and the commands start with. It is the machine's, except in tests, which run on one date.

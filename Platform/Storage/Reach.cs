@@ -1,4 +1,4 @@
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>How a process stands with the database that takes its writes.</summary>
 public enum Reach

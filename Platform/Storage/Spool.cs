@@ -1,4 +1,4 @@
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// Where uploads and exports stand while they are made: files on the data folder's disk that have no name, so that

@@ -5,9 +5,9 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Dapper;
 using Microsoft.Data.Sqlite;
-using Storage.Journal;
+using Platform.Storage.Journal;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// A statement in which each value stands where it belongs. The compiler hands over text and values apart: what stands

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// A statement without its values. There is one object for each, so its text is put together once, and it can be the key of a

@@ -1,4 +1,4 @@
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// The database cannot be reached or opened. The message is one plain line without a password or an address.

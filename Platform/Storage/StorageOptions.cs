@@ -1,4 +1,4 @@
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>Where the hub's data stands.</summary>
 public sealed class StorageOptions

@@ -1,10 +1,10 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>Wires the database, the journal and the audit.</summary>
 public static class StorageServices

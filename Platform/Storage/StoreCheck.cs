@@ -1,6 +1,6 @@
-using Storage.Journal;
+using Platform.Storage.Journal;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// Whether the hub can store now. Anyone may ask as often as they like: what was proven holds for <see cref="Trust"/>,

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>What .NET does not tell about a file. It is read without opening the file, which would disturb SQLite's locks.</summary>
 public sealed record UnixFile(uint Owner, uint Group, ulong Inode)

@@ -1,4 +1,4 @@
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// A table whose rows must not tell in which order they came. A row's place in the file and, on PostgreSQL, its transaction

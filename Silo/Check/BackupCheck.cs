@@ -1,11 +1,11 @@
 using System.Data.Common;
-using Grains.Admin;
-using Grains.Core;
 using Microsoft.Extensions.Options;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Backups;
 using Silo.Commands;
 using Silo.Hosting;
-using Storage;
-using Storage.Backups;
 
 namespace Silo.Check;
 

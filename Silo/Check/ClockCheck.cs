@@ -1,5 +1,5 @@
-using Grains.Admin;
-using Grains.Core;
+using Modules.Admin;
+using Platform.Core;
 
 namespace Silo.Check;
 

@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
-using Grains.Core;
 using Microsoft.Extensions.Options;
-using Storage;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Http;
+using Platform.Storage;
 
 namespace Silo.Check;
 

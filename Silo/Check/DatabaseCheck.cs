@@ -1,7 +1,7 @@
 using System.Data.Common;
-using Grains.Core;
-using Storage;
-using Storage.Postgres;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Postgres;
 
 namespace Silo.Check;
 

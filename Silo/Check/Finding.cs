@@ -1,4 +1,4 @@
-using Grains.Core;
+using Platform.Core;
 using Silo.Commands;
 
 namespace Silo.Check;

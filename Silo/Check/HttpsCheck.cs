@@ -1,14 +1,13 @@
 using System.Data.Common;
 using System.Net;
 using System.Security.Cryptography;
-using Grains.Admin;
-using Grains.Core;
 using Microsoft.Extensions.Logging.Abstractions;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Http;
+using Platform.Storage;
 using Silo.Commands;
 using Silo.Hosting;
-using Storage;
-using Web.Admin;
-using Web.Core;
 
 namespace Silo.Check;
 

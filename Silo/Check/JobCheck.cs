@@ -1,8 +1,8 @@
 using System.Data.Common;
-using Grains.Core;
+using Platform.Core;
+using Platform.Storage;
 using Silo.Commands;
 using Silo.Hosting;
-using Storage;
 
 namespace Silo.Check;
 

@@ -2,12 +2,12 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Grains.Admin;
-using Grains.Core;
 using Microsoft.Extensions.Logging.Abstractions;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage;
 using Silo.Commands;
 using Silo.Hosting;
-using Storage;
 using Web.Live;
 
 namespace Silo.Check;

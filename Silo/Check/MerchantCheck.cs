@@ -1,12 +1,12 @@
 using System.Data.Common;
 using System.Net;
 using System.Runtime.CompilerServices;
-using Grains.Core;
-using Grains.Dues;
 using Microsoft.Extensions.Options;
+using Modules.Dues;
+using Platform.Core;
+using Platform.Storage;
 using Silo.Commands;
 using Silo.Hosting;
-using Storage;
 
 namespace Silo.Check;
 

@@ -1,8 +1,8 @@
 using System.Net.Sockets;
 using System.Security.Authentication;
-using Grains;
-using Grains.Core;
-using Grains.Notifications;
+using Modules;
+using Platform.Core;
+using Platform.Notifications;
 using Silo.Settings;
 
 namespace Silo.Check;

@@ -1,10 +1,10 @@
 using System.Data.Common;
-using Grains.Admin;
-using Grains.Core;
 using Microsoft.Extensions.Options;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage;
 using Silo.Commands;
 using Silo.Hosting;
-using Storage;
 
 namespace Silo.Check;
 

@@ -1,8 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
-using Grains;
-using Grains.Core;
+using Modules;
 using Orleans.Metadata;
-using Orleans.Runtime;
 
 namespace Silo.Cluster;
 

@@ -1,8 +1,7 @@
-using Grains.Core;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
-using Orleans.Runtime;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 using Web.Hosting;
 using Web.Live;
 

@@ -1,4 +1,3 @@
-using Orleans.Runtime;
 using Silo.Commands;
 
 namespace Silo.Cluster;

@@ -1,5 +1,4 @@
-using Orleans.Runtime;
-using Storage;
+using Platform.Storage;
 
 namespace Silo.Cluster;
 

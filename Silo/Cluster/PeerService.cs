@@ -1,8 +1,7 @@
-using Grains.Core;
-using Orleans.Runtime;
 using Orleans.Runtime.Services;
 using Orleans.Services;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Silo.Cluster;
 

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
-using Grains.Core;
-using Orleans.Runtime;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Silo.Cluster;
 

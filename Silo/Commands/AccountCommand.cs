@@ -1,9 +1,8 @@
 using System.CommandLine;
-using Grains.Core;
-using Grains.Organisation;
-using Storage;
-using Storage.Journal;
-using Web.Organisation;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Silo.Commands;
 

@@ -1,9 +1,9 @@
 using System.CommandLine;
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Silo.Commands;
 

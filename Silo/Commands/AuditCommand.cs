@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
-using Storage;
-using Storage.Audit;
+using Platform.Storage;
+using Platform.Storage.Audit;
 
 namespace Silo.Commands;
 

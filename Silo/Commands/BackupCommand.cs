@@ -1,11 +1,11 @@
 using System.CommandLine;
 using System.Globalization;
-using Grains.Admin;
-using Grains.Core;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Backups;
 using Silo.Settings;
-using Storage;
-using Storage.Audit;
-using Storage.Backups;
 
 namespace Silo.Commands;
 
@@ -140,7 +140,7 @@ internal static class BackupCommand
         var (key, encrypts) = await KeyAsync(places.KeysOf(database), keyFile, output, cancellation);
         using var earlier = new BackupFolder(places.Folder, places.Spool, key);
         using var bucket = new OpenBucket(database, SettingLayers.Of<BucketOptions>(server));
-        var manifest = await Grains.Admin.Backup.WriteAsync(
+        var manifest = await Modules.Admin.Backup.WriteAsync(
             database,
             new BackupOrder(file, key)
             {
@@ -173,7 +173,7 @@ internal static class BackupCommand
             ? "This backup is whole, because a daily backup still had them"
             : "This backup is NOT whole";
         var code = await MediaRepair.ReportAsync(damage, damaged, $"{outcome}. {MediaRepair.Advice}", output);
-        if (await Grains.Admin.Backup.UnrestorableAsync(database, cancellation) is { } cause)
+        if (await Modules.Admin.Backup.UnrestorableAsync(database, cancellation) is { } cause)
         {
             await output.WriteLineAsync(cause.En);
             return ExitCode.CheckFailed;
@@ -213,7 +213,7 @@ internal static class BackupCommand
                 ? await places.OpenOffsite().OpenAsync(file, cancellation)
                 : OpenBackup.At(file!, places.Spool, key);
             mediaFolder = backup.MediaFolder;
-            report = await Grains.Admin.Restore.RunAsync(
+            report = await Modules.Admin.Restore.RunAsync(
                 backup,
                 options,
                 key,

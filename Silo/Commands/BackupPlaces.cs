@@ -1,10 +1,10 @@
 using System.Data.Common;
-using Grains.Admin;
-using Grains.Core;
 using Microsoft.Extensions.Options;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Backups;
 using Silo.Settings;
-using Storage;
-using Storage.Backups;
 
 namespace Silo.Commands;
 

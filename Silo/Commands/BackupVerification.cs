@@ -1,7 +1,7 @@
-using Grains.Admin;
-using Grains.Core;
-using Storage;
-using Storage.Backups;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
 namespace Silo.Commands;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Grains.Admin;
-using Storage;
+using Modules.Admin;
+using Platform.Storage;
 
 namespace Silo.Commands;
 

@@ -1,15 +1,15 @@
 using System.CommandLine;
 using System.Runtime.CompilerServices;
-using Grains;
-using Grains.Admin;
-using Grains.Core;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
+using Modules;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Http;
 using Silo.Check;
 using Silo.Hosting;
 using Silo.Settings;
-using Web.Core;
 using Web.Hosting;
 using Web.Live;
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
-using Grains.Core;
-using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
 
 namespace Silo.Commands;
 

@@ -1,12 +1,12 @@
 using System.CommandLine;
 using System.Data.Common;
-using Grains.Admin;
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.Options;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Backups;
 using Silo.Settings;
-using Storage;
-using Storage.Backups;
 
 namespace Silo.Commands;
 

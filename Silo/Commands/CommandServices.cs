@@ -1,12 +1,10 @@
 using System.CommandLine;
-using Grains;
-using Grains.Core;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
+using Modules;
+using Platform.Core;
+using Platform.Storage;
 using Silo.Settings;
-using Storage;
 
 namespace Silo.Commands;
 

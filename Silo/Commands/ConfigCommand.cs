@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Data.Common;
-using Grains.Core;
+using Platform.Core;
+using Platform.Storage;
 using Silo.Hosting;
 using Silo.Settings;
-using Storage;
 
 namespace Silo.Commands;
 

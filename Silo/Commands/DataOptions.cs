@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Storage;
+using Platform.Storage;
 
 namespace Silo.Commands;
 

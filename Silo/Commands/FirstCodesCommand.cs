@@ -1,8 +1,8 @@
 using System.CommandLine;
-using Grains.Organisation;
+using Platform.Organisation;
+using Platform.Storage;
 using Silo.Hosting;
 using Silo.Import;
-using Storage;
 
 namespace Silo.Commands;
 

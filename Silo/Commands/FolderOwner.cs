@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Parsing;
-using Storage;
+using Platform.Storage;
 
 namespace Silo.Commands;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Grains.Core;
-using Grains.Organisation;
+using Platform.Core;
+using Platform.Organisation;
 using Silo.Import;
 
 namespace Silo.Commands;

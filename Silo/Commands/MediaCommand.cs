@@ -1,8 +1,7 @@
 using System.CommandLine;
-using Grains.Core;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Silo.Commands;
 

@@ -1,9 +1,8 @@
 using System.CommandLine;
-using Grains.Admin;
-using Grains.Core;
-using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Storage.Backups;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
 namespace Silo.Commands;
 

@@ -1,9 +1,8 @@
 using System.CommandLine;
-using Grains.Admin;
-using Grains.Core;
-using Grains.Organisation;
-using Storage;
-using Web.Organisation;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Silo.Commands;
 

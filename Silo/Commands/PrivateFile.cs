@@ -1,5 +1,5 @@
 using System.Text;
-using Storage;
+using Platform.Storage;
 
 namespace Silo.Commands;
 

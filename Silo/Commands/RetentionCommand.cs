@@ -1,7 +1,7 @@
 using System.CommandLine;
-using Grains.Core;
-using Grains.Gatherings;
-using Storage;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Silo.Commands;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Net;
-using Grains.Core;
+using Platform.Core;
 using Silo.Hosting;
 using Silo.Settings;
 

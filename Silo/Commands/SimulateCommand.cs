@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Demo.Simulate;
-using Storage;
+using Platform.Storage;
 
 namespace Silo.Commands;
 

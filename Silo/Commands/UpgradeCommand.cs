@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
-using Grains.Admin;
-using Grains.Core;
-using Grains.Gatherings;
-using Storage;
+using Modules.Admin;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Silo.Commands;
 
@@ -94,7 +94,7 @@ internal static class UpgradeCommand
         if (plan.Steps.Length > 0)
         {
             yield return $"time: about {plan.Seconds} s";
-            yield return "running hubs: stop them first";
+            yield return $"running hubs: stop them first";
         }
 
         var free = plan.FreeBytes is { } bytes

@@ -1,6 +1,5 @@
-using Grains.Core;
-using Microsoft.Extensions.Logging;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Silo.Hosting;
 

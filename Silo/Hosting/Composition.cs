@@ -1,12 +1,12 @@
-using Grains;
-using Grains.Core;
-using Grains.Gatherings;
+using Modules;
+using Modules.Admin;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Http;
+using Platform.Storage;
 using Silo.Cluster;
 using Silo.Import;
 using Silo.Settings;
-using Storage;
-using Web.Admin;
-using Web.Core;
 using Web.Hosting;
 
 namespace Silo.Hosting;

@@ -1,10 +1,9 @@
 using System.Net.Security;
-using Grains.Admin;
-using Grains.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
-using Web.Admin;
-using Web.Core;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Http;
 using Web.Hosting;
 using Web.Live;
 

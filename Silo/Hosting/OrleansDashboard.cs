@@ -1,9 +1,9 @@
-using Grains.Core;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Orleans.Dashboard;
-using Web.Core;
-using Web.Organisation;
+using Platform.Core;
+using Platform.Http;
+using Platform.Organisation;
 
 namespace Silo.Hosting;
 

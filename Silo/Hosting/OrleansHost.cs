@@ -1,15 +1,15 @@
 using System.Data.Common;
 using System.Net;
-using Grains.Admin;
-using Grains.Core;
 using Microsoft.AspNetCore.Connections;
+using Modules.Admin;
 using Orleans.Configuration;
 using Orleans.Dashboard;
 using Orleans.Serialization.Configuration;
 using Orleans.Storage;
+using Platform.Core;
+using Platform.Storage;
 using Silo.Cluster;
 using Silo.Commands;
-using Storage;
 
 namespace Silo.Hosting;
 

@@ -3,8 +3,8 @@ using OpenTelemetry;
 using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
-using Storage.Journal;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage.Journal;
 
 namespace Silo.Hosting;
 

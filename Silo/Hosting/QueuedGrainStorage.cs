@@ -1,5 +1,5 @@
 using Orleans.Storage;
-using Storage;
+using Platform.Storage;
 
 namespace Silo.Hosting;
 

@@ -1,6 +1,6 @@
 using System.Net;
-using Grains.Core;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Silo.Hosting;
 

@@ -1,6 +1,6 @@
 using System.Net.Security;
 using System.Security.Cryptography;
-using Grains.Admin;
+using Modules.Admin;
 using Silo.Commands;
 
 namespace Silo.Hosting;

@@ -1,6 +1,6 @@
 using System.Net;
-using Grains.Core;
-using Web.Core;
+using Platform.Core;
+using Platform.Http;
 
 namespace Silo.Hosting;
 

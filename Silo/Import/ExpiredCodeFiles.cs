@@ -1,7 +1,7 @@
 using System.Globalization;
-using Grains.Core;
-using Grains.Organisation;
-using Storage;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Silo.Import;
 

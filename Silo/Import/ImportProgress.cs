@@ -1,5 +1,5 @@
 using System.Globalization;
-using Grains.Organisation;
+using Platform.Organisation;
 using Spectre.Console;
 
 namespace Silo.Import;

@@ -1,7 +1,6 @@
 using System.Globalization;
-using Grains.Organisation;
+using Platform.Organisation;
 using Silo.Commands;
-using Web.Organisation;
 
 namespace Silo.Import;
 

@@ -1,12 +1,11 @@
 using System.Diagnostics;
 using System.Globalization;
 using Demo.Seed;
-using Grains.Admin;
-using Grains.Core;
-using Grains.Organisation;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Silo.Commands;
-using Storage;
-using Web.Organisation;
 
 namespace Silo.Import;
 

@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Unicode;
-using Grains.Core;
 using Microsoft.Extensions.Configuration;
+using Platform.Core;
 
 namespace Silo.Settings;
 

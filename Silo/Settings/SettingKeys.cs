@@ -1,8 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using System.Text.RegularExpressions;
-using Grains;
-using Grains.Core;
+using Platform.Core;
 using Web.Hosting;
 
 namespace Silo.Settings;

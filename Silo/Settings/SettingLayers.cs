@@ -1,8 +1,8 @@
-using Grains.Core;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Options;
+using Platform.Core;
+using Platform.Storage;
 using Silo.Hosting;
-using Storage;
 
 namespace Silo.Settings;
 

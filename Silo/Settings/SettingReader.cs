@@ -3,7 +3,7 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Grains.Core;
+using Platform.Core;
 using Silo.Commands;
 
 namespace Silo.Settings;

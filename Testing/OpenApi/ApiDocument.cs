@@ -9,9 +9,10 @@ using Microsoft.AspNetCore.OpenApi;
 using Microsoft.AspNetCore.StaticFiles;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.OpenApi;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 using Web.Hosting;
-using Web.Organisation;
+using Web.Reference;
 
 namespace Testing.OpenApi;
 

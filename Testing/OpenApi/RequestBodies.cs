@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
-using Web.Core;
+using Platform.Http;
 
 namespace Testing.OpenApi;
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
 namespace Testing;
 

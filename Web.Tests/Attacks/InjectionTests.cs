@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 using Web.Tests.Matrix;
 using Web.Tests.Supervision;
 using Web.Tests.Support;

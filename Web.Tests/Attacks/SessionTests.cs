@@ -1,12 +1,12 @@
 using System.Diagnostics;
 using System.Net.WebSockets;
 using Dapper;
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Storage.Postgres;
-using Storage.Sqlite;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Postgres;
+using Platform.Storage.Sqlite;
 using Web.Live;
 using Web.Tests.Live;
 using Web.Tests.Support;

@@ -1,9 +1,9 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
-using Storage;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Live;
 using static Microsoft.Playwright.Assertions;
 

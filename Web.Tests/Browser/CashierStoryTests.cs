@@ -1,10 +1,10 @@
 using Bench.Pictures;
 using Demo.Simulate;
-using Grains.Dues;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
-using Web.Core;
+using Modules.Dues;
+using Platform.Http;
 using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;

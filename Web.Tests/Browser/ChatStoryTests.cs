@@ -1,8 +1,8 @@
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 using Web.Live;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;

@@ -1,5 +1,5 @@
 using Demo.Seed;
-using Storage;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Browser;

@@ -1,6 +1,6 @@
 using Bench.Pictures;
 using Microsoft.Playwright;
-using Web.Core;
+using Platform.Http;
 using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;

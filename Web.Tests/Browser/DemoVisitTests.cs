@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
-using Storage;
+using Platform.Storage;
 using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;

@@ -1,8 +1,6 @@
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Playwright;
-using Web.Organisation;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 

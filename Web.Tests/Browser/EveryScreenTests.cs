@@ -1,5 +1,5 @@
 using Microsoft.Playwright;
-using Web.Core;
+using Platform.Http;
 using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;

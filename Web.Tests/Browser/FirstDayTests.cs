@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
-using Web.Core;
+using Platform.Http;
 using Web.Tests.Hosting;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;

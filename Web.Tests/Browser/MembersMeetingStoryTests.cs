@@ -1,11 +1,10 @@
 using System.Text.RegularExpressions;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Registry;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
-using Web.Organisation;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Grains.Organisation;
 using Microsoft.Playwright;
+using Platform.Organisation;
 using Silo.Commands;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;

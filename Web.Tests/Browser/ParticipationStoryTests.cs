@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text;
-using Grains.Core;
+using Platform.Core;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 

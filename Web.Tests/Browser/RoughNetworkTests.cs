@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
-using Web.Core;
+using Platform.Http;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,10 +1,10 @@
 using System.Globalization;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
-using Storage;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;

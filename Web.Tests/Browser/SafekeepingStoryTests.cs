@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Playwright;
-using Storage;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,4 +1,4 @@
-using Web.Core;
+using Platform.Http;
 using Web.Tests.Support;
 
 namespace Web.Tests.Browser;

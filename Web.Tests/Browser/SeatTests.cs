@@ -1,6 +1,7 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
+using Modules.Meetings;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 

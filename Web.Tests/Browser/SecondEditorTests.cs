@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
-using Storage;
+using Platform.Storage;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,11 +1,11 @@
 using System.Net;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Supervision;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
-using Storage;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 

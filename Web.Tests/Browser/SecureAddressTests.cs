@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Bench.Pictures;
-using Grains.Organisation;
 using Microsoft.Playwright;
+using Platform.Organisation;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Storage;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Bench.Pictures;
 using Microsoft.Playwright;
-using Web.Core;
+using Platform.Http;
 using Web.Tests.Support;
 
 namespace Web.Tests.Browser;

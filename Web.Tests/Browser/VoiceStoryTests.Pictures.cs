@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Bench.Pictures;
-using Microsoft.Playwright;
 using SkiaSharp;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;

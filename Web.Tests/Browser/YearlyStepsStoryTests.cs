@@ -1,4 +1,4 @@
-using Grains.Core;
+using Platform.Core;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 

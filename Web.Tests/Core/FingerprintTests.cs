@@ -1,8 +1,8 @@
 using System.Net;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Web.Core;
+using Platform.Core;
+using Platform.Http;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Core;

@@ -1,8 +1,8 @@
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Metadata;
-using Storage.Migrations;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Migrations;
 using Web.Tests.Matrix;
 using Web.Tests.Support;
 

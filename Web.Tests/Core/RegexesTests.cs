@@ -1,7 +1,5 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
-using Grains.Core;
-using Web.Core;
 using Web.Hosting;
 
 namespace Web.Tests.Core;

@@ -3,8 +3,8 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Web.Core;
 using Web.Live;
+using Web.Reference;
 using Web.Tests.Support;
 
 namespace Web.Tests.Core;

@@ -2,7 +2,7 @@ using System.Reflection;
 using System.Text.Json;
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging.Abstractions;
-using Web.Core;
+using Platform.Http;
 using Web.Live;
 using Web.Tests.Live;
 

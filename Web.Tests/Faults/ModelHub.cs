@@ -1,9 +1,9 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Journal;
 
 namespace Web.Tests.Faults;
 

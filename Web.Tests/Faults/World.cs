@@ -1,6 +1,6 @@
 using Grains.Gatherings;
-using Storage.Journal;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage.Journal;
 using Web.Live;
 using Web.Tests.Live;
 

@@ -1,16 +1,16 @@
 using System.Net;
 using System.Net.Sockets;
 using Demo.Simulate;
-using Grains.Core;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
+using Platform.Core;
+using Platform.Storage;
 using Silo.Check;
 using Silo.Commands;
 using Silo.Hosting;
-using Storage;
 using Web.Live;
 using Web.Tests.Support;
-using ClockWatch = Grains.Admin.ClockWatch;
+using ClockWatch = Modules.Admin.ClockWatch;
 
 namespace Web.Tests.Hosting;
 
@@ -84,7 +84,7 @@ public sealed class CheckTests : IDisposable
         var company = new Simulator(TestDate.Clock);
         await using var providers = await Simulator.StartAsync(company, 0, default);
         var url = providers.Urls.First();
-        company.Staff["zhang"] = new Employee("1001");
+        company.Staff["zhang"] = new Demo.Simulate.Employee("1001");
 
         var (_, lines) = await CheckAsync(
             Usual(_folder["data"]),

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Platform.Http;
+using Platform.Storage.Postgres;
 using Silo.Hosting;
-using Storage.Postgres;
-using Web.Core;
 
 namespace Web.Tests.Hosting;
 

@@ -1,5 +1,5 @@
+using Platform.Storage;
 using Silo.Commands;
-using Storage;
 using Web.Tests.Admin;
 using Web.Tests.Support;
 

@@ -2,9 +2,9 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using Demo.Seed;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Hosting;

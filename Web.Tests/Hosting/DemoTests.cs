@@ -1,9 +1,9 @@
 using System.Runtime.Versioning;
 using Demo.Seed;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Hosting;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.Versioning;
+using Platform.Storage;
 using Silo.Commands;
-using Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Hosting;

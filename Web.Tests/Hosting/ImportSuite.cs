@@ -1,10 +1,9 @@
 using System.Runtime.Versioning;
 using System.Text;
-using Grains.Organisation;
+using Platform.Organisation;
+using Platform.Storage;
 using Silo.Commands;
 using Silo.Import;
-using Storage;
-using Web.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Hosting;

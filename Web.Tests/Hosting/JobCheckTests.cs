@@ -1,6 +1,6 @@
-using Grains.Core;
+using Platform.Core;
+using Platform.Storage;
 using Silo.Commands;
-using Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Hosting;

@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
 using System.Net;
-using Orleans.Runtime;
+using Platform.Storage;
 using Silo.Cluster;
-using Storage;
 
 namespace Web.Tests.Hosting;
 

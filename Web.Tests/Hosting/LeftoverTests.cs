@@ -1,8 +1,8 @@
-using Grains.Core;
-using Grains.Organisation;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Migrations;
 using Silo.Import;
-using Storage;
-using Storage.Migrations;
 using Web.Tests.Support;
 
 namespace Web.Tests.Hosting;

@@ -1,8 +1,8 @@
 using System.Net.Sockets;
 using System.Runtime.ExceptionServices;
 using Npgsql;
-using Storage;
-using Storage.Postgres;
+using Platform.Storage;
+using Platform.Storage.Postgres;
 using Web.Tests.Support;
 
 namespace Web.Tests.Hosting;

@@ -1,7 +1,7 @@
 using System.Net;
 using Npgsql;
+using Platform.Storage;
 using Silo.Commands;
-using Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Hosting;

@@ -1,5 +1,5 @@
 using Npgsql;
-using Storage;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Hosting;

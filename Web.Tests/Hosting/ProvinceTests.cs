@@ -1,6 +1,6 @@
 using Bench.Province;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Hosting;

@@ -1,11 +1,11 @@
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 using Web.Tests.Support;
 
 namespace Web.Tests.Hosting;

@@ -1,10 +1,9 @@
 using System.CommandLine;
 using System.Text;
 using System.Text.RegularExpressions;
-using Grains.Core;
-using Grains.Dues;
-using Grains.Registry;
 using Microsoft.Extensions.Configuration;
+using Modules.Dues;
+using Platform.Core;
 using Silo.Commands;
 using Silo.Hosting;
 using Silo.Settings;

@@ -1,5 +1,5 @@
 using Bench.Faults.Cluster;
-using Storage;
+using Platform.Storage;
 
 namespace Web.Tests.Hosting;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Hosting;

@@ -1,7 +1,7 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Journal;
 using Web.Tests.Support;
 
 namespace Web.Tests.Live;

@@ -1,5 +1,5 @@
 using Grains.Gatherings;
-using Web.Core;
+using Platform.Http;
 using Web.Live;
 
 namespace Web.Tests.Live;

@@ -1,11 +1,12 @@
 using System.Text;
 using System.Text.Json;
 using System.Threading.Channels;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
+using Grains.Members;
 using Microsoft.Extensions.Logging.Abstractions;
-using Web.Core;
+using Platform.Core;
+using Platform.Http;
+using Platform.Organisation;
 using Web.Live;
 
 namespace Web.Tests.Live;

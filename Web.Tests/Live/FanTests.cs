@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Grains.Gatherings;
-using Web.Core;
+using Platform.Http;
 using Web.Live;
 
 namespace Web.Tests.Live;

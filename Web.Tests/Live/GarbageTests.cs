@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 using System.Threading.Tasks.Sources;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
+using Platform.Http;
 using Web.Live;
 
 namespace Web.Tests.Live;

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using Grains.Core;
-using Grains.Organisation;
-using Storage.Queries;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Queries;
 using Web.Live;
 
 namespace Web.Tests.Live;

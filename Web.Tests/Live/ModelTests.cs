@@ -1,6 +1,6 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Web.Core;
+using Platform.Core;
+using Platform.Http;
 using Web.Live;
 using Web.Tests.Faults;
 using Web.Tests.Support;

@@ -1,6 +1,6 @@
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
+using Platform.Organisation;
 using Web.Live;
 using Web.Tests.Support;
 

@@ -3,8 +3,9 @@ using System.Net.WebSockets;
 using System.Reflection;
 using System.Text.Json;
 using Grains.Gatherings;
-using Grains.Organisation;
+using Grains.Members;
 using Microsoft.AspNetCore.SignalR.Client;
+using Platform.Organisation;
 using Web.Live;
 using Web.Tests.Support;
 

@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging.Abstractions;
-using Web.Core;
+using Platform.Http;
 using Web.Live;
 
 namespace Web.Tests.Live;

@@ -1,7 +1,8 @@
 using System.Net;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
+using Grains.Members;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Live;

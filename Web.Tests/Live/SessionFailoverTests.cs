@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Storage;
 using Web.Live;
 using Web.Tests.Support;
 

@@ -1,8 +1,7 @@
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Live;
-using Web.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Live;

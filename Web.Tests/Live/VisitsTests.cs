@@ -1,8 +1,9 @@
 using System.Threading.Channels;
-using Grains.Core;
-using Grains.Organisation;
+using Grains.Members;
 using Microsoft.Extensions.Logging.Abstractions;
-using Web.Core;
+using Platform.Core;
+using Platform.Http;
+using Platform.Organisation;
 using Web.Live;
 
 namespace Web.Tests.Live;

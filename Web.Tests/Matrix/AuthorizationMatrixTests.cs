@@ -1,12 +1,11 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
+using Platform.Organisation;
 using Silo.Hosting;
 using Web.Live;
-using Web.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;

@@ -1,6 +1,6 @@
-using Grains.Core;
-using Grains.Dues;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Dues;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;

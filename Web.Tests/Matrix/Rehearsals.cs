@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Grains.Core;
-using Grains.Organisation;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Cases;
 using Web.Tests.Elections;
 using Web.Tests.Gatherings;

@@ -1,4 +1,4 @@
-using Grains.Core;
+using Platform.Core;
 using static Web.Tests.Matrix.AuthorizationMatrix;
 
 namespace Web.Tests.Matrix;

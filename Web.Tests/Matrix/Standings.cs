@@ -1,5 +1,5 @@
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
 using Web.Live;
 using Web.Tests.Support;
 

@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Registry;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;

@@ -1,11 +1,11 @@
 using System.Text.Json.Nodes;
 using Bench.Releases;
 using Dapper;
-using Grains.Core;
-using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Storage.Backups;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Backups;
 using Web.Tests.Support;
 
 namespace Web.Tests.Releases;

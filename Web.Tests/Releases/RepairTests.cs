@@ -1,5 +1,5 @@
-using Storage;
-using Storage.Migrations;
+using Platform.Storage;
+using Platform.Storage.Migrations;
 using Web.Tests.Support;
 
 namespace Web.Tests.Releases;

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Bench.Releases;
-using Storage;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Releases;

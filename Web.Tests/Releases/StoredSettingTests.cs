@@ -1,6 +1,6 @@
-using Grains.Core;
-using Storage;
-using Storage.Migrations;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Migrations;
 
 namespace Web.Tests.Releases;
 

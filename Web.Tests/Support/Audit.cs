@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Storage;
 
 namespace Web.Tests.Support;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Grains.Core;
 using Grains.Gatherings;
+using Platform.Core;
 
 namespace Web.Tests.Support;
 

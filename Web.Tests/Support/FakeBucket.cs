@@ -5,8 +5,8 @@ using System.Net.Http.Headers;
 using System.Security.Cryptography;
 using System.Text;
 using System.Web;
-using Grains.Core;
 using Microsoft.Extensions.Options;
+using Platform.Core;
 
 namespace Web.Tests.Support;
 

@@ -1,5 +1,5 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
 namespace Web.Tests.Support;
 

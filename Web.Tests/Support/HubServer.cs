@@ -1,9 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
-using Grains;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -11,9 +8,12 @@ using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Modules;
+using Platform.Core;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 using Silo.Hosting;
-using Storage;
-using Web.Core;
 using Web.Hosting;
 using Web.Live;
 

@@ -1,6 +1,6 @@
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Platform.Core;
 using Silo.Hosting;
 
 namespace Web.Tests.Support;

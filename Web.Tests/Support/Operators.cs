@@ -1,8 +1,7 @@
-using Grains.Admin;
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Organisation;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Web.Tests.Support;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using Grains.Core;
+using Platform.Core;
 
 namespace Web.Tests.Support;
 

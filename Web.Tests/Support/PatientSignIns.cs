@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
 namespace Web.Tests.Support;
 

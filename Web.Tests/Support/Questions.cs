@@ -1,7 +1,7 @@
 using System.Buffers.Text;
 using System.Net;
 using System.Security.Cryptography;
-using Grains.Cases;
+using Modules.Cases;
 
 namespace Web.Tests.Support;
 

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Options;
-using Web.Organisation;
+using Platform.Organisation;
 using Web.Tests.Organisation;
 
 namespace Web.Tests.Support;

@@ -1,11 +1,11 @@
 using Demo.Simulate;
-using Grains;
-using Grains.Core;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
+using Modules;
+using Platform.Core;
 
 namespace Web.Tests.Support;
 

@@ -1,10 +1,10 @@
 using System.IO.Pipelines;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Platform.Organisation;
+using Platform.Storage;
 using Silo.Hosting;
-using Storage;
 using Web.Tests.Hosting;
 
 namespace Web.Tests.Support;

@@ -1,11 +1,11 @@
 using System.Security.Cryptography;
-using Grains.Admin;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage;
 using Silo.Commands;
-using Storage;
 
 namespace Web.Tests.Support;
 

@@ -1,5 +1,5 @@
-using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Study;
 
 namespace Web.Tests.Support;
 

@@ -1,7 +1,6 @@
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Organisation;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Web.Tests.Support;
 

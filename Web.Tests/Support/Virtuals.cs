@@ -1,7 +1,8 @@
 using System.Buffers.Text;
 using System.Security.Cryptography;
-using Grains.Core;
-using Grains.Organisation;
+using Grains.VirtualBranches;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Web.Tests.Support;
 

@@ -2,8 +2,8 @@ using System.Reflection;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
 namespace Web.Hosting;
 
@@ -17,9 +17,9 @@ public static class HealthRoutes
 
     public static void MapHealth(this IEndpointRouteBuilder endpoints)
     {
-        endpoints.MapGet("/health/live", static () => Answers.Ok(new LiveView("live"))).AllowAnonymous();
-        endpoints.MapGet("/health/open", Open).AllowAnonymous();
-        endpoints.MapGet("/health/ready", Ready).AllowAnonymous();
+        endpoints.MapLazyGet("/health/live", static () => Answers.Ok(new LiveView("live"))).AllowAnonymous();
+        endpoints.MapLazyGet("/health/open", Open).AllowAnonymous();
+        endpoints.MapLazyGet("/health/ready", Ready).AllowAnonymous();
     }
 
     /// <summary>Fails only where another node would serve better. If the database is away for all, pages should say so.</summary>

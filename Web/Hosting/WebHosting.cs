@@ -1,9 +1,7 @@
 using System.Reflection;
-using Grains;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.HttpOverrides;
 using Microsoft.AspNetCore.ResponseCompression;
 using Microsoft.AspNetCore.Routing;
@@ -12,11 +10,13 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Storage;
-using Web.Admin;
-using Web.Core;
+using Modules;
+using Modules.Admin;
+using Modules.Meetings;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Live;
-using Web.Organisation;
 
 namespace Web.Hosting;
 

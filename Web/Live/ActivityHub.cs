@@ -1,10 +1,9 @@
-using System.Text.Json;
 using Grains.Gatherings;
-using Grains.Notifications;
-using Grains.Organisation;
 using Microsoft.AspNetCore.SignalR;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
+using Platform.Notifications;
+using Platform.Organisation;
 
 namespace Web.Live;
 

@@ -1,9 +1,8 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Logging;
-using Storage;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Web.Live;
 

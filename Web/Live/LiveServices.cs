@@ -9,9 +9,9 @@ using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
-using Storage;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Web.Live;
 
@@ -118,7 +118,7 @@ public static class LiveServices
     /// </summary>
     public static IEndpointConventionBuilder MapHubLive(this IEndpointRouteBuilder endpoints, string path = "/hub")
     {
-        endpoints.MapPost($"{path}/negotiate", PollEndpoints.NegotiateAsync).ExcludeFromDescription();
+        endpoints.MapLazyPost($"{path}/negotiate", PollEndpoints.NegotiateAsync).ExcludeFromDescription();
         var sockets = endpoints.CreateApplicationBuilder();
         sockets.UseWebSockets();
         sockets.Run(Admit);

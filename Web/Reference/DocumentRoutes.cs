@@ -2,9 +2,10 @@ using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Platform.Http;
 using Scalar.AspNetCore;
 
-namespace Web.Core;
+namespace Web.Reference;
 
 /// <summary>The API's document, and a page on which a member or an operator reads it and tries the API.</summary>
 [Tags("Api")]
@@ -39,13 +40,13 @@ public sealed class DocumentRoutes : IRoutes
                         : Answers.Refused(Rulebook.NotSignedIn)
             );
         // Working it out takes many seconds, so the hub carries the client's copy, which a test holds to the routes.
-        docs.MapGet("/openapi.json", static () =>
+        docs.MapLazyGet("/openapi.json", static () =>
             Results.Stream(
                 typeof(DocumentRoutes).Assembly.GetManifestResourceStream("openapi.json")!,
                 "application/json"
             )
         );
-        docs.MapGet("/reference", static (HttpContext context) =>
+        docs.MapLazyGet("/reference", static (HttpContext context) =>
         {
             // It sets its styles itself.
             var headers = context.Response.Headers;
@@ -54,9 +55,9 @@ public sealed class DocumentRoutes : IRoutes
                 .Replace("style-src 'self'", "style-src 'self' 'unsafe-inline'", StringComparison.Ordinal);
             return Results.Text(Page, "text/html");
         });
-        docs.MapGet("/reference/openapi.json", static () => Results.Bytes(Annotated.Value, "application/json"));
-        docs.MapGet("/reference/start.js", static () => Results.Text(Start, "text/javascript"));
-        docs.MapGet("/reference/scalar.js", static (HttpContext context) =>
+        docs.MapLazyGet("/reference/openapi.json", static () => Results.Bytes(Annotated.Value, "application/json"));
+        docs.MapLazyGet("/reference/start.js", static () => Results.Text(Start, "text/javascript"));
+        docs.MapLazyGet("/reference/scalar.js", static (HttpContext context) =>
         {
             (context.Response.Headers.ContentEncoding, context.Response.Headers.CacheControl) = (
                 "gzip",

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace Web.Core;
+namespace Web.Reference;
 
 /// <summary>
 /// The operations that other programs may rely on: those that a token opens, and those that <c>docs/api</c> describes. They

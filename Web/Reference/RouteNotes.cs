@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Web.Hosting;
 
-namespace Web.Core;
+namespace Web.Reference;
 
 /// <summary>
 /// Reads the <c>routes.md</c> beside each feature's routes for the API reference. The notes stay out of

@@ -1,9 +1,10 @@
-using Grains;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Modules;
+using Platform.Http;
 
-namespace Web.Core;
+namespace Web.Reference;
 
 /// <summary>The closed catalogue of rules, for anyone: it holds no personal datum.</summary>
 [Tags("Api")]
@@ -11,5 +12,6 @@ public sealed class RulesRoutes : IRoutes
 {
     private static readonly RuleView[] All = [.. HubModules.Refusals.Select(RuleView.Of)];
 
-    public void Map(IEndpointRouteBuilder api) => api.MapGet("/rules", static () => Answers.Ok(All)).AllowAnonymous();
+    public void Map(IEndpointRouteBuilder api) =>
+        api.MapLazyGet("/rules", static () => Answers.Ok(All)).AllowAnonymous();
 }

@@ -1,18 +1,14 @@
-using Grains.Dues;
-using Grains.Gatherings;
-using Grains.Notifications;
-using Grains.Organisation;
-using Grains.Registry;
-using Grains.Study;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage.Queries;
-using Web.Cases;
-using Web.Core;
-using Web.Gatherings;
-using Web.Organisation;
-using Web.Registry;
+using Modules.Cases;
+using Modules.Dues;
+using Modules.Meetings;
+using Modules.Registry;
+using Modules.Study;
+using Platform.Http;
+using Platform.Notifications;
+using Platform.Organisation;
+using Platform.Storage.Queries;
 
 namespace Web.Today;
 
@@ -26,8 +22,8 @@ public sealed class TodayRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/today", Page).Shows(Shown.Speech | Shown.Published | Shown.Office);
-        api.MapGet("/today/cards", Cards).Shows(Shown.Office | Shown.Drafts).GuardsPrivateTexts();
+        api.MapLazyGet("/today", Page).Shows(Shown.Speech | Shown.Published | Shown.Office);
+        api.MapLazyGet("/today/cards", Cards).Shows(Shown.Office | Shown.Drafts).GuardsPrivateTexts();
     }
 
     private static async Task<Answer<TodayView>> Page(

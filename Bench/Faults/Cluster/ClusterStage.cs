@@ -3,8 +3,8 @@ using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Orleans.Configuration;
+using Platform.Storage;
 using Silo.Hosting;
-using Storage;
 
 namespace Bench.Faults.Cluster;
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using Grains.Organisation;
+using Platform.Organisation;
 
 namespace Bench.Faults.Cluster;
 

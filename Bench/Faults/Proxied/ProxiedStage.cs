@@ -3,7 +3,7 @@ using System.Net.Sockets;
 using Bench.Faults.Cluster;
 using Grains.Gatherings;
 using Npgsql;
-using Storage;
+using Platform.Storage;
 
 namespace Bench.Faults.Proxied;
 

@@ -1,5 +1,6 @@
 using Grains.Gatherings;
-using Storage;
+using Modules.Meetings;
+using Platform.Storage;
 
 namespace Bench.Faults.Proxied;
 

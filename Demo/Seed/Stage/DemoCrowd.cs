@@ -1,6 +1,6 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 using static Demo.Seed.DemoMeetings;
 
 namespace Demo.Seed;

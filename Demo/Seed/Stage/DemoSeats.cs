@@ -1,7 +1,7 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using static Demo.Seed.DemoMeetings;
 
 namespace Demo.Seed;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Grains.Core;
 using Grains.Gatherings;
+using Platform.Core;
 
 namespace Demo.Seed;
 

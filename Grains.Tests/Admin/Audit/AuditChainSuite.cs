@@ -1,14 +1,14 @@
 using Dapper;
-using Grains.Core;
 using Grains.Tests.Core;
 using Grains.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
-using Storage.Migrations;
-using Storage.Postgres;
-using Storage.Sqlite;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
+using Platform.Storage.Migrations;
+using Platform.Storage.Postgres;
+using Platform.Storage.Sqlite;
 
 namespace Grains.Tests.Admin;
 

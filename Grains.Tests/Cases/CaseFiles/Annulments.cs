@@ -1,9 +1,9 @@
-using Grains.Cases;
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Study;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Cases;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Cases;
 

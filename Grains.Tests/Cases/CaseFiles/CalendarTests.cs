@@ -1,7 +1,8 @@
-using Grains.Core;
-using Grains.Gatherings;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Modules;
+using Modules.Meetings;
+using Platform.Core;
 
 namespace Grains.Tests.Cases;
 

@@ -1,10 +1,10 @@
-using Grains.Cases;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Registry;
 using Grains.Tests.Organisation;
 using Grains.Tests.Support;
+using Modules.Cases;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Cases;
 

@@ -1,8 +1,8 @@
-using Grains.Cases;
-using Grains.Core;
-using Grains.Notifications;
 using Grains.Tests.Notifications;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Cases;
+using Platform.Core;
+using Platform.Notifications;
 
 namespace Grains.Tests.Cases;
 

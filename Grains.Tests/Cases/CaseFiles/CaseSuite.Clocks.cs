@@ -1,5 +1,5 @@
-using Grains.Cases;
-using Grains.Core;
+using Modules.Cases;
+using Platform.Core;
 
 namespace Grains.Tests.Cases;
 

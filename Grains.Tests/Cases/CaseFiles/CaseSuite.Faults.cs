@@ -1,4 +1,4 @@
-using Grains.Core;
+using Platform.Core;
 
 namespace Grains.Tests.Cases;
 

@@ -1,6 +1,7 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Study;
+using Modules.Meetings;
+using Modules.Study;
+using Platform.Core;
 
 namespace Grains.Tests.Cases;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Grains.Cases;
-using Grains.Core;
+using Modules.Cases;
+using Platform.Core;
 
 namespace Grains.Tests.Cases;
 

@@ -1,6 +1,6 @@
-using Grains.Cases;
-using Grains.Core;
-using Grains.Organisation;
+using Modules.Cases;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Cases;
 

@@ -1,7 +1,7 @@
-using Grains.Cases;
-using Grains.Core;
-using Grains.Services;
 using Grains.Tests.Support;
+using Modules.Cases;
+using Modules.Services;
+using Platform.Core;
 
 namespace Grains.Tests.Cases;
 

@@ -1,9 +1,9 @@
 using Dapper;
-using Grains.Cases;
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Support;
-using Storage.Migrations;
+using Modules.Cases;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Migrations;
 
 namespace Grains.Tests.Cases;
 

@@ -1,10 +1,10 @@
-using Grains.Admin;
-using Grains.Cases;
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Study;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Admin;
+using Modules.Cases;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Cases;
 

@@ -1,6 +1,6 @@
-using Grains.Cases;
-using Grains.Core;
 using Grains.Tests.Support;
+using Modules.Cases;
+using Platform.Core;
 
 namespace Grains.Tests.Cases;
 

@@ -1,12 +1,13 @@
 using System.Reflection;
-using Grains.Cases;
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Support;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules;
+using Modules.Cases;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Cases;
 

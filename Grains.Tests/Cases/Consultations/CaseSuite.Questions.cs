@@ -1,9 +1,9 @@
-using Grains.Cases;
-using Grains.Core;
-using Grains.Gatherings;
-using Grains.Notifications;
-using Grains.Services;
 using Grains.Tests.Support;
+using Modules.Cases;
+using Modules.Meetings;
+using Modules.Services;
+using Platform.Core;
+using Platform.Notifications;
 
 namespace Grains.Tests.Cases;
 
@@ -112,7 +112,7 @@ public abstract partial class CaseSuite
         Assert.Equal([_deputy.Member], await AlertedAsync(id, 10, 14, 23));
         var urgency = await hub.Database.First<string>($"select urgency from inbox where place = {id}");
         Assert.Equal(
-            new Move(Grains.Notifications.Step.Wait, EndOf(10, 14).AddHours(7)),
+            new Move(Platform.Notifications.Step.Wait, EndOf(10, 14).AddHours(7)),
             Escalation.Decide(
                 new Unread(Enum.Parse<Urgency>(urgency!), Now),
                 QuietHours.Usual,

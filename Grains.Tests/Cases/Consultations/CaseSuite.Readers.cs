@@ -1,8 +1,8 @@
-using Grains.Cases;
-using Grains.Core;
-using Grains.Dues;
-using Grains.Organisation;
 using Grains.Tests.Support;
+using Modules.Cases;
+using Modules.Dues;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Cases;
 
@@ -129,7 +129,7 @@ public abstract partial class CaseSuite
         var officer = await ImportedAsync(_branch, Role.Deputy);
         await NewCodeAsync(_member, _above);
 
-        var program = typeof(global::Storage.HubDatabase).Assembly;
+        var program = typeof(Platform.Storage.HubDatabase).Assembly;
         var name = program
             .GetManifestResourceNames()
             .Single(static it => it.EndsWith("_thread_readers.sql", StringComparison.Ordinal));

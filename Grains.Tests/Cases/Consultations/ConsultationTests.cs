@@ -1,10 +1,10 @@
 using Dapper;
-using Grains.Cases;
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Core;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Cases;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Cases;
 

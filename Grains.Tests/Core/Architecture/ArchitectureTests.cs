@@ -1,3 +1,5 @@
+using Modules;
+
 namespace Grains.Tests.Core;
 
 /// <summary>Project references hold the direction between the areas. These are the rules that the compiler cannot check.</summary>

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Storage;
+using Platform.Storage;
 
 namespace Grains.Tests.Core;
 

@@ -22,7 +22,7 @@ public sealed partial class PastReaderTests
             string.Join(
                 ' ',
                 SourceFile
-                    .Of("Grains", "Web")
+                    .InFeatures()
                     .Where(static it =>
                         !it.Name.StartsWith("Platform/Organisation/Past/", StringComparison.Ordinal)
                         && ReadsThePast().IsMatch(it.Text)

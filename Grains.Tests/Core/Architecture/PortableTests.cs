@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
-using Grains.Admin;
-using Storage;
+using Modules.Admin;
+using Platform.Storage;
 
 namespace Grains.Tests.Core;
 

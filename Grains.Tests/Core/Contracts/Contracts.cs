@@ -1,5 +1,5 @@
 using System.Reflection;
-using Grains.Gatherings;
+using Modules;
 
 namespace Grains.Tests.Core;
 

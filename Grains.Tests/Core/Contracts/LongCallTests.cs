@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Reflection;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Core;
 

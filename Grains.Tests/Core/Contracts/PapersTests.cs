@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Grains.Tests.Support;
-using Storage;
 
 namespace Grains.Tests.Core;
 

@@ -1,6 +1,6 @@
 using System.Reflection;
-using Grains.Organisation;
-using Grains.Registry;
+using Modules.Registry;
+using Platform.Organisation;
 
 namespace Grains.Tests.Core;
 

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Threading.Channels;
-using Grains.Core;
-using Grains.Organisation;
+using Platform.Core;
 
 namespace Grains.Tests.Core;
 

@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
-using Grains.Core;
 using Grains.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Core;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using Grains.Core;
+using Platform.Core;
 
 namespace Grains.Tests.Core;
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Grains.Core;
 using Grains.Tests.Support;
+using Platform.Core;
 
 namespace Grains.Tests.Core;
 

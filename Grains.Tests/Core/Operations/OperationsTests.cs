@@ -1,5 +1,5 @@
-using Grains.Core;
 using Grains.Tests.Gatherings;
+using Platform.Core;
 
 namespace Grains.Tests.Core;
 

@@ -1,5 +1,6 @@
 using System.Reflection;
-using Grains.Core;
+using Modules;
+using Platform.Core;
 
 namespace Grains.Tests.Core;
 

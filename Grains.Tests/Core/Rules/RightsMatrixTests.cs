@@ -1,16 +1,19 @@
 using System.Runtime.CompilerServices;
 using System.Text;
-using Grains.Admin;
-using Grains.Cases;
-using Grains.Core;
-using Grains.Dues;
-using Grains.Elections;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Registry;
-using Grains.Services;
-using Grains.Study;
-using Grains.Supervision;
+using Grains.VirtualBranches;
+using Modules;
+using Modules.Admin;
+using Modules.Cases;
+using Modules.Dues;
+using Modules.Elections;
+using Modules.Meetings;
+using Modules.Registry;
+using Modules.Services;
+using Modules.Study;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Core;
 

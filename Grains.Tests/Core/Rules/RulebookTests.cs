@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Grains.Core;
-using Grains.Dues;
+using Modules;
+using Modules.Dues;
 
 namespace Grains.Tests.Core;
 
@@ -22,7 +22,7 @@ public sealed class RulebookTests
     public void Every_refusal_in_the_source_is_listed()
     {
         var declared = SourceFile
-            .Of("Grains", "Web")
+            .InFeatures()
             .SelectMany(static file => Regex.Matches(file.Text, @"Refusal \w+ =\s*new\(\s*""([^""]+)"))
             .Select(static match => match.Groups[1].Value);
         Assert.Contains(DuesRefusals.Channel, HubModules.Refusals);

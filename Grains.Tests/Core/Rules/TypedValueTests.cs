@@ -1,6 +1,6 @@
-using Grains.Dues;
-using Grains.Registry;
-using Grains.Supervision;
+using Modules.Dues;
+using Modules.Registry;
+using Modules.Supervision;
 
 namespace Grains.Tests.Core;
 

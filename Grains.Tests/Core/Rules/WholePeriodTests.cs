@@ -1,6 +1,6 @@
-using Grains.Core;
-using Grains.Gatherings;
-using Grains.Supervision;
+using Modules.Meetings;
+using Modules.Supervision;
+using Platform.Core;
 
 namespace Grains.Tests.Core;
 

@@ -1,4 +1,4 @@
-using Storage.Queries;
+using Platform.Storage.Queries;
 
 namespace Grains.Tests.Core;
 

@@ -1,6 +1,6 @@
 using System.Data.Common;
 using Grains.Tests.Support;
-using Storage;
+using Platform.Storage;
 
 namespace Grains.Tests.Core;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Grains.Tests.Support;
-using Storage;
+using Platform.Storage;
 
 namespace Grains.Tests.Core;
 

@@ -1,6 +1,6 @@
 using Grains.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage.Journal;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Core;
 

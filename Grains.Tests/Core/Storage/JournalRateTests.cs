@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Grains.Gatherings;
 using Grains.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage.Journal;
+using Platform.Storage.Journal;
 using Xunit.Abstractions;
 
 namespace Grains.Tests.Core;

@@ -1,8 +1,7 @@
 using Dapper;
 using Grains.Tests.Support;
-using Storage;
-using Storage.Backups;
-using Storage.Migrations;
+using Platform.Storage;
+using Platform.Storage.Migrations;
 
 namespace Grains.Tests.Core;
 

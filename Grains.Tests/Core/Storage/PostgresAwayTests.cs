@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using Grains.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Core;
 

@@ -1,9 +1,9 @@
 using System.Data.Common;
 using Grains.Tests.Support;
 using Npgsql;
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Core;
 

@@ -1,6 +1,6 @@
 using Dapper;
-using Grains.Organisation;
 using Grains.Tests.Support;
+using Platform.Organisation;
 
 namespace Grains.Tests.Core;
 

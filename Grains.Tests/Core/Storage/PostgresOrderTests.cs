@@ -1,5 +1,5 @@
 using Grains.Tests.Support;
-using Storage;
+using Platform.Storage;
 
 namespace Grains.Tests.Core;
 

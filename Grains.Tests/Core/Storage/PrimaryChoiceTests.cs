@@ -1,5 +1,5 @@
-using Storage;
-using Storage.Postgres;
+using Platform.Storage;
+using Platform.Storage.Postgres;
 
 namespace Grains.Tests.Core;
 

@@ -1,6 +1,6 @@
 using System.Runtime.Versioning;
-using Grains.Core;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Grains.Tests.Core;
 

@@ -1,10 +1,12 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Registry;
+using Grains.Members;
 using Grains.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage.Journal;
+using Modules.Meetings;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Core;
 

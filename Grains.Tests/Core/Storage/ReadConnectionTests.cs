@@ -1,7 +1,7 @@
 using Grains.Tests.Support;
 using Microsoft.Data.Sqlite;
-using Storage;
-using Storage.Sqlite;
+using Platform.Storage;
+using Platform.Storage.Sqlite;
 
 namespace Grains.Tests.Core;
 

@@ -1,11 +1,10 @@
-using Grains.Core;
-using Grains.Gatherings;
 using Grains.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
 using Npgsql;
-using Storage;
-using Storage.Journal;
-using Storage.Postgres;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Journal;
+using Platform.Storage.Postgres;
 
 namespace Grains.Tests.Core;
 

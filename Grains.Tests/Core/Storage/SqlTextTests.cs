@@ -1,12 +1,12 @@
 using System.Data.Common;
 using System.Text.RegularExpressions;
-using Grains.Core;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Grains.Tests.Core;
 
 /// <summary>
-/// S8: a value reaches the database as a parameter only. SQL is constant text, or a <see cref="global::Storage.Sql"/>,
+/// S8: a value reaches the database as a parameter only. SQL is constant text, or a <see cref="Platform.Storage.Sql"/>,
 /// which takes text and values apart.
 /// </summary>
 public sealed partial class SqlTextTests
@@ -59,7 +59,7 @@ public sealed partial class SqlTextTests
         Assert.Equal(6, methods.Length);
         Assert.All(methods, static method =>
             Assert.Equal(
-                typeof(global::Storage.Sql),
+                typeof(Platform.Storage.Sql),
                 method.GetParameters().First(static p => p.ParameterType != typeof(DbTransaction)).ParameterType
             )
         );

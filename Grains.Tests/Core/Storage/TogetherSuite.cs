@@ -1,9 +1,9 @@
 using System.Data.Common;
 using Dapper;
-using Grains.Core;
 using Grains.Tests.Support;
-using Storage;
-using Storage.Queries;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
 namespace Grains.Tests.Core;
 

@@ -1,4 +1,4 @@
-using Grains.Core;
+using Platform.Core;
 using Testing;
 using static Grains.Tests.Core.HandwrittenBases;
 

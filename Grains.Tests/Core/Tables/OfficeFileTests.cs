@@ -1,5 +1,5 @@
-using Grains.Core;
-using Grains.Dues;
+using Modules.Dues;
+using Platform.Core;
 using static Grains.Tests.Core.HandwrittenBases;
 
 namespace Grains.Tests.Core;

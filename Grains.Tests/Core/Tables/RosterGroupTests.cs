@@ -1,5 +1,5 @@
-using Grains.Core;
-using Grains.Organisation;
+using Platform.Core;
+using Platform.Organisation;
 using static Grains.Tests.Core.HandwrittenTables;
 
 namespace Grains.Tests.Core;

@@ -1,4 +1,4 @@
-using Grains.Core;
+using Platform.Core;
 using static Grains.Tests.Core.HandwrittenTables;
 
 namespace Grains.Tests.Core;

@@ -1,5 +1,5 @@
 using System.Text;
-using Grains.Core;
+using Platform.Core;
 using Testing;
 
 namespace Grains.Tests.Core;

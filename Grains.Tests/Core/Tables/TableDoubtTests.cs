@@ -1,6 +1,6 @@
-using Grains.Admin;
-using Grains.Core;
-using Grains.Study;
+using Modules.Admin;
+using Modules.Study;
+using Platform.Core;
 using static Grains.Tests.Core.HandwrittenBases;
 using static Grains.Tests.Core.HandwrittenTables;
 

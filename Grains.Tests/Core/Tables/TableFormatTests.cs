@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 using System.Text;
-using Grains.Core;
+using Platform.Core;
 
 namespace Grains.Tests.Core;
 

@@ -1,6 +1,6 @@
 using System.Text;
-using Grains.Core;
-using Grains.Supervision;
+using Modules.Supervision;
+using Platform.Core;
 
 namespace Grains.Tests.Core;
 

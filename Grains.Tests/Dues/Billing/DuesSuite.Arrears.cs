@@ -1,9 +1,9 @@
-using Grains.Core;
-using Grains.Dues;
-using Grains.Notifications;
 using Grains.Tests.Cases;
 using Grains.Tests.Notifications;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Dues;
+using Platform.Core;
+using Platform.Notifications;
 using static Testing.DuesScene;
 
 namespace Grains.Tests.Dues;

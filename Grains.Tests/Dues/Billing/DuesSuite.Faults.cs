@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Dues;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Dues;
+using Platform.Core;
 using static Testing.DuesScene;
 
 namespace Grains.Tests.Dues;

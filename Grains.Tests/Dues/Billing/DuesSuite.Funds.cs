@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
-using Grains.Core;
-using Grains.Dues;
-using Grains.Organisation;
+using Modules.Dues;
+using Platform.Core;
+using Platform.Organisation;
 using static Testing.DuesScene;
 
 namespace Grains.Tests.Dues;

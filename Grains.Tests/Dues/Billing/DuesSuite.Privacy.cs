@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Grains.Core;
-using Grains.Dues;
-using Grains.Organisation;
-using Grains.Registry;
+using Modules.Dues;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
 using static Testing.DuesScene;
 
 namespace Grains.Tests.Dues;
@@ -222,7 +222,7 @@ public abstract partial class DuesSuite
         Assert.Equal(
             ("", DuesRequestState.Granted),
             await _scene
-                .Get<global::Storage.HubDatabase>()
+                .Get<Platform.Storage.HubDatabase>()
                 .First<(string, DuesRequestState)>(
                     $"select note, state from dues_request where member = {relieved.Member}"
                 )

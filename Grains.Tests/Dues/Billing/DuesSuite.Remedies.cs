@@ -1,8 +1,8 @@
-using Grains.Core;
-using Grains.Dues;
-using Grains.Organisation;
-using Grains.Registry;
 using Grains.Tests.Registry;
+using Modules.Dues;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
 using static Testing.DuesScene;
 
 namespace Grains.Tests.Dues;

@@ -1,9 +1,9 @@
-using Grains.Core;
-using Grains.Dues;
-using Grains.Organisation;
-using Grains.Registry;
 using Grains.Tests.Registry;
 using Grains.Tests.Support;
+using Modules.Dues;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
 using static Testing.DuesScene;
 
 namespace Grains.Tests.Dues;

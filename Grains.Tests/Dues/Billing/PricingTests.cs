@@ -1,4 +1,4 @@
-using Grains.Dues;
+using Modules.Dues;
 using static Testing.DuesScene;
 
 namespace Grains.Tests.Dues;

@@ -1,6 +1,5 @@
-using Grains.Core;
-using Grains.Dues;
-using Grains.Organisation;
+using Modules.Dues;
+using Platform.Core;
 using static Testing.DuesScene;
 
 namespace Grains.Tests.Dues;

@@ -1,7 +1,6 @@
 using System.Text;
-using Grains.Core;
-using Grains.Dues;
-using Grains.Organisation;
+using Modules.Dues;
+using Platform.Core;
 using static Testing.DuesScene;
 
 namespace Grains.Tests.Dues;

@@ -2,7 +2,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using System.Web;
-using Grains.Dues;
+using Modules.Dues;
 
 namespace Grains.Tests.Dues;
 

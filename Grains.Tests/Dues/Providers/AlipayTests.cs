@@ -1,4 +1,4 @@
-using Grains.Dues;
+using Modules.Dues;
 
 namespace Grains.Tests.Dues;
 

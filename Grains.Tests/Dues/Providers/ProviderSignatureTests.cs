@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Grains.Dues;
+using Modules.Dues;
 
 namespace Grains.Tests.Dues;
 

@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Elections;
 using Grains.Gatherings;
-using Grains.Organisation;
+using Modules.Elections;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Elections;
 

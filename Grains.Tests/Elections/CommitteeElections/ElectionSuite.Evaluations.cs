@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Elections;
-using Grains.Organisation;
 using Grains.Tests.Support;
+using Modules.Elections;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Elections;
 

@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Elections;
 using Grains.Gatherings;
 using Grains.Tests.Notifications;
+using Modules.Elections;
+using Platform.Core;
 
 namespace Grains.Tests.Elections;
 

@@ -1,8 +1,8 @@
-using Grains.Core;
-using Grains.Elections;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Study;
+using Modules.Elections;
+using Modules.Study;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Elections;
 

@@ -1,6 +1,6 @@
-using Grains.Core;
-using Grains.Elections;
 using Grains.Tests.Support;
+using Modules.Elections;
+using Platform.Core;
 
 namespace Grains.Tests.Elections;
 

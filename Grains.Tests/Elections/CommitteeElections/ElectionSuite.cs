@@ -1,9 +1,9 @@
-using Grains.Core;
-using Grains.Elections;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Elections;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Elections;
 

@@ -1,7 +1,8 @@
-using Grains.Core;
 using Grains.Gatherings;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Meetings;
+using Platform.Core;
 
 namespace Grains.Tests.Gatherings;
 

@@ -1,9 +1,10 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Grains.Tests.Support;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Organisation;
 using SQLitePCL;
 
 namespace Grains.Tests.Gatherings;

@@ -1,8 +1,8 @@
-using Grains.Core;
 using Grains.Gatherings;
 using Grains.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Gatherings;
 

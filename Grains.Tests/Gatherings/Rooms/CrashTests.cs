@@ -1,5 +1,5 @@
 using Grains.Gatherings;
-using Storage.Journal;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Gatherings;
 

@@ -1,7 +1,7 @@
 using Grains.Gatherings;
 using Grains.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage.Journal;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Gatherings;
 

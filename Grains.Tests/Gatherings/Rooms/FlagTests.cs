@@ -1,6 +1,6 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Gatherings;
 

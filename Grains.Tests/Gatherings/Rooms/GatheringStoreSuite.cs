@@ -1,9 +1,9 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Grains.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Gatherings;
 

@@ -1,7 +1,7 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Gatherings;
 

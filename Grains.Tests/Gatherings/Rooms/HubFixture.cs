@@ -1,8 +1,8 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Gatherings;
 

@@ -1,10 +1,11 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Supervision;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
-using static Grains.Core.GatheringType;
+using Modules.Meetings;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
+using static Platform.Core.GatheringType;
 
 namespace Grains.Tests.Gatherings;
 

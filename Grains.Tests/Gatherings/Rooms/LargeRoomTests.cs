@@ -1,6 +1,6 @@
-using Grains.Core;
 using Grains.Gatherings;
 using Grains.Tests.Support;
+using Platform.Core;
 
 namespace Grains.Tests.Gatherings;
 

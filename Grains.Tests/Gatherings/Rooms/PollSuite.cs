@@ -1,10 +1,10 @@
 using System.Text;
-using Grains.Core;
 using Grains.Gatherings;
 using Grains.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Gatherings;
 

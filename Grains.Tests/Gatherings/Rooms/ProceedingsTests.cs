@@ -1,8 +1,8 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Grains.Tests.Support;
-using static Grains.Core.GatheringType;
+using Platform.Core;
+using Platform.Organisation;
+using static Platform.Core.GatheringType;
 
 namespace Grains.Tests.Gatherings;
 

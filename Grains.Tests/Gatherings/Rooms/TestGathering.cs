@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Threading.Channels;
-using Grains.Core;
 using Grains.Gatherings;
+using Platform.Core;
 
 namespace Grains.Tests.Gatherings;
 

@@ -1,13 +1,14 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Study;
 using Grains.Tests.Organisation;
 using Grains.Tests.Study;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Storage;
+using Modules.Meetings;
+using Modules.Study;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Gatherings;
 

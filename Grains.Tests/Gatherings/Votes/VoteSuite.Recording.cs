@@ -1,6 +1,5 @@
 using Grains.Gatherings;
-using Grains.Registry;
-using Storage;
+using Modules.Registry;
 
 namespace Grains.Tests.Gatherings;
 

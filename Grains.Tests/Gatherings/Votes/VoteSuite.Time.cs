@@ -1,5 +1,5 @@
 using Grains.Gatherings;
-using Grains.Registry;
+using Modules.Registry;
 
 namespace Grains.Tests.Gatherings;
 

@@ -1,8 +1,9 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Gatherings;
 

@@ -1,5 +1,5 @@
-using Grains.Core;
-using Grains.Notifications;
+using Platform.Core;
+using Platform.Notifications;
 
 namespace Grains.Tests.Notifications;
 

@@ -1,10 +1,10 @@
 using System.Diagnostics;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Notifications;
 using Grains.Tests.Core;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
+using Platform.Notifications;
 
 namespace Grains.Tests.Notifications;
 

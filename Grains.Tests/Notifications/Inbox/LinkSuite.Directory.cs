@@ -1,9 +1,9 @@
-using Grains.Admin;
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Notifications;
 

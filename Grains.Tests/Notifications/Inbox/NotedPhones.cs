@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
-using Grains.Core;
-using Grains.Notifications;
+using Platform.Core;
+using Platform.Notifications;
 
 namespace Grains.Tests.Notifications;
 

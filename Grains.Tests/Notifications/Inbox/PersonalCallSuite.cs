@@ -1,10 +1,11 @@
-using Grains.Cases;
-using Grains.Core;
 using Grains.Gatherings;
 using Grains.Tests.Core;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Modules.Cases;
+using Modules.Meetings;
+using Platform.Core;
 
 namespace Grains.Tests.Notifications;
 

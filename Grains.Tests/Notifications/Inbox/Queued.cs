@@ -1,6 +1,6 @@
-using Grains.Notifications;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Notifications;
 
 namespace Grains.Tests.Notifications;
 

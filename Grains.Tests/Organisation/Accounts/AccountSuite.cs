@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Support;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Organisation;
 

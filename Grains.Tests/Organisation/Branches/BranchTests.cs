@@ -1,7 +1,7 @@
 using System.Threading.Channels;
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Support;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Organisation;
 

@@ -1,11 +1,11 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Registry;
-using Grains.Supervision;
 using Grains.Tests.Supervision;
 using Grains.Tests.Support;
+using Modules.Registry;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Organisation;
 

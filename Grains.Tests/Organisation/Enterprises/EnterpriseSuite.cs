@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Organisation;
 

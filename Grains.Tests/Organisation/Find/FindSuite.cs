@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Support;
-using Storage.Queries;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Queries;
 
 namespace Grains.Tests.Organisation;
 

@@ -1,6 +1,6 @@
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Support;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Organisation;
 

@@ -1,6 +1,6 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Storage;
+using Modules.Supervision;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Organisation;
 

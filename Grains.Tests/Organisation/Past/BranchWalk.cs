@@ -1,9 +1,11 @@
-using Grains.Core;
-using Grains.Dues;
 using Grains.Gatherings;
-using Grains.Organisation;
+using Grains.Members;
 using Grains.Tests.Support;
-using Storage;
+using Modules.Dues;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using static Testing.DuesScene;
 
 namespace Grains.Tests.Organisation;
@@ -66,7 +68,7 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
 
     private Actor Above => _room.Above;
 
-    private Storage.Sql Nodes =>
+    private Platform.Storage.Sql Nodes =>
         $"select id from node where path > {Dues.Committee.Node.Path} and path < {Paths.End(Dues.Committee.Node.Path)}";
 
     public async Task Begin()
@@ -93,7 +95,7 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
 
     private T? Any<T>(IReadOnlyList<T> some) => some.Count == 0 ? default : some[_random.Next(some.Count)];
 
-    private async Task<string> AnyOf(Storage.Sql ids) => Any(await hub.Database.Query<string>(ids)) ?? "";
+    private async Task<string> AnyOf(Platform.Storage.Sql ids) => Any(await hub.Database.Query<string>(ids)) ?? "";
 
     private async Task<Actor> Person() =>
         await Dues.ActorAsync(
@@ -182,7 +184,7 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
         };
     }
 
-    private async Task<string[]> SomeOf(Storage.Sql roster) =>
+    private async Task<string[]> SomeOf(Platform.Storage.Sql roster) =>
         [
             .. (
                 await hub.Database.Query<string>(

@@ -1,7 +1,8 @@
-using Grains.Organisation;
+using Grains.Members;
 using Grains.Tests.Core;
 using Grains.Tests.Gatherings;
-using Storage.Journal;
+using Platform.Organisation;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Organisation;
 

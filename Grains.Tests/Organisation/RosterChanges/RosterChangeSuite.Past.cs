@@ -1,9 +1,9 @@
-using Grains.Core;
-using Grains.Dues;
 using Grains.Gatherings;
-using Grains.Notifications;
-using Grains.Organisation;
-using Grains.Supervision;
+using Modules.Dues;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Notifications;
+using Platform.Organisation;
 using static Grains.Tests.Organisation.RosterRoom;
 using static Testing.DuesScene;
 

@@ -1,9 +1,9 @@
-using Grains.Core;
-using Grains.Dues;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Registry;
 using Grains.Tests.Support;
+using Modules.Dues;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
 using static Grains.Tests.Organisation.RosterRoom;
 using static Testing.DuesScene;
 

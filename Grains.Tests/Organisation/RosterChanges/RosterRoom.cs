@@ -1,8 +1,10 @@
-using Grains.Core;
-using Grains.Dues;
 using Grains.Gatherings;
-using Grains.Organisation;
+using Grains.Members;
 using Grains.Tests.Support;
+using Modules.Dues;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Organisation;
 using static Testing.DuesScene;
 
 namespace Grains.Tests.Organisation;

@@ -1,9 +1,9 @@
-using Grains.Organisation;
 using Grains.Tests.Support;
 using Microsoft.Data.Sqlite;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Sqlite;
 using SQLitePCL;
-using Storage;
-using Storage.Sqlite;
 
 namespace Grains.Tests.Organisation;
 

@@ -1,6 +1,6 @@
 using System.Text;
-using Grains.Core;
-using Grains.Organisation;
+using Platform.Core;
+using Platform.Organisation;
 using static Grains.Tests.Organisation.RosterBench;
 
 namespace Grains.Tests.Organisation;

@@ -1,8 +1,8 @@
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Support;
-using Storage;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Organisation;
 

@@ -1,11 +1,11 @@
-using Grains.Core;
-using Grains.Dues;
 using Grains.Gatherings;
-using Grains.Notifications;
-using Grains.Organisation;
-using Grains.Supervision;
 using Grains.Tests.Support;
-using Storage;
+using Modules.Dues;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Notifications;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Organisation;
 

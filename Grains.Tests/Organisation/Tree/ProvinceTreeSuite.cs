@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Support;
+using Platform.Core;
+using Platform.Organisation;
 using Xunit.Abstractions;
 
 namespace Grains.Tests.Organisation;

@@ -1,5 +1,5 @@
-using Grains.Core;
-using Grains.Organisation;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Organisation;
 

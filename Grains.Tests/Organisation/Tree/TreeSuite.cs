@@ -1,9 +1,9 @@
 using Dapper;
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Organisation;
 

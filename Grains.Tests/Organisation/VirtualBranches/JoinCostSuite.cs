@@ -1,9 +1,10 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Grains.Tests.Support;
+using Grains.VirtualBranches;
 using Microsoft.Extensions.DependencyInjection;
-using Storage.Queries;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Queries;
 using Xunit.Abstractions;
 
 namespace Grains.Tests.Organisation;

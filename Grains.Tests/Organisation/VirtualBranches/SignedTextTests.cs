@@ -1,5 +1,5 @@
-using Grains.Organisation;
 using Grains.Tests.Support;
+using Grains.VirtualBranches;
 
 namespace Grains.Tests.Organisation;
 

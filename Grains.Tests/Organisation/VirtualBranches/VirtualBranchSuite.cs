@@ -1,8 +1,8 @@
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Support;
+using Grains.VirtualBranches;
 using Microsoft.Extensions.DependencyInjection;
-using Storage.Journal;
+using Platform.Core;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Organisation;
 

@@ -1,8 +1,8 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Grains.Tests.Support;
+using Grains.VirtualBranches;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
 
 namespace Grains.Tests.Organisation;
 

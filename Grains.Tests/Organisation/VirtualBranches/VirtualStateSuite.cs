@@ -1,7 +1,8 @@
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Support;
+using Grains.VirtualBranches;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Organisation;
 

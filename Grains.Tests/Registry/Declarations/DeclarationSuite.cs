@@ -1,9 +1,9 @@
 using Dapper;
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Registry;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Registry;
 

@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Registry;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Registry;
+using Platform.Core;
 
 namespace Grains.Tests.Registry;
 

@@ -1,8 +1,9 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Registry;
 using Grains.Tests.Organisation;
+using Grains.VirtualBranches;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Registry;
 

@@ -1,10 +1,11 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Registry;
 using Grains.Tests.Organisation;
 using Grains.Tests.Support;
+using Grains.VirtualBranches;
 using Microsoft.Extensions.DependencyInjection;
-using Storage.Journal;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Registry;
 

@@ -1,10 +1,10 @@
 using Dapper;
-using Grains.Organisation;
-using Grains.Registry;
 using Grains.Tests.Organisation;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
-using Storage.Audit;
+using Modules.Registry;
+using Platform.Organisation;
+using Platform.Storage.Audit;
 
 namespace Grains.Tests.Registry;
 

@@ -1,10 +1,10 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Registry;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
-using Storage.Journal;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Registry;
 

@@ -1,4 +1,4 @@
-using Grains.Registry;
+using Modules.Registry;
 
 namespace Grains.Tests.Registry;
 

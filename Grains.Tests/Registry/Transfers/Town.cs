@@ -1,12 +1,12 @@
 using System.Buffers.Text;
 using System.Security.Cryptography;
 using Dapper;
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Registry;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
-using Storage.Journal;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Registry;
 

@@ -1,8 +1,8 @@
-using Grains.Core;
-using Grains.Registry;
-using Grains.Study;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Registry;
+using Modules.Study;
+using Platform.Core;
 
 namespace Grains.Tests.Registry;
 

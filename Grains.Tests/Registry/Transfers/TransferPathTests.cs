@@ -1,5 +1,5 @@
-using Grains.Core;
-using Grains.Registry;
+using Modules.Registry;
+using Platform.Core;
 
 namespace Grains.Tests.Registry;
 

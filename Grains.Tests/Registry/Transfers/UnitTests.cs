@@ -1,8 +1,8 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Registry;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Registry;
 

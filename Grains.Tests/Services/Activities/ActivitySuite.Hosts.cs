@@ -1,6 +1,6 @@
-using Grains.Core;
-using Grains.Services;
-using Storage;
+using Modules.Services;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Grains.Tests.Services;
 

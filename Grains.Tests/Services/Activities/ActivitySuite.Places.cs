@@ -1,8 +1,8 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Services;
-using Storage;
+using Modules.Services;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Services;
 

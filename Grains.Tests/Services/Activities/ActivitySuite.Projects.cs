@@ -1,9 +1,9 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Services;
 using Grains.Tests.Notifications;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Services;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Services;
 

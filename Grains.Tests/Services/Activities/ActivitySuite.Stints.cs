@@ -1,9 +1,9 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Registry;
-using Grains.Services;
 using Grains.Tests.Cases;
 using Grains.Tests.Organisation;
+using Modules.Registry;
+using Modules.Services;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Services;
 

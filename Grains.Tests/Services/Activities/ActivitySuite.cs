@@ -1,10 +1,10 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Services;
 using Grains.Tests.Study;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Services;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Services;
 

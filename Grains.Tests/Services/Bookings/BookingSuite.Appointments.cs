@@ -1,10 +1,10 @@
-using Grains.Admin;
-using Grains.Cases;
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Services;
 using Grains.Tests.Support;
-using Storage;
+using Modules.Admin;
+using Modules.Cases;
+using Modules.Services;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Services;
 

@@ -1,6 +1,6 @@
-using Grains.Core;
-using Grains.Services;
 using Grains.Tests.Support;
+using Modules.Services;
+using Platform.Core;
 
 namespace Grains.Tests.Services;
 

@@ -1,8 +1,8 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Grains.Core;
-using Grains.Services;
-using Storage;
+using Modules.Services;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Grains.Tests.Services;
 

@@ -1,4 +1,4 @@
-using Grains.Services;
+using Modules.Services;
 
 namespace Grains.Tests.Services;
 

@@ -1,8 +1,8 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Study;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Study;
+using Platform.Core;
+using Platform.Organisation;
 using static Grains.Tests.Study.StudyScene;
 
 namespace Grains.Tests.Study;

@@ -1,9 +1,9 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Grains.Core;
-using Grains.Registry;
-using Grains.Study;
+using Modules.Registry;
+using Modules.Study;
+using Platform.Core;
 
 namespace Grains.Tests.Study;
 

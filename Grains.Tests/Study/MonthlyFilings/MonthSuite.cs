@@ -1,11 +1,11 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Registry;
-using Grains.Study;
+using Grains.Members;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Registry;
+using Modules.Study;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Grains.Tests.Study;
 

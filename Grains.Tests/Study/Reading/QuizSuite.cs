@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Study;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Study;
+using Platform.Core;
 
 namespace Grains.Tests.Study;
 

@@ -1,10 +1,11 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Study;
+using Grains.Members;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Study;
 using Orleans.Core.Internal;
-using Storage;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Study;
 

@@ -1,5 +1,5 @@
-using Grains.Core;
-using Grains.Study;
+using Modules.Study;
+using Platform.Core;
 
 namespace Grains.Tests.Study;
 

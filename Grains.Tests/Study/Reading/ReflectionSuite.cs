@@ -1,10 +1,12 @@
 using System.Diagnostics;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Study;
+using Grains.Members;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Meetings;
+using Modules.Study;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Study;
 

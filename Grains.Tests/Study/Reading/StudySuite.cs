@@ -1,10 +1,11 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Study;
 using Grains.Tests.Core;
 using Grains.Tests.Organisation;
 using Grains.Tests.Support;
+using Grains.VirtualBranches;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Study;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Study;
 

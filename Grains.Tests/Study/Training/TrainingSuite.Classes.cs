@@ -1,10 +1,10 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Study;
 using Grains.Tests.Cases;
 using Grains.Tests.Core;
 using Grains.Tests.Organisation;
-using Storage;
+using Modules.Study;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Study;
 

@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Registry;
-using Grains.Study;
-using Storage;
+using Modules.Registry;
+using Modules.Study;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Grains.Tests.Study;
 

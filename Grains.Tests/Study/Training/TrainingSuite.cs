@@ -1,11 +1,11 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Study;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Storage.Journal;
+using Modules.Study;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Grains.Tests.Study;
 

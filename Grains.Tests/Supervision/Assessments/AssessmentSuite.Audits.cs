@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Supervision;
-using static Grains.Supervision.FindingStep;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
+using static Modules.Supervision.FindingStep;
 
 namespace Grains.Tests.Supervision;
 

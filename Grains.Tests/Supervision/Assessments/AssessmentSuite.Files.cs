@@ -1,5 +1,5 @@
-using Grains.Core;
-using Grains.Supervision;
+using Modules.Supervision;
+using Platform.Core;
 
 namespace Grains.Tests.Supervision;
 

@@ -1,8 +1,8 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Supervision;
 using Grains.Tests.Notifications;
-using Storage;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Supervision;
 

@@ -1,4 +1,4 @@
-using Grains.Supervision;
+using Modules.Supervision;
 
 namespace Grains.Tests.Supervision;
 

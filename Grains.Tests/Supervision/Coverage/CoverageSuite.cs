@@ -1,9 +1,9 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Supervision;
 using Grains.Tests.Registry;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Supervision;
 

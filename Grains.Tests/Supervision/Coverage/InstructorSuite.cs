@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Supervision;
 using Grains.Tests.Support;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Supervision;
 

@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Supervision;
 using Grains.Tests.Support;
-using static Grains.Supervision.DutyState;
+using Modules.Supervision;
+using Platform.Core;
+using static Modules.Supervision.DutyState;
 
 namespace Grains.Tests.Supervision;
 

@@ -1,10 +1,10 @@
-using Grains.Core;
-using Grains.Notifications;
-using Grains.Organisation;
-using Grains.Supervision;
 using Grains.Tests.Support;
-using static Grains.Core.GatheringType;
-using static Grains.Supervision.DutyState;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Notifications;
+using Platform.Organisation;
+using static Modules.Supervision.DutyState;
+using static Platform.Core.GatheringType;
 
 namespace Grains.Tests.Supervision;
 

@@ -1,9 +1,9 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Registry;
-using Grains.Supervision;
 using Grains.Tests.Support;
-using static Grains.Core.GatheringType;
+using Modules.Registry;
+using Modules.Supervision;
+using Platform.Core;
+using static Platform.Core.GatheringType;
 
 namespace Grains.Tests.Supervision;
 
@@ -55,7 +55,7 @@ public abstract partial class DutySuite
         await year.Hold("2026-05-15 16:00", ThemeDay, year.Members);
         Assert.Null(await Unseen(year, newcomer));
 
-        await year.Get<global::Storage.HubDatabase>()
+        await year.Get<Platform.Storage.HubDatabase>()
             .Execute($"update credential set must_change = 0 where member = {newcomer.Member}");
         Assert.Null(await year.Line(year.Secretary, MatterKind.Absent));
         await year.Hold("2026-06-12 16:00", ThemeDay, year.Members);

@@ -1,11 +1,12 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Registry;
-using Grains.Supervision;
 using Grains.Tests.Support;
-using static Grains.Core.GatheringType;
-using static Grains.Supervision.DutyState;
+using Modules.Meetings;
+using Modules.Registry;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
+using static Modules.Supervision.DutyState;
+using static Platform.Core.GatheringType;
 
 namespace Grains.Tests.Supervision;
 

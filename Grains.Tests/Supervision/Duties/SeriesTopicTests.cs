@@ -1,4 +1,4 @@
-using Grains.Gatherings;
+using Modules.Meetings;
 
 namespace Grains.Tests.Supervision;
 

@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Supervision;
 using Grains.Tests.Organisation;
-using Storage;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Supervision;
 

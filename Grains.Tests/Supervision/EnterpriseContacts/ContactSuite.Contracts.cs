@@ -1,9 +1,9 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Registry;
-using Grains.Supervision;
 using Grains.Tests.Organisation;
-using Storage;
+using Modules.Registry;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Supervision;
 

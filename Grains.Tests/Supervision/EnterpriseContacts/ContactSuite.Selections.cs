@@ -1,9 +1,9 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Study;
-using Grains.Supervision;
 using Grains.Tests.Cases;
-using Storage;
+using Modules.Study;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Supervision;
 

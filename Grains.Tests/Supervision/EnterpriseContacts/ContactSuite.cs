@@ -1,10 +1,10 @@
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Supervision;
 using Grains.Tests.Organisation;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Tests.Supervision;
 

@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Organisation;
 using Grains.Tests.Core;
 using Grains.Tests.Support;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Grains.Tests.Supervision;
 

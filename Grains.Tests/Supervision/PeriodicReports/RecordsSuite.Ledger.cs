@@ -1,8 +1,8 @@
-using Grains.Core;
-using Grains.Study;
-using Grains.Supervision;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Study;
+using Modules.Supervision;
+using Platform.Core;
 
 namespace Grains.Tests.Supervision;
 

@@ -1,6 +1,6 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
 namespace Grains.Gatherings;
 

@@ -1,5 +1,6 @@
 using System.Text;
-using Grains.Organisation;
+using Grains.Members;
+using Platform.Organisation;
 
 namespace Grains.Gatherings;
 

@@ -1,6 +1,3 @@
-using Grains.Organisation;
-using Storage;
-
 namespace Grains.Gatherings;
 
 /// <summary>What the record of a meeting says about one member. The names are stored; never rename one.</summary>

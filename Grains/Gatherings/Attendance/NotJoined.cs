@@ -1,6 +1,6 @@
-using Grains.Organisation;
-using Storage;
-using Storage.Journal;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Storage.Journal;
+using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 

@@ -1,5 +1,5 @@
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
 namespace Grains.Gatherings;
 

@@ -1,4 +1,4 @@
-using Grains.Organisation;
+using Grains.VirtualBranches;
 using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;

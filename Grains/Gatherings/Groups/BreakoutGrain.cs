@@ -1,7 +1,7 @@
 using System.Data.Common;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Storage.Journal;
+using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 

@@ -1,5 +1,5 @@
-using Grains.Notifications;
-using Grains.Organisation;
+using Platform.Notifications;
+using Platform.Organisation;
 using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;

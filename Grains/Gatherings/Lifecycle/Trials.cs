@@ -1,5 +1,5 @@
-using Grains.Notifications;
-using Storage;
+using Platform.Notifications;
+using Platform.Storage;
 
 namespace Grains.Gatherings;
 

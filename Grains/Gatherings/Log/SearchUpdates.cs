@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using Storage;
+using Platform.Storage;
 
 namespace Grains.Gatherings;
 
@@ -37,7 +37,7 @@ public static class SearchUpdates
     }
 
     /// <summary>Erases the keys of a message, from which its text could be pieced together.</summary>
-    internal static Sql Erase(string room, long seq, DateTimeOffset at) =>
+    public static Sql Erase(string room, long seq, DateTimeOffset at) =>
         $"""
             delete from search_text where place = {room} and seq = {seq}
               and id >= {at.Ms() << PlaceBits} and id < {(at.Ms() + 2) << PlaceBits}

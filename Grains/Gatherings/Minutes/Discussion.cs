@@ -1,5 +1,3 @@
-using Storage;
-
 namespace Grains.Gatherings;
 
 /// <summary>A question that was put to the chair. It does not name who asked.</summary>

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Storage;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 

@@ -1,6 +1,3 @@
-using Dapper;
-using Storage;
-
 namespace Grains.Gatherings;
 
 /// <summary>In what capacity somebody was at a meeting. The names are stored; never rename one.</summary>

@@ -1,6 +1,3 @@
-using Storage;
-using Storage.Journal;
-
 namespace Grains.Gatherings;
 
 /// <summary>Moves or renames a planned meeting. It keeps its length, and whatever is not given.</summary>

@@ -1,4 +1,4 @@
-using Storage;
+using Platform.Storage;
 using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;

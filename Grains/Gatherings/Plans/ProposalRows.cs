@@ -1,7 +1,4 @@
-using System.Text.Json.Serialization;
-using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
 
 namespace Grains.Gatherings;
 

@@ -1,4 +1,4 @@
-using Grains.Organisation;
+using Platform.Organisation;
 using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
-using Storage;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 

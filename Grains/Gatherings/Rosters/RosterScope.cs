@@ -1,4 +1,4 @@
-using Grains.Organisation;
+using Grains.VirtualBranches;
 
 namespace Grains.Gatherings;
 

@@ -1,6 +1,5 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Storage;
 
 namespace Grains.Gatherings;
 

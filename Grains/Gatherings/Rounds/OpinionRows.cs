@@ -1,5 +1,5 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
 namespace Grains.Gatherings;
 
@@ -30,7 +30,7 @@ public sealed record RoundRow(
             """;
 
     // The version belongs to those who write outside the room.
-    Storage.Journal.RowWrite IRoomFact.Row(string gathering) =>
+    Platform.Storage.Journal.RowWrite IRoomFact.Row(string gathering) =>
         Sql.Must(
             $"""
             insert into opinion_round (gathering, number, request, seq, question, minutes, asked_by, opened_at,

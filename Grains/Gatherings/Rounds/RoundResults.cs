@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Caching.Memory;
-using Storage;
+using Platform.Storage;
 
 namespace Grains.Gatherings;
 

@@ -1,4 +1,4 @@
-using Storage;
+using Platform.Storage;
 
 namespace Grains.Gatherings;
 

@@ -1,6 +1,7 @@
-using Grains.Organisation;
-using Storage;
-using Storage.Journal;
+using Grains.Members;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
 namespace Grains.Gatherings;
 

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Gatherings;
 

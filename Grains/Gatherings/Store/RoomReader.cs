@@ -1,7 +1,7 @@
 using System.Data.Common;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Gatherings;
 

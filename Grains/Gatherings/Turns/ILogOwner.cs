@@ -1,4 +1,4 @@
-using Storage.Journal;
+using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 

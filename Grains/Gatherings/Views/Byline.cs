@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Grains.Organisation;
 
 namespace Grains.Gatherings;
 

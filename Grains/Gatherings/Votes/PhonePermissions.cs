@@ -1,6 +1,6 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Gatherings;
 

@@ -1,5 +1,5 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Grains.Gatherings;
 

@@ -1,4 +1,4 @@
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 public sealed class AuditData : IFeature, IPersonalData
 {

@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Cases;
-using Grains.Registry;
-using Storage;
+using Modules.Cases;
+using Modules.Registry;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>An entry of the audit. Who, whom and where are told by the names that their ids stand for today.</summary>
 /// <param name="Id">

@@ -1,13 +1,10 @@
-using Grains.Admin;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage.Audit;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage.Audit;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// The audit for officers of the level above, and for members what concerns them. Reading others' is on record too.
@@ -22,8 +19,8 @@ public sealed class AuditRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/audit", Read).Shows(Shown.Roster | Shown.Office, AuditActions.Look);
-        api.MapGet("/me/looks", Looks).Shows(Shown.Roster | Shown.Office);
+        api.MapLazyGet("/audit", Read).Shows(Shown.Roster | Shown.Office, AuditActions.Look);
+        api.MapLazyGet("/me/looks", Looks).Shows(Shown.Roster | Shown.Office);
     }
 
     private static async Task<Answer<AuditPageView>> Read(

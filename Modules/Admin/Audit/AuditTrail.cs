@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>An entry as IT may know it: with ids for people. Of a confidential kind there is only the position and the hash.</summary>
 /// <param name="Actor"><c>operator:</c> and a name, <c>hub</c>, or a member's id.</param>

@@ -1,6 +1,6 @@
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Who has looked at lists with the member on them.</summary>
 public sealed class LooksData(AuditQueries audit, IOrganisationStore organisation, ShownPeople shown)

@@ -1,8 +1,8 @@
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>For commands that run without a hub, and so without its journal.</summary>
 internal static class AuditedWrites

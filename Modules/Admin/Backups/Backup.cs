@@ -2,11 +2,11 @@ using System.Data;
 using System.Data.Common;
 using System.IO.Compression;
 using Dapper;
-using Storage;
-using Storage.Backups;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Backups;
+using Platform.Storage.Journal;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>A backup to write.</summary>
 public sealed record BackupOrder(string Path, BackupKey Key)

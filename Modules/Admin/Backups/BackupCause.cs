@@ -1,4 +1,4 @@
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>What is wrong with the daily backups, and what to do.</summary>
 public sealed record BackupCause(string Zh, string En)

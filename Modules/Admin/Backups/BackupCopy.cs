@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Backups;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>The names are stored; never rename one.</summary>
 internal enum CopyKind

@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Backups;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Reads whatever backups a folder holds, under any name and from any hub.</summary>
 /// <param name="key">Backups that are encrypted with another key are passed over.</param>

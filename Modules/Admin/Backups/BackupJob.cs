@@ -1,4 +1,4 @@
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Asks every minute whether the daily backup is due. It counts as failing until a failed backup is made up.</summary>
 public sealed class BackupJob(DailyBackups backups) : IFeature, IDueSource

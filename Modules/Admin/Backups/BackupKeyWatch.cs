@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Warns while the daily backups that are kept need different keys: the operators' copy opens only some of them.</summary>
 public sealed class BackupKeyWatch(HubDatabase database) : IFeature, IWatch

@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Options;
-using Storage;
-using Storage.Backups;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>The key for the next backup.</summary>
 /// <param name="IsSaved">Somebody has shown a copy of it. Only then is the whole backup encrypted.</param>

@@ -1,9 +1,8 @@
 using System.Data.Common;
 using System.Diagnostics.Metrics;
-using Grains.Admin;
 using Microsoft.Extensions.Hosting;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// Meter <c>hub.backups</c>. Every node tells the age of the last backup, whoever made it, and counts its own failures.

@@ -1,6 +1,6 @@
-using Storage.Backups;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>The backups that the hub makes by itself; from the configuration's section <c>Backups</c>.</summary>
 [Section("Backups", Applies.AtOnce)]

@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Options;
-using Storage;
-using Storage.Backups;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Whether the hub makes backups by itself.</summary>
 public enum DailyState

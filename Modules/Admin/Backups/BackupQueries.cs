@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>A backup that <c>hub backup</c> or the daily run has written.</summary>
 /// <param name="At">The moment whose state it holds.</param>

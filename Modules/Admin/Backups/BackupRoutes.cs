@@ -1,13 +1,11 @@
 using System.Reflection;
-using Grains.Admin;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Storage.Backups;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// 备份与升级. A backup holds every name, so it is made and read on the server only, never through a route.
@@ -24,7 +22,7 @@ public sealed class BackupRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         var system = api.MapAdmin(Duty.System);
-        system.MapGet(
+        system.MapLazyGet(
             "/backups",
             static async (
                 BackupQueries backups,
@@ -57,7 +55,7 @@ public sealed class BackupRoutes : IRoutes
                 );
             }
         );
-        system.MapPost(
+        system.MapLazyPost(
             "/backups/key",
             static async (
                 BackupKeyCopy copy,
@@ -75,7 +73,7 @@ public sealed class BackupRoutes : IRoutes
                     )
                 )
         );
-        system.MapPost("/backups/confirm", static async (Operating by, RestoreHold hold, TimeProvider clock) =>
+        system.MapLazyPost("/backups/confirm", static async (Operating by, RestoreHold hold, TimeProvider clock) =>
         {
             await hold.Confirm(by.Operator.Id, clock.GetUtcNow());
             return Answers.Done(null);

@@ -1,11 +1,11 @@
 using System.Security.Cryptography;
 using Grains.Gatherings;
-using Grains.Notifications;
-using Grains.Registry;
-using Storage;
-using Storage.Backups;
+using Modules.Registry;
+using Platform.Notifications;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// What a backup leaves out or encrypts. Every other table is copied as it is, also one that is added later.

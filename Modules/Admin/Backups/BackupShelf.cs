@@ -1,8 +1,8 @@
 using System.Globalization;
-using Storage;
-using Storage.Backups;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// The files of daily backups in one folder. Each is noted before it is begun, and only what is noted is ever deleted.

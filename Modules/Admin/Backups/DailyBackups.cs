@@ -1,10 +1,10 @@
 using Dapper;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Storage;
-using Storage.Backups;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>The daily backups as operators see them.</summary>
 /// <param name="NextAt">Absent unless they are on. In the past: it is being made, or waits for gatherings to calm down.</param>

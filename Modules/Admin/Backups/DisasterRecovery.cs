@@ -1,9 +1,9 @@
 using System.Globalization;
 using Microsoft.Extensions.Options;
-using Storage;
-using Storage.Backups;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>What would be lost if the database's disk died now, in one sentence.</summary>
 /// <param name="RestoresTo">The moment that could be brought back. Absent where the hub knows of none.</param>

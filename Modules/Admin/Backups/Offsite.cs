@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Options;
-using Storage;
-using Storage.Backups;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>The bucket or folder of off-site backups.</summary>
 public sealed class Offsite(IOptions<OffsiteOptions> settings, TimeProvider clock) : IFeature, ITriable, IDisposable

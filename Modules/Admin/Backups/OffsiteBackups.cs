@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Storage;
-using Storage.Backups;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>An off-site backup.</summary>
 /// <param name="Name">The hub's id, a slash and the name of the daily file.</param>

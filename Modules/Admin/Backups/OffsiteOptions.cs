@@ -1,4 +1,4 @@
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// Where an encrypted copy of each daily backup goes: a folder, or a bucket with the settings of <see cref="BucketOptions"/>.

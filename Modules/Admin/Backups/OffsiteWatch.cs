@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Backups;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Looks every hour whether the off-site backup that the overview promises is still there.</summary>
 public sealed class OffsiteWatch(HubDatabase database, Offsite offsite, BackupKeys keys) : IFeature, IDueSource

@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Backups;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>A backup that is being read, wherever it lies: its tables, and its media in the file or in a pool.</summary>
 public sealed class OpenBackup : IDisposable

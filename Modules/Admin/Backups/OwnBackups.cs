@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
 using Microsoft.Extensions.Options;
-using Storage;
-using Storage.Backups;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Backups;
+using Platform.Storage.Journal;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// Tells this hub's backups from those of a copy of it, which has the same id, key and settings. Where two may be writing, neither

@@ -1,10 +1,10 @@
 using System.Data.Common;
 using Dapper;
-using Storage;
-using Storage.Backups;
-using Storage.Migrations;
+using Platform.Storage;
+using Platform.Storage.Backups;
+using Platform.Storage.Migrations;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// Today's schema for a command that only reads. A database that has it is read itself. Of an older one, a private SQLite copy without

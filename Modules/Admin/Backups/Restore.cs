@@ -1,15 +1,15 @@
 using System.Data.Common;
 using System.Security.Cryptography;
 using Dapper;
-using Grains.Notifications;
-using Storage;
-using Storage.Audit;
-using Storage.Backups;
-using Storage.Journal;
-using Storage.Migrations;
-using Storage.Sqlite;
+using Platform.Notifications;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Backups;
+using Platform.Storage.Journal;
+using Platform.Storage.Migrations;
+using Platform.Storage.Sqlite;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <param name="Steps">Migrations that brought the backup's schema up to date.</param>
 /// <param name="Foreign">

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>What the hub's data needs from the top secretary.</summary>
 /// <param name="KeyIsSaved">Until it is, backups are not encrypted with the key.</param>

@@ -1,12 +1,10 @@
-using Grains.Admin;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage.Backups;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage.Backups;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>数据保管: the top secretary saves the backup key and releases deletions. The set-up saves the key in the same way.</summary>
 [Tags("Backups")]
@@ -19,21 +17,21 @@ public sealed class SafekeepingRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         var setup = SetupRoutes.MapLinked(api);
-        setup.MapGet("/backup-key", static async (BackupKeys keys, CancellationToken cancellation) =>
+        setup.MapLazyGet("/backup-key", static async (BackupKeys keys, CancellationToken cancellation) =>
             Answers.Ok(new BackupKeyState(await keys.IsSaved(cancellation)))
         );
-        setup.MapPost("/backup-key/download", static (BackupKeys keys, TimeProvider clock) =>
+        setup.MapLazyPost("/backup-key/download", static (BackupKeys keys, TimeProvider clock) =>
             Download(SetupActor, keys, clock)
         );
-        setup.MapPost("/backup-key/confirm", static (BackupKeyCopy copy, BackupKeys keys, TimeProvider clock) =>
+        setup.MapLazyPost("/backup-key/confirm", static (BackupKeyCopy copy, BackupKeys keys, TimeProvider clock) =>
             Confirm(SetupActor, copy, keys, clock)
         );
 
-        api.MapGet("/safekeeping", Read);
-        api.MapPost("/safekeeping/backup-key/download", DownloadAsSecretary);
-        api.MapPost("/safekeeping/backup-key/confirm", ConfirmAsSecretary);
-        api.MapPost("/safekeeping/clock", ConfirmClock);
-        api.MapPost("/safekeeping/deletions", Release);
+        api.MapLazyGet("/safekeeping", Read);
+        api.MapLazyPost("/safekeeping/backup-key/download", DownloadAsSecretary);
+        api.MapLazyPost("/safekeeping/backup-key/confirm", ConfirmAsSecretary);
+        api.MapLazyPost("/safekeeping/clock", ConfirmClock);
+        api.MapLazyPost("/safekeeping/deletions", Release);
     }
 
     private static async Task<Answer<SafekeepingView>> Read(

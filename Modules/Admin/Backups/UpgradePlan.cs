@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
-using Storage;
-using Storage.Backups;
-using Storage.Migrations;
+using Platform.Storage;
+using Platform.Storage.Backups;
+using Platform.Storage.Migrations;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <param name="Rows">Rows of the tables that it goes through.</param>
 public sealed record UpgradeStep(string Name, long Rows);
@@ -44,7 +44,7 @@ public sealed record UpgradePlan(
     {
         using var lease = await database.ReadAsync(cancellation);
         await using var moment = await database.SnapshotAsync(lease.Connection, cancellation);
-        var tables = await Storage.Backups.Schema.ReadAsync(database, moment);
+        var tables = await Platform.Storage.Backups.Schema.ReadAsync(database, moment);
         var version = tables.Contains("schema_version")
             ? (await moment.Query<long>($"select coalesce(max(version), 0) from schema_version"))[0]
             : 0;

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>The small files in the data folder by which 企业微信 and 微信 check who owns the domain.</summary>
 internal static class VerificationFolder

@@ -1,6 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Why some devices will refuse a certificate that the hub can serve.</summary>
 /// <param name="Kind"><c>life</c>, <c>purpose</c>, <c>names</c> or <c>weak</c>.</param>

@@ -1,6 +1,6 @@
 using System.IO.Compression;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Takes the files of an upload out of their zips, in memory and within bounds.</summary>
 public sealed class CertificateArchive

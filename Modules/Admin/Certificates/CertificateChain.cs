@@ -1,6 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>A certificate and those that vouch for it, in order, as far as they were given or this server knows them.</summary>
 internal sealed record CertificateChain(X509Certificate2[] Links, X509ChainStatusFlags Faults)

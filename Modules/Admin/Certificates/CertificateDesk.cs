@@ -1,9 +1,8 @@
 using System.Buffers.Text;
-using Grains.Admin;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <param name="Files">Each in Base64.</param>
 /// <param name="Password">Of a PFX or an encrypted key, unless it is in one of the files.</param>

@@ -2,7 +2,7 @@ using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>What an operator is shown of a certificate.</summary>
 /// <param name="Fingerprint">SHA-256, as browsers show it.</param>

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// The certificates and keys in some files. Each file is known by its content, because every provider names them in its own

@@ -1,7 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>A certificate and its private key, as PEM.</summary>
 /// <param name="Chain">The server's own certificate first, then those that vouch for it.</param>

@@ -1,12 +1,11 @@
-using Grains.Admin;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>The hub's certificate, for operators and for whoever sets the hub up.</summary>
 [Tags("Admin")]
@@ -19,7 +18,7 @@ public sealed class CertificateRoutes : IRoutes
     {
         var system = api.MapAdmin(Duty.System);
         MapShared(system);
-        system.MapDelete("/certificate", static (HttpContext context, Operating by, CertificateDesk desk) =>
+        system.MapLazyDelete("/certificate", static (HttpContext context, Operating by, CertificateDesk desk) =>
             desk.Withdraw(context, by.Operator.Id)
         );
         MapShared(SetupRoutes.MapLinked(api));
@@ -27,11 +26,11 @@ public sealed class CertificateRoutes : IRoutes
 
     private static void MapShared(RouteGroupBuilder group)
     {
-        group.MapGet("/certificate", static (HttpRequest request, CertificateDesk desk) =>
+        group.MapLazyGet("/certificate", static (HttpRequest request, CertificateDesk desk) =>
             Answers.Ok(desk.State(request))
         );
-        group.MapPost("/certificate/check", Check).WithMetadata(Upload);
-        group.MapPost("/certificate", Install).WithMetadata(Upload);
+        group.MapLazyPost("/certificate/check", Check).WithMetadata(Upload);
+        group.MapLazyPost("/certificate", Install).WithMetadata(Upload);
     }
 
     private static Answer<CertificateFacts> Check(

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Finds the certificate in an upload, and decides whether browsers will take it: key, dates, chain and name.</summary>
 public sealed class CertificateRules(HubCalendar calendar, TimeProvider clock) : IFeature

@@ -1,6 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Windows makes no TLS handshake with a key that is only in memory (dotnet/runtime#23749).</summary>
 public static class HandshakeKey

@@ -2,9 +2,9 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>The certificate of a hub that was given none. It is kept, because browsers warn again of every new one.</summary>
 public sealed class SelfMadeCertificate(HubDatabase database, TimeProvider clock) : IFeature

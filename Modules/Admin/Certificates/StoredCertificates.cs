@@ -1,8 +1,7 @@
 using System.Net.Security;
-using Grains.Admin;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>Has this node show the certificate that the database holds: the uploaded one, or else the self-made one.</summary>
 public sealed class StoredCertificates(

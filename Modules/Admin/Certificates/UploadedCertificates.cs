@@ -1,8 +1,8 @@
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <param name="Version">Changes with every upload.</param>
 /// <param name="Host">The name at which it was uploaded, which is therefore known to lead to the hub.</param>

@@ -1,9 +1,8 @@
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>后台任务.</summary>
 [Tags("Jobs")]
@@ -12,12 +11,12 @@ public sealed class JobRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         var system = api.MapAdmin(Duty.System);
-        system.MapGet(
+        system.MapLazyGet(
             "/jobs",
             static async (JobBoard board, ClockGuard guard, TimeProvider clock, CancellationToken cancellation) =>
                 Answers.Ok(new JobsView(await board.Read(cancellation), await guard.Doubt(clock.Now(), cancellation)))
         );
-        system.MapPost("/jobs/confirm-clock", static async (Operating by, ClockGuard guard) =>
+        system.MapLazyPost("/jobs/confirm-clock", static async (Operating by, ClockGuard guard) =>
         {
             await guard.Confirm(by.Operator.Id);
             return Answers.Done(null);

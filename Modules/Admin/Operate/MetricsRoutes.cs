@@ -3,10 +3,10 @@ using System.Text;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// This node's figures: for a collector that shows <see cref="WebSettings.MetricsToken"/>, and for operators. No address
@@ -17,11 +17,11 @@ public static class MetricsRoutes
     private const string Bearer = "Bearer ";
 
     public static void MapMetrics(this IEndpointRouteBuilder endpoints) =>
-        endpoints.MapGet("/metrics", Read).AllowAnonymous();
+        endpoints.MapLazyGet("/metrics", Read).AllowAnonymous();
 
     /// <summary>For a silo without web, which has no sessions: with the token only.</summary>
     public static void MapOwnMetrics(this IEndpointRouteBuilder endpoints) =>
-        endpoints.MapGet(
+        endpoints.MapLazyGet(
             "/metrics",
             static async (HttpContext context, WebSettings settings, MetricBoard board, NodeGauges gauges) =>
                 Knows(context, settings) ? await TextAsync(board, gauges) : Results.NotFound()

@@ -1,10 +1,9 @@
 using System.Diagnostics.Metrics;
-using Grains.Admin;
 using Microsoft.Extensions.Hosting;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>What a node stands on: its database, disk, memory, certificate and jobs. Looked at only when a collector asks.</summary>
 public sealed class NodeGauges(

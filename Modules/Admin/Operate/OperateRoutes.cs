@@ -1,13 +1,12 @@
-using Grains.Admin;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage.Queries;
-using Web.Core;
+using Modules.Meetings;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage.Queries;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>系统运行, for the root's officers: what the nodes told of themselves and the gatherings that run.</summary>
 [Tags("Operate")]
@@ -22,10 +21,12 @@ public sealed class OperateRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/operate", Read);
-        api.MapGet("/operate/messages", Messages);
-        api.MapPost("/operate/messages", static async (SetMessagePolicy asked, Acting by, MessagePolicies policies) =>
-            Answers.Done(Rights.AskOperator(by) ?? await policies.Set(by, asked))
+        api.MapLazyGet("/operate", Read);
+        api.MapLazyGet("/operate/messages", Messages);
+        api.MapLazyPost(
+            "/operate/messages",
+            static async (SetMessagePolicy asked, Acting by, MessagePolicies policies) =>
+                Answers.Done(Rights.AskOperator(by) ?? await policies.Set(by, asked))
         );
     }
 

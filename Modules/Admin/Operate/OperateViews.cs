@@ -1,7 +1,8 @@
 using Grains.Gatherings;
-using Grains.Organisation;
+using Modules.Meetings;
+using Platform.Organisation;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>What 系统运行 shows; <c>at</c> of the last sample is what it asks after next.</summary>
 public sealed record OperateView(long At, NodeSampleView[] Samples, LiveRoomView[] Gatherings);

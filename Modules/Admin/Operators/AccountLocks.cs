@@ -1,10 +1,10 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>What an operator learns of the account whose exact number they have typed: nothing about the person.</summary>
 [method: ExplicitConstructor]

@@ -1,13 +1,11 @@
-using Grains.Admin;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>系统管理: how operators sign in, the overview, and members' accounts.</summary>
 [Tags("Admin")]
@@ -18,19 +16,19 @@ public sealed class AdminRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/admin/key", static (OperatorSignIn asked, HttpContext context, OperatorDesk desk) =>
+        api.MapLazyPost("/admin/key", static (OperatorSignIn asked, HttpContext context, OperatorDesk desk) =>
                 desk.KeyAsync(context, asked)
             )
             .AllowAnonymous();
-        api.MapPost("/admin/sign-in", static (OperatorSignIn asked, HttpContext context, OperatorDesk desk) =>
+        api.MapLazyPost("/admin/sign-in", static (OperatorSignIn asked, HttpContext context, OperatorDesk desk) =>
                 desk.SignInAsync(context, asked)
             )
             .AllowAnonymous();
         var anyone = api.MapAdmin();
-        anyone.MapGet("/me", static (Operating by) => Answers.Ok(by.Operator));
-        anyone.MapPost("/sign-out", SignOut);
-        anyone.MapGet("/overview", Overview);
-        api.MapAdmin(Duty.Security).MapPost("/accounts", Account);
+        anyone.MapLazyGet("/me", static (Operating by) => Answers.Ok(by.Operator));
+        anyone.MapLazyPost("/sign-out", SignOut);
+        anyone.MapLazyGet("/overview", Overview);
+        api.MapAdmin(Duty.Security).MapLazyPost("/accounts", Account);
     }
 
     private static async Task<Answer> SignOut(HttpContext context, OperatorSessions sessions)

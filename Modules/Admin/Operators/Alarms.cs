@@ -1,10 +1,10 @@
 using Dapper;
-using Grains.Notifications;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Storage;
+using Platform.Notifications;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Where a channel reaches an operator.</summary>
 [method: ExplicitConstructor]

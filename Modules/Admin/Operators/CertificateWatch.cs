@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// Watches the certificates that nodes serve themselves. A proxy's certificate is not seen from here.

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Logging;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// Watches the clocks of a cluster's nodes. Silos judge each other's heartbeats by their own clocks, so a few seconds'

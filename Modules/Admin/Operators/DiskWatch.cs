@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Watches the disk of this process's data folder.</summary>
 public sealed class DiskWatch(HubDatabase database) : IFeature, IWatch

@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>An operator as stored, for signing in.</summary>
 /// <param name="CodeUntil">Set until the operator has chosen a password and a second factor.</param>

@@ -1,11 +1,11 @@
 using System.Data.Common;
 using System.Text.RegularExpressions;
-using Grains.Organisation;
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// Who the operators are. This is changed on the server's command line only, so that no operator can give themselves

@@ -1,10 +1,8 @@
-using Grains.Admin;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>An operator's name and both factors.</summary>
 /// <param name="Password">At the first sign-in, the code from <c>hub operator add</c>.</param>

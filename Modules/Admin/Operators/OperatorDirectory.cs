@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 public sealed class OperatorDirectory(HubDatabase database) : IFeature, IOperatorDirectory
 {

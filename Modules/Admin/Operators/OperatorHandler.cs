@@ -1,14 +1,13 @@
 using System.Security.Claims;
 using System.Text.Encodings.Web;
-using Grains.Admin;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// Knows an operator by a cookie of their own. A member's session opens nothing of theirs, and theirs nothing of a

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// Operators' sessions. Each begins with both factors, and ends after half an hour without a request.

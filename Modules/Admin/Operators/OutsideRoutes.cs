@@ -1,12 +1,9 @@
-using Grains.Admin;
-using Grains.Notifications;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Notifications;
+using Platform.Http;
+using Platform.Notifications;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// What leaves the hub, for operators: how its channels do, and the programs that are told what happens.
@@ -18,7 +15,7 @@ public sealed class OutsideRoutes : IRoutes
     {
         // Alarms concern every duty, so every operator keeps addresses and tries them.
         var anyone = api.MapAdmin();
-        anyone.MapGet(
+        anyone.MapLazyGet(
             "/channels",
             static async (
                 Operating by,
@@ -35,20 +32,20 @@ public sealed class OutsideRoutes : IRoutes
                     )
                 )
         );
-        anyone.MapPost("/channels/address", static async (AddressRequest asked, Operating by, Alarms alarms) =>
+        anyone.MapLazyPost("/channels/address", static async (AddressRequest asked, Operating by, Alarms alarms) =>
             Answers.Done(await alarms.SetAddress(by, asked.Channel, asked.Address?.Trim() ?? ""))
         );
-        anyone.MapPost("/channels/try", static async (TryRequest asked, Operating by, Alarms alarms) =>
+        anyone.MapLazyPost("/channels/try", static async (TryRequest asked, Operating by, Alarms alarms) =>
             Answers.Ok(await (asked.Browser is { } browser ? alarms.Try(browser) : alarms.Try(by, asked.Channel)))
         );
-        anyone.MapGet("/channels/push", static async (WebPush push) => Answers.Ok(new PushKey(await push.Key())));
+        anyone.MapLazyGet("/channels/push", static async (WebPush push) => Answers.Ok(new PushKey(await push.Key())));
 
         var security = api.MapAdmin(Duty.Security);
-        security.MapGet("/webhooks", static async (Webhooks webhooks, CancellationToken cancellation) =>
+        security.MapLazyGet("/webhooks", static async (Webhooks webhooks, CancellationToken cancellation) =>
             Answers.Ok(await webhooks.Read(cancellation))
         );
         security
-            .MapPost(
+            .MapLazyPost(
                 "/webhooks",
                 static async Task<Answer<WebhookSecret>> (WebhookRequest asked, Operating by, Webhooks webhooks) =>
                 {
@@ -57,10 +54,10 @@ public sealed class OutsideRoutes : IRoutes
                 }
             )
             .Creates();
-        security.MapPost("/webhooks/{id}/resume", static async (string id, Operating by, Webhooks webhooks) =>
+        security.MapLazyPost("/webhooks/{id}/resume", static async (string id, Operating by, Webhooks webhooks) =>
             Answers.Done(await webhooks.Resume(by.Operator.Id, id))
         );
-        security.MapDelete("/webhooks/{id}", static async (string id, Operating by, Webhooks webhooks) =>
+        security.MapLazyDelete("/webhooks/{id}", static async (string id, Operating by, Webhooks webhooks) =>
             Answers.Done(await webhooks.Remove(by.Operator.Id, id))
         );
     }

@@ -1,9 +1,8 @@
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>设置: every setting with its source, and the console's own values.</summary>
 [Tags("Admin")]
@@ -12,13 +11,13 @@ public sealed class SettingRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         var system = api.MapAdmin(Duty.System);
-        system.MapGet("/settings", static async (SettingService settings, CancellationToken cancellation) =>
+        system.MapLazyGet("/settings", static async (SettingService settings, CancellationToken cancellation) =>
             Answers.Ok(await settings.List(cancellation))
         );
-        system.MapPost("/settings", static async (SaveSettings asked, Operating by, SettingService settings) =>
+        system.MapLazyPost("/settings", static async (SaveSettings asked, Operating by, SettingService settings) =>
             Answers.Done(await settings.Save(by.Operator.Id, asked))
         );
-        system.MapPost("/settings/undo", static async (UndoSettings asked, Operating by, SettingService settings) =>
+        system.MapLazyPost("/settings/undo", static async (UndoSettings asked, Operating by, SettingService settings) =>
             Answers.Done(await settings.Undo(by.Operator.Id, asked))
         );
     }

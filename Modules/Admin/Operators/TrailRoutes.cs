@@ -1,12 +1,10 @@
-using Grains.Admin;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Storage.Audit;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
+using Platform.Storage.Audit;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>审计, for the operator with that duty.</summary>
 [Tags("Admin")]
@@ -15,7 +13,7 @@ public sealed class TrailRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         var audit = api.MapAdmin(Duty.Audit);
-        audit.MapGet(
+        audit.MapLazyGet(
             "/audit",
             static async (
                 AuditTrail trail,
@@ -28,7 +26,7 @@ public sealed class TrailRoutes : IRoutes
                     new TrailView(await trail.Before(before, operators, cancellation), await export.Sinks(cancellation))
                 )
         );
-        audit.MapPost("/audit/verify", static async (HubDatabase database, CancellationToken cancellation) =>
+        audit.MapLazyPost("/audit/verify", static async (HubDatabase database, CancellationToken cancellation) =>
             Answers.Ok(await new AuditVerifier(database).RunAsync(cancellation: cancellation))
         );
     }

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Reads the staff from a table as a personnel system exports it.</summary>
 internal static class FileStaff

@@ -2,7 +2,7 @@ using System.DirectoryServices.Protocols;
 using System.Globalization;
 using System.Net;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Reads the staff from LDAP or Active Directory, page by page. It only binds and searches.</summary>
 internal static class LdapStaff

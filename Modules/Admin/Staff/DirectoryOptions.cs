@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>The company's directory: an LDAP server or a file. With neither, nothing is read.</summary>
 [Section("Directory", Applies.OnServer)]

@@ -1,14 +1,11 @@
-using Grains.Admin;
-using Grains.Organisation;
-using Grains.Registry;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Options;
-using Web.Core;
-using Web.Organisation;
+using Modules.Registry;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Admin;
+namespace Modules.Admin;
 
 /// <summary>The company's directory: operators see counts, and the officers of a branch see who has left.</summary>
 [Tags("Staff")]
@@ -18,37 +15,37 @@ public sealed class DirectoryRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         var admin = api.MapAdmin(Duty.System);
-        admin.MapGet("/directory", Read);
-        admin.MapPost("/directory/runs", static async (Operating by, DirectoryRuns runs) =>
+        admin.MapLazyGet("/directory", Read);
+        admin.MapLazyPost("/directory/runs", static async (Operating by, DirectoryRuns runs) =>
             Answers.Done(await runs.Ask(by.Operator.Id))
         );
-        admin.MapPost(
+        admin.MapLazyPost(
             "/directory/runs/{id}",
             static async (string id, DecideRun asked, Operating by, DirectoryRuns runs) =>
                 Answers.Done(await runs.Decide(by.Operator.Id, id, asked.Accept))
         );
-        admin.MapPost(
+        admin.MapLazyPost(
             "/directory/officers/{id}",
             static async (string id, DecideReading asked, Operating by, PausedOfficers officers) =>
                 Answers.Done(await officers.DecideAsOperator(by.Operator.Id, id, asked))
         );
 
-        api.MapGet("/leavers/officers", Officers).Shows(Shown.Office, DirectoryActions.Look);
-        api.MapPost(
+        api.MapLazyGet("/leavers/officers", Officers).Shows(Shown.Office, DirectoryActions.Look);
+        api.MapLazyPost(
             "/leavers/{id}/reading",
             static async (string id, DecideReading asked, Acting by, PausedOfficers officers) =>
                 Answers.Done(await officers.Decide(by, id, asked))
         );
-        api.MapGet("/leavers", List).Shows(Shown.Roster, DirectoryActions.Look);
-        api.MapPost(
+        api.MapLazyGet("/leavers", List).Shows(Shown.Roster, DirectoryActions.Look);
+        api.MapLazyPost(
             "/leavers/{id}/transfer",
             static async (string id, BeginTransfer asked, Acting by, Leavers leavers) =>
                 Answers.Done(await leavers.Transfer(by, id, asked))
         );
-        api.MapPost("/leavers/{id}/keep", static async (string id, KeepLeaver asked, Acting by, Leavers leavers) =>
+        api.MapLazyPost("/leavers/{id}/keep", static async (string id, KeepLeaver asked, Acting by, Leavers leavers) =>
             Answers.Done(await leavers.Keep(by, id, asked))
         );
-        api.MapPost("/leavers/{id}/unkeep", async (string id, TakeStepBack asked, Acting by, Leavers leavers) =>
+        api.MapLazyPost("/leavers/{id}/unkeep", async (string id, TakeStepBack asked, Acting by, Leavers leavers) =>
             Answers.Done(await leavers.Unkeep(by, id, asked))
         );
     }

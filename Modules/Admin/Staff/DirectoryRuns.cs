@@ -2,15 +2,15 @@ using System.Data.Common;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Notifications;
-using Grains.Organisation;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Notifications;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>What became of a run. The names are stored.</summary>
 public enum RunState

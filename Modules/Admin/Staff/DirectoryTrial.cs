@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Options;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Reads the directory to its end, as a night's run would, and keeps nothing.</summary>
 public sealed class DirectoryTrial(IOptions<DirectoryOptions> options, TimeProvider clock) : IFeature, ITriable

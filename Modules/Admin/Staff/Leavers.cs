@@ -1,11 +1,11 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Grains.Registry;
-using Storage;
-using Storage.Queries;
+using Modules.Registry;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>A member who has left the company and whose relation is still at the branch.</summary>
 [method: ExplicitConstructor]

@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>An officer whom the staff directory no longer lists, with their highest post.</summary>
 /// <param name="Name">Absent for operators, who see no names.</param>

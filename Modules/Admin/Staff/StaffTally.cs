@@ -1,7 +1,7 @@
 using Dapper;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>A member as a run sees them.</summary>
 /// <param name="IsMissed">The last complete run found them gone or disabled.</param>

@@ -1,10 +1,8 @@
-using Grains.Cases;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Cases;
+namespace Modules.Cases;
 
 /// <summary>Filing an appeal, and what it has beyond other cases.</summary>
 [Tags("Appeals")]
@@ -13,28 +11,32 @@ public sealed class AppealRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/decisions", async (Acting by, AppealService appeals, CancellationToken cancellation) =>
+        api.MapLazyGet("/me/decisions", async (Acting by, AppealService appeals, CancellationToken cancellation) =>
                 Answers.Ok(await appeals.Choices(by, cancellation))
             )
             .Shows(Shown.Office);
-        api.MapPost(
+        api.MapLazyPost(
             "/appeals/preview",
             async (FileAppeal asked, Acting by, AppealService appeals, CancellationToken cancellation) =>
                 Answers.Either(await appeals.Preview(by, asked, cancellation))
         );
-        api.MapPost("/appeals", async (FileAppeal asked, Acting by, AppealService appeals) =>
+        api.MapLazyPost("/appeals", async (FileAppeal asked, Acting by, AppealService appeals) =>
             CaseRoutes.Filed(await appeals.File(by, asked))
         );
-        api.MapGet(
+        api.MapLazyGet(
             "/appeals/{id}",
             async (string id, Acting by, AppealService appeals, CancellationToken cancellation) =>
                 Answers.Found(await appeals.Read(by, id, cancellation))
         );
-        api.MapPost("/appeals/{id}/extend", async (string id, AppealOrder asked, Acting by, AppealService appeals) =>
-            Answers.Done(await appeals.Extend(by, id, asked))
+        api.MapLazyPost(
+            "/appeals/{id}/extend",
+            async (string id, AppealOrder asked, Acting by, AppealService appeals) =>
+                Answers.Done(await appeals.Extend(by, id, asked))
         );
-        api.MapPost("/appeals/{id}/suspend", async (string id, AppealOrder asked, Acting by, AppealService appeals) =>
-            Answers.Done(await appeals.Suspend(by, id, asked))
+        api.MapLazyPost(
+            "/appeals/{id}/suspend",
+            async (string id, AppealOrder asked, Acting by, AppealService appeals) =>
+                Answers.Done(await appeals.Suspend(by, id, asked))
         );
     }
 }

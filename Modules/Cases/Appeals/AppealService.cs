@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>An appeal against a decision of the hub, by its key, or against one that is typed in.</summary>
 /// <param name="Subject">Needed for one that is typed in, as are the grounds in <paramref name="Text"/>.</param>

@@ -1,6 +1,6 @@
 using System.Linq.Expressions;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>The latest version of a text that all sides of a case have to accept.</summary>
 /// <param name="Version">Counts from 1.</param>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// Ends pauses, sends late cases up and closes silent ones. What is due stands in the rows, so a hub that was off catches up when it

@@ -1,8 +1,7 @@
-using Grains.Cases;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// Lets people without an account into their case. A code is made like a <see cref="Receipt"/>, by the device of whoever hands it

@@ -1,9 +1,9 @@
 using System.Text.Json;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>A page of the one list of an officer.</summary>
 /// <param name="Next">Asks for the page after it.</param>

@@ -1,4 +1,4 @@
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// The clocks of a case. Deadlines are stored and only ever moved later, so no change of the calendar shortens one.

@@ -1,4 +1,4 @@
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// Who handles a case. It is asked of the posts as they are now, so nothing has to be moved when somebody leaves one.

@@ -1,4 +1,4 @@
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// Holidays that are entered later move a case's deadlines. The thread tells when each clock began and paused.

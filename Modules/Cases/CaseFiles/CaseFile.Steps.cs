@@ -1,11 +1,11 @@
 using System.Text.Json.Serialization;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>One of the engine's steps, as a person asks for it.</summary>
 /// <param name="Text">Needed to write, ask, decline and raise; the other steps of the filer may have one.</param>
-/// <param name="Readers">Of a text that is written, and of a question: see <see cref="Cases.Readers"/>.</param>
+/// <param name="Readers">Of a text that is written, and of a question: see <see cref="Modules.Cases.Readers"/>.</param>
 /// <param name="Responsible">The body to turn to, where the case is declined.</param>
 public sealed record TakeCaseStep(
     string? RequestId,

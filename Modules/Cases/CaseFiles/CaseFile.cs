@@ -1,4 +1,4 @@
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// A case as one caller has it before them at one moment. All rules of the engine are here, and none of them reads or writes the

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Limits of cases that are policy. The names are stored; never rename one.</summary>
 public enum CaseLimit

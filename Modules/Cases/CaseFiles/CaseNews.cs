@@ -1,6 +1,4 @@
-using Grains.Organisation;
-
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// Who learns of the steps that were taken in files, and how. Nobody learns of a step that they cannot read.

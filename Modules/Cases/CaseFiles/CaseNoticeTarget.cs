@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>News of a case, for its parties and its desk.</summary>
 public sealed class CaseNoticeTarget : IFeature, INoticeTarget, IWaitingPlace

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Dapper;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>How somebody takes part, the most rights first. Whoever has any of these never handles the case. The names are stored.</summary>
 public enum PartyRole

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Counts again the deadlines of the open cases that run over a holiday.</summary>
 public sealed class CaseRecount(

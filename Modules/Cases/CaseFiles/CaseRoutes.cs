@@ -1,11 +1,10 @@
-using Grains.Cases;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Cases;
+namespace Modules.Cases;
 
 /// <summary>Cases of every kind, once they are filed. Each kind has a route of its own for filing.</summary>
 [Tags("Cases")]
@@ -14,37 +13,39 @@ public sealed class CaseRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/cases", async (Acting by, CaseDesk desk, CancellationToken cancellation) =>
+        api.MapLazyGet("/me/cases", async (Acting by, CaseDesk desk, CancellationToken cancellation) =>
                 Answers.Ok(
                     new OwnCasesView([.. (await desk.Of(by, threads: false, cancellation)).Select(CaseSummary.Of)])
                 )
             )
             .Shows(Shown.Request);
-        api.MapGet(
+        api.MapLazyGet(
                 "/cases",
                 async (Acting by, CaseDesk desk, string? after, CancellationToken cancellation, bool done = false) =>
                     Answers.Ok(await desk.List(by, done, after, cancellation))
             )
             .Shows(Shown.Request);
-        api.MapGet("/cases/{id}", Read).Shows(Shown.Request | Shown.Office, CaseActions.Look);
-        api.MapPost("/cases/{id}/steps", async (string id, TakeCaseStep asked, Acting by, CaseService cases) =>
+        api.MapLazyGet("/cases/{id}", Read).Shows(Shown.Request | Shown.Office, CaseActions.Look);
+        api.MapLazyPost("/cases/{id}/steps", async (string id, TakeCaseStep asked, Acting by, CaseService cases) =>
             Answers.Done(await cases.Take(CaseCaller.Of(by), id, asked))
         );
 
-        api.MapPost("/case-code", (CaseCode asked, HttpContext context, CaseCodes codes, CaseService cases) =>
+        api.MapLazyPost("/case-code", (CaseCode asked, HttpContext context, CaseCodes codes, CaseService cases) =>
                 codes.Read(context, asked.Code, async (id, by) =>
                     await cases.Open(by, id, context.RequestAborted) is { } file ? CaseView.Of(file) : null
                 )
             )
             .Shows(Shown.Request)
             .AllowAnonymous();
-        api.MapPost("/case-code/steps", (StepByCode asked, HttpContext context, CaseCodes codes, CaseService cases) =>
-                codes.Act(context, asked.Code, async (id, by) =>
-                    asked.Step is null ? Rulebook.Invalid : await cases.Take(by, id, asked.Step)
-                )
+        api.MapLazyPost(
+                "/case-code/steps",
+                (StepByCode asked, HttpContext context, CaseCodes codes, CaseService cases) =>
+                    codes.Act(context, asked.Code, async (id, by) =>
+                        asked.Step is null ? Rulebook.Invalid : await cases.Take(by, id, asked.Step)
+                    )
             )
             .AllowAnonymous();
-        api.MapPost(
+        api.MapLazyPost(
                 "/case-code/replace",
                 (ReplaceCode asked, HttpContext context, CaseCodes codes, CaseService cases) =>
                     codes.Act(context, asked.Code, async (id, by) =>
@@ -55,7 +56,7 @@ public sealed class CaseRoutes : IRoutes
             )
             .AllowAnonymous();
 
-        api.MapGet(
+        api.MapLazyGet(
                 "/case-limits",
                 async (Acting by, CaseLimits limits, TimeProvider clock, CancellationToken cancellation) =>
                     Answers.Ok(
@@ -63,7 +64,7 @@ public sealed class CaseRoutes : IRoutes
                     )
             )
             .Shows(Shown.Office);
-        api.MapPost("/case-limits", async (SetCaseLimit asked, Acting by, CaseLimits limits) =>
+        api.MapLazyPost("/case-limits", async (SetCaseLimit asked, Acting by, CaseLimits limits) =>
             Answers.Done(await limits.Set(by, asked))
         );
     }

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>The names of these three are stored; never rename one.</summary>
 public enum CaseState
@@ -129,7 +129,7 @@ public sealed record CaseRow(
 /// <param name="Word">Says more about the step, in words of the program.</param>
 /// <param name="Side">The party that wrote it; null for the desk and the hub.</param>
 /// <param name="Author">The member who wrote it, if one did.</param>
-/// <param name="Readers">See <see cref="Cases.Readers"/>.</param>
+/// <param name="Readers">See <see cref="Modules.Cases.Readers"/>.</param>
 [method: ExplicitConstructor]
 public sealed record CaseEntry(
     string File,

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>A case as its kind hands it to the engine.</summary>
 /// <param name="Node">
@@ -18,7 +18,7 @@ public sealed record NewCase(
 )
 {
     /// <summary>Of the text.</summary>
-    public string Readers { get; init; } = Cases.Readers.All;
+    public string Readers { get; init; } = Modules.Cases.Readers.All;
 
     /// <summary>Typed names of people whom it is about, beside those in the subject and the text.</summary>
     public string Names { get; init; } = "";

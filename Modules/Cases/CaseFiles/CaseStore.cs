@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Reads cases into files, and says in statements what has changed in one.</summary>
 public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds, WorkingDays days)

@@ -1,4 +1,4 @@
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>A party as the reader may know them.</summary>
 /// <param name="Name">Empty where it is kept from the reader.</param>

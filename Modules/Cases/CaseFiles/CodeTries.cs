@@ -1,8 +1,8 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Caching.Memory;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// Counts the tries of codes and personal links together with those of receipts. A page that is open asks again and again with a

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// The part of the organisation that must not learn of a report: some nodes, and everything below them.

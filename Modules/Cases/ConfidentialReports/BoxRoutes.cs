@@ -1,14 +1,13 @@
-using Grains.Cases;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Cases;
+namespace Modules.Cases;
 
 /// <summary>The reporter's routes. Each is a POST, so that no address holds a word or a code.</summary>
 [Tags("Disclosures")]
@@ -26,31 +25,31 @@ public sealed class BoxRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         var box = api.MapGroup(Unobserved.Page).AllowAnonymous().DisableRateLimiting();
-        box.MapPost("/units", static async (UnitSearch asked, DeskFinder finder) =>
+        box.MapLazyPost("/units", static async (UnitSearch asked, DeskFinder finder) =>
                 Answers.Ok(await finder.Search(asked.Word))
             )
             .AddEndpointFilter(Limited(SearchesPerTry));
 
-        box.MapPost("/readers", static async (CheckDisclosure asked, DisclosureBox reports) =>
+        box.MapLazyPost("/readers", static async (CheckDisclosure asked, DisclosureBox reports) =>
                 Answers.Done(await reports.CheckReaders(asked))
             )
             .AddEndpointFilter(Limited(SearchesPerTry));
 
         var coded = box.MapGroup("").AddEndpointFilter(Limited(1));
-        coded.MapPost("/send", static async (FileDisclosure asked, DisclosureBox reports) =>
+        coded.MapLazyPost("/send", static async (FileDisclosure asked, DisclosureBox reports) =>
             Answers.Done(
                 Receipt.TryRead(asked.Receipt, out var receipt) ? await reports.File(receipt, asked) : Rulebook.Invalid
             )
         );
-        coded.MapPost("/open", static async (OpenBox asked, DisclosureBox reports) =>
+        coded.MapLazyPost("/open", static async (OpenBox asked, DisclosureBox reports) =>
             Answers.Found(Receipt.TryRead(asked.Receipt, out var receipt) ? await reports.Open(receipt) : null)
         );
-        coded.MapPost("/add", static async (AddToBox asked, DisclosureBox reports) =>
+        coded.MapLazyPost("/add", static async (AddToBox asked, DisclosureBox reports) =>
             Answers.Done(
                 Receipt.TryRead(asked.Receipt, out var receipt) ? await reports.Add(receipt, asked) : Rulebook.NotFound
             )
         );
-        coded.MapPost("/picture", AddPicture);
+        coded.MapLazyPost("/picture", AddPicture);
     }
 
     private static Func<EndpointFilterInvocationContext, EndpointFilterDelegate, ValueTask<object?>> Limited(

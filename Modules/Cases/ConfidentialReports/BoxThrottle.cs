@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Web.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// Counts the tries of an address within a minute. It keeps only a hash under a key of this process, and drops that within two minutes.

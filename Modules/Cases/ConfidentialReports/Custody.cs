@@ -1,4 +1,4 @@
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Gives a report's key to those who are to hold it, and takes it from everybody else.</summary>
 public sealed class Custody(DeskFinder finder, DisclosurePolicies policies, HubCalendar calendar, TimeProvider clock)

@@ -1,9 +1,9 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>A unit that a report can be about, or be passed on to.</summary>
 /// <param name="Above">The organisation above it, because many have the same name.</param>

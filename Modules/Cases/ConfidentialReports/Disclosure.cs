@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>How far a report is. The names are stored.</summary>
 public enum DisclosureState

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using System.Security.Cryptography;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Adds a text to a report.</summary>
 public sealed record AddToBox(string? Receipt, string? RequestId, [Text(4_000, Lines = true)] string? Text)

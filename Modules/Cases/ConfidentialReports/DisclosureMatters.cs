@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>What 工作台 says to a 纪检委员 before they unlock: how many matters wait, and not what they are.</summary>
 public sealed class DisclosureMatters(HubDatabase database, DisclosureRounds rounds, HubCalendar calendar)

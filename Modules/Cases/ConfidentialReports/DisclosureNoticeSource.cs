@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// How many reports wait for a 纪检委员. The notice has no time of its own, and stays until they are opened.

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>What the root's secretary may change about reports.</summary>
 /// <param name="Version">0 for the defaults.</param>

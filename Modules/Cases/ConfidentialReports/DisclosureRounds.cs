@@ -1,8 +1,7 @@
 using System.Data.Common;
-using Grains.Organisation;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>The reports of the whole hub in a past quarter.</summary>
 /// <param name="Count">Absent under 5.</param>

@@ -1,4 +1,4 @@
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Limits and pure rules of reports, after 《纪检监察机关处理检举控告工作规则》 (2020).</summary>
 public static class DisclosureRules

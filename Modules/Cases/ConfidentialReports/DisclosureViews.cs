@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>A report on a reader's list. It says nothing of the content, because reading that goes into the register.</summary>
 /// <param name="Due">The last day for the next step.</param>

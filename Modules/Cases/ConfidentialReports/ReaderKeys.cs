@@ -1,11 +1,11 @@
 using System.Security.Cryptography;
 using Dapper;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Options;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Opens the reader's key in this session. It belongs in the open page's memory and nowhere else.</summary>
 /// <param name="Recovery">After a new passphrase: the code to print. It is never shown again.</param>

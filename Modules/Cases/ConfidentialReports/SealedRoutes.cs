@@ -1,14 +1,12 @@
-using Grains.Cases;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Cases;
+namespace Modules.Cases;
 
 /// <summary>举报办理, and the statistic and policy. For anybody but a 纪检委员, the desk's routes are not there.</summary>
 [Tags("Disclosures")]
@@ -24,46 +22,49 @@ public sealed class SealedRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         var desk = api.MapGroup("/sealed").AddEndpointFilter(InspectorsOnly);
-        desk.MapGet("/key", static async (HttpContext context, ReaderKeys keys) =>
+        desk.MapLazyGet("/key", static async (HttpContext context, ReaderKeys keys) =>
             Answers.Ok(new ReaderView(await keys.Has(context.User.Member())))
         );
-        desk.MapPost("/key", SetPassphrase).AddEndpointFilter(FewGuesses);
-        desk.MapPost("/unlock", Unlock).AddEndpointFilter(FewGuesses);
-        desk.MapPost("/lock", static async (HttpContext context, ReaderKeys keys) =>
+        desk.MapLazyPost("/key", SetPassphrase).AddEndpointFilter(FewGuesses);
+        desk.MapLazyPost("/unlock", Unlock).AddEndpointFilter(FewGuesses);
+        desk.MapLazyPost("/lock", static async (HttpContext context, ReaderKeys keys) =>
         {
             await keys.Lock(context.User.Session());
             return Answers.Done(null);
         });
 
         var open = desk.MapGroup("").AddEndpointFilter(UnlockedOnly);
-        open.MapPost("/list", static async (HttpContext context, DisclosureDesk reports) =>
+        open.MapLazyPost("/list", static async (HttpContext context, DisclosureDesk reports) =>
                 Answers.Ok(await reports.List(By(context)))
             )
             .Shows(Shown.Office);
-        open.MapPost("/open", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
+        open.MapLazyPost("/open", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
             Answers.Either(await reports.Open(By(context), asked.Id ?? ""))
         );
-        open.MapPost("/picture", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
+        open.MapLazyPost("/picture", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
             Answers.Either(await reports.Picture(By(context), asked.Id ?? "", asked.About))
         );
-        open.MapPost("/look", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
+        open.MapLazyPost("/look", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
             Answers.Either(await reports.Look(By(context), asked.Id ?? "", asked.About))
         );
-        open.MapPost("/step", static async (SealedStep asked, HttpContext context, DisclosureDesk reports) =>
+        open.MapLazyPost("/step", static async (SealedStep asked, HttpContext context, DisclosureDesk reports) =>
             Answers.Done(
                 asked.Step is null ? Rulebook.Invalid : await reports.Do(By(context), asked.Id ?? "", asked.Step)
             )
         );
-        open.MapPost("/take-over", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
+        open.MapLazyPost("/take-over", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
             Answers.Done(await reports.TakeOver(By(context), asked.Id ?? ""))
         );
-        open.MapPost("/hand-over", static async (HandOverSealed asked, HttpContext context, DisclosureDesk reports) =>
-        {
-            await reports.HandOver(By(context), asked.Member);
-            return Answers.Done(null);
-        });
+        open.MapLazyPost(
+            "/hand-over",
+            static async (HandOverSealed asked, HttpContext context, DisclosureDesk reports) =>
+            {
+                await reports.HandOver(By(context), asked.Member);
+                return Answers.Done(null);
+            }
+        );
 
-        api.MapGet(
+        api.MapLazyGet(
             "/disclosure-policy",
             static async Task<Answer<DisclosurePolicyView>> (
                 Acting by,
@@ -78,13 +79,13 @@ public sealed class SealedRoutes : IRoutes
                         await rounds.Quarters()
                     )
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/disclosure-policy",
             static async (SetDisclosurePolicy asked, Acting by, DisclosurePolicies policies) =>
                 Answers.Done(await policies.Set(by, asked))
         );
         api.MapAdmin()
-            .MapGet("/disclosures", static async (DisclosureRounds rounds) => Answers.Ok(await rounds.Quarters()));
+            .MapLazyGet("/disclosures", static async (DisclosureRounds rounds) => Answers.Ok(await rounds.Quarters()));
     }
 
     private static OpenReaderKey By(HttpContext context) => context.Features.GetRequiredFeature<OpenReaderKey>();

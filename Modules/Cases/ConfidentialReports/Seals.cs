@@ -3,7 +3,7 @@ using System.Numerics;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// All cryptography of reports (ADR 19): AES-256-GCM, HKDF-SHA-256 and ECDH on P-256. Each seal names its purpose, so none opens

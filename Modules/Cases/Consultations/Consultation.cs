@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>The names are stored; never rename one.</summary>
 public enum ConsultationState

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// Wakes the consultations whose clock is due. That stands in their rows, so a hub that was off catches up, and each

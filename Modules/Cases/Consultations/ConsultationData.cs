@@ -1,6 +1,4 @@
-using Grains.Organisation;
-
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 public sealed class ConsultationData : IFeature, IPersonalData
 {

@@ -1,4 +1,4 @@
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Whom one turn of a consultation concerns. What it writes stands in the thread.</summary>
 internal sealed class ConsultationDraft(DateTimeOffset at)

@@ -1,11 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
-using Grains.Notifications;
-using Storage;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// Facts of one consultation. Written only where the stored row still has the fence of <see cref="Row"/> and <see cref="Head"/>;

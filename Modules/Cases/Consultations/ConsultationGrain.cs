@@ -1,11 +1,10 @@
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Storage;
-using Storage.Journal;
+using Platform.Organisation;
+using Platform.Storage.Journal;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// A private thread between a member and the committee of the member's branch: the sequencer of its log. Commands are

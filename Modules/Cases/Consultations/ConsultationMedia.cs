@@ -1,9 +1,8 @@
-using Grains.Cases;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Cases;
+namespace Modules.Cases;
 
 /// <summary>Pictures and files in consultations, for their parties.</summary>
 public sealed class ConsultationMedia(

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Consultations that have an answer or wait for one.</summary>
 public sealed class ConsultationNoticeTarget : IFeature, INoticeTarget, IWaitingPlace

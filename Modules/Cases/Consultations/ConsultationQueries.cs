@@ -1,9 +1,9 @@
 using Dapper;
-using Grains.Organisation;
 using Microsoft.Extensions.Options;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Somebody who may answer at a desk. <see cref="Online"/>: known to officers only.</summary>
 [method: ExplicitConstructor]

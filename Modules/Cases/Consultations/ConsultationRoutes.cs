@@ -1,15 +1,12 @@
-using Grains.Cases;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Options;
-using Web.Core;
-using Web.Gatherings;
-using Web.Organisation;
+using Modules.Meetings;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// Asking one's branch, and answering. What is read comes from the database, what is said goes through the grain.
@@ -28,57 +25,59 @@ public sealed class ConsultationRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/consultations", async (Acting by, OwnConsultations own, CancellationToken cancellation) =>
+        api.MapLazyGet("/consultations", async (Acting by, OwnConsultations own, CancellationToken cancellation) =>
                 Answers.Ok(await own.Read(by.Actor.Member, cancellation))
             )
             .Shows(Shown.Office);
-        api.MapPost("/consultations", Open).Shows(Shown.Consultation).GuardsPrivateTexts().Creates();
-        api.MapGet("/consultations/desk", AtDesk).Shows(Shown.Consultation | Shown.Office).GuardsPrivateTexts();
-        api.MapGet("/consultations/{id}", Page).Shows(Shown.Consultation | Shown.Office).GuardsPrivateTexts();
-        api.MapGet("/consultations/{id}/log", Log).Shows(Shown.Consultation | Shown.Office).GuardsPrivateTexts();
-        api.MapPost("/consultations/{id}/messages", Say).Shows(Shown.Consultation).GuardsPrivateTexts();
-        api.MapPost("/consultations/{id}/take", ([AsParameters] ConsultationCall on) => on.Do(new TakeInHand(on.By)))
+        api.MapLazyPost("/consultations", Open).Shows(Shown.Consultation).GuardsPrivateTexts().Creates();
+        api.MapLazyGet("/consultations/desk", AtDesk).Shows(Shown.Consultation | Shown.Office).GuardsPrivateTexts();
+        api.MapLazyGet("/consultations/{id}", Page).Shows(Shown.Consultation | Shown.Office).GuardsPrivateTexts();
+        api.MapLazyGet("/consultations/{id}/log", Log).Shows(Shown.Consultation | Shown.Office).GuardsPrivateTexts();
+        api.MapLazyPost("/consultations/{id}/messages", Say).Shows(Shown.Consultation).GuardsPrivateTexts();
+        api.MapLazyPost("/consultations/{id}/take", ([AsParameters] ConsultationCall on) =>
+                on.Do(new TakeInHand(on.By))
+            )
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
-        api.MapPost("/consultations/{id}/hand-over", ([AsParameters] ConsultationCall on, HandOver asked) =>
+        api.MapLazyPost("/consultations/{id}/hand-over", ([AsParameters] ConsultationCall on, HandOver asked) =>
                 on.Do(asked with { By = on.By })
             )
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
-        api.MapPost("/consultations/{id}/close", ([AsParameters] ConsultationCall on) => on.Do(new Settle(on.By)))
+        api.MapLazyPost("/consultations/{id}/close", ([AsParameters] ConsultationCall on) => on.Do(new Settle(on.By)))
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
-        api.MapPost("/consultations/{id}/reopen", ([AsParameters] ConsultationCall on) => on.Do(new Reopen(on.By)))
+        api.MapLazyPost("/consultations/{id}/reopen", ([AsParameters] ConsultationCall on) => on.Do(new Reopen(on.By)))
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
-        api.MapPost("/consultations/{id}/rating", ([AsParameters] ConsultationCall on, Rate asked) =>
+        api.MapLazyPost("/consultations/{id}/rating", ([AsParameters] ConsultationCall on, Rate asked) =>
                 on.Do(asked with { By = on.By })
             )
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
-        api.MapPost("/consultations/{id}/read", ([AsParameters] ConsultationCall on, MarkRead asked) =>
+        api.MapLazyPost("/consultations/{id}/read", ([AsParameters] ConsultationCall on, MarkRead asked) =>
                 on.Do(asked with { By = on.By })
             )
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
-        api.MapPost("/consultations/{id}/choice", ([AsParameters] ConsultationCall on, ChooseAfterWait asked) =>
+        api.MapLazyPost("/consultations/{id}/choice", ([AsParameters] ConsultationCall on, ChooseAfterWait asked) =>
                 on.Do(asked with { By = on.By })
             )
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
-        api.MapPost("/consultations/{id}/refer", ([AsParameters] ConsultationCall on) =>
+        api.MapLazyPost("/consultations/{id}/refer", ([AsParameters] ConsultationCall on) =>
                 on.Do(new ReferToServices(on.By))
             )
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
-        api.MapPost(
+        api.MapLazyPost(
             "/consultations/{id}/readers",
             async (string id, ShareConsultation asked, Acting by, ConsultationSharing sharing) =>
                 Answers.Done(await sharing.Share(by, id, asked))
         );
-        api.MapGet("/nodes/{id}/consultations", Figures);
+        api.MapLazyGet("/nodes/{id}/consultations", Figures);
 
-        api.MapGet(
+        api.MapLazyGet(
                 "/desk-duty",
                 async Task<Answer<DeskDutyView>> (Acting by, DeskDuty duty, CancellationToken cancellation) =>
                     ConsultationQueries.DesksOf(by) is []
@@ -86,10 +85,10 @@ public sealed class ConsultationRoutes : IRoutes
                         : await duty.Read(by, cancellation)
             )
             .Shows(Shown.Office);
-        api.MapPost("/desk-duty/hours", async (SetDeskHours asked, Acting by, DeskDuty duty) =>
+        api.MapLazyPost("/desk-duty/hours", async (SetDeskHours asked, Acting by, DeskDuty duty) =>
             Answers.Done(await duty.SetHours(by, asked))
         );
-        api.MapPost("/nodes/{id}/desk-rota", async (string id, SetDeskRota asked, Acting by, DeskDuty duty) =>
+        api.MapLazyPost("/nodes/{id}/desk-rota", async (string id, SetDeskRota asked, Acting by, DeskDuty duty) =>
             Answers.Done(await duty.SetRota(by, id, asked))
         );
     }

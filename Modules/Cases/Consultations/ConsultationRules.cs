@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Decides commands: who may, what comes of it. Pure but for the thread it changes.</summary>
 /// <param name="desk">The officers of the desk who read it now.</param>

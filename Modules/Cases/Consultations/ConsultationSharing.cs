@@ -1,4 +1,4 @@
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>The member agrees that an officer of the desk reads the whole thread.</summary>
 public sealed record ShareConsultation(string? RequestId, string? Officer);

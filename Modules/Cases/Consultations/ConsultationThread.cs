@@ -1,7 +1,7 @@
 using Grains.Gatherings;
-using Storage.Journal;
+using Platform.Storage.Journal;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// What an activation holds of its consultation, and what a turn is about to commit. Where the commit is not known to

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Pictures and files for a consultation, also for one that was never opened.</summary>
 public sealed class ConsultationUploads : IFeature, IUploadUse

@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Whole hours of a working day. The desk closes at the beginning of <paramref name="Closes"/>.</summary>
 public sealed record DeskHours(int Opens, int Closes);

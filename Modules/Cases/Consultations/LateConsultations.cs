@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Options;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// Tells one officer of a consultation that has waited for longer than the limit: who has it in hand, or else the first of the

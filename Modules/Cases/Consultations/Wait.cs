@@ -1,4 +1,4 @@
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>How far a member's wait has come. The names are stored; never rename one.</summary>
 internal enum WaitStage

@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// Reminds both sides of each date of their agreement, on the morning before. The reminder is a line of the thread, so

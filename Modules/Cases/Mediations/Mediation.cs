@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Asks for a mediation between two sides. In a labour case the first is the worker and the second the employer.</summary>
 /// <param name="Node">The body that is to mediate.</param>

@@ -1,4 +1,4 @@
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// 调解 as a kind of case. The desk decides nothing, so there is no answer: it ends by agreement, by a side's word, or

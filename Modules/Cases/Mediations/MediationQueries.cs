@@ -1,8 +1,8 @@
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Who could mediate, and how a mediation stands.</summary>
 public sealed class MediationQueries(

@@ -1,4 +1,4 @@
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 public static class MediationRefusals
 {

@@ -1,11 +1,10 @@
-using Grains.Cases;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Cases;
+namespace Modules.Cases;
 
 /// <summary>What mediations have beside the routes of all cases. A side without an account comes by its code.</summary>
 [Tags("Mediations")]
@@ -14,32 +13,34 @@ public sealed class MediationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/mediators", async (Acting by, MediationQueries mediations, CancellationToken cancellation) =>
-                Answers.Ok(await mediations.Choices(by, cancellation))
+        api.MapLazyGet(
+                "/me/mediators",
+                async (Acting by, MediationQueries mediations, CancellationToken cancellation) =>
+                    Answers.Ok(await mediations.Choices(by, cancellation))
             )
             .Shows(Shown.Office);
-        api.MapPost("/mediations", async (RaiseMediation asked, Acting by, MediationService mediations) =>
+        api.MapLazyPost("/mediations", async (RaiseMediation asked, Acting by, MediationService mediations) =>
             CaseRoutes.Filed(await mediations.Raise(by, asked))
         );
-        api.MapGet(
+        api.MapLazyGet(
             "/mediations/{id}",
             async (string id, Acting by, MediationQueries mediations, CancellationToken cancellation) =>
                 Answers.Found(await mediations.Open(CaseCaller.Of(by), id, cancellation))
         );
-        api.MapGet("/mediations/{id}/namesakes", Namesakes).Shows(Shown.Request, CaseActions.Look);
-        api.MapPost(
+        api.MapLazyGet("/mediations/{id}/namesakes", Namesakes).Shows(Shown.Request, CaseActions.Look);
+        api.MapLazyPost(
             "/mediations/{id}/steps",
             async (string id, TakeMediationStep asked, Acting by, MediationService mediations) =>
                 Answers.Done(await mediations.Take(CaseCaller.Of(by), id, asked, CaseCodes.SecretOf(asked.Code)))
         );
 
-        api.MapPost(
+        api.MapLazyPost(
                 "/case-code/mediation",
                 (CaseCode asked, HttpContext context, CaseCodes codes, MediationQueries mediations) =>
                     codes.Read(context, asked.Code, (id, by) => mediations.Open(by, id, context.RequestAborted))
             )
             .AllowAnonymous();
-        api.MapPost(
+        api.MapLazyPost(
                 "/case-code/mediation/steps",
                 (MediationStepByCode asked, HttpContext context, CaseCodes codes, MediationService mediations) =>
                     codes.Act(context, asked.Code, async (id, by) =>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Raises mediations, and takes the steps that only they have.</summary>
 public sealed class MediationService(

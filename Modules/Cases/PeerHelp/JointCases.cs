@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// A case between two secretaries. It has no desk, so nobody else reads it and nothing of it is audited.

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>The names are stored; never rename one.</summary>
 public enum PeerLevel

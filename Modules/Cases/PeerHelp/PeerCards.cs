@@ -1,10 +1,10 @@
 using System.Globalization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>
 /// The cards of the secretaries who take part in 书记找书记, and the order in which one of them reads the others.

@@ -1,4 +1,4 @@
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 public sealed class PeerData : IFeature, IPersonalData
 {

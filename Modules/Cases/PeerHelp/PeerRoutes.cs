@@ -1,11 +1,9 @@
-using Grains.Cases;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Cases;
+namespace Modules.Cases;
 
 /// <summary>书记找书记: cards, requests, and what joint cases have beside the routes of all cases.</summary>
 [Tags("Peers")]
@@ -14,20 +12,22 @@ public sealed class PeerRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/peers", List).Shows(Shown.Office, PeerActions.Look);
-        api.MapPost("/peers/card", async (SetPeerCard asked, Acting by, PeerCards cards) =>
+        api.MapLazyGet("/peers", List).Shows(Shown.Office, PeerActions.Look);
+        api.MapLazyPost("/peers/card", async (SetPeerCard asked, Acting by, PeerCards cards) =>
             Answers.Done(await cards.Set(by, asked))
         );
-        api.MapPost("/joint-cases", async (AskPeer asked, Acting by, JointCases joint) =>
+        api.MapLazyPost("/joint-cases", async (AskPeer asked, Acting by, JointCases joint) =>
             CaseRoutes.Filed(await joint.Ask(by, asked))
         );
-        api.MapGet(
+        api.MapLazyGet(
             "/joint-cases/{id}",
             async (string id, Acting by, JointCases joint, CancellationToken cancellation) =>
                 Answers.Found(await joint.Open(by, id, cancellation))
         );
-        api.MapPost("/joint-cases/{id}/steps", async (string id, TakeJointStep asked, Acting by, JointCases joint) =>
-            Answers.Done(await joint.Take(by, id, asked))
+        api.MapLazyPost(
+            "/joint-cases/{id}/steps",
+            async (string id, TakeJointStep asked, Acting by, JointCases joint) =>
+                Answers.Done(await joint.Take(by, id, asked))
         );
     }
 

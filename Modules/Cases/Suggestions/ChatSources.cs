@@ -1,7 +1,7 @@
 using Grains.Gatherings;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>The chat messages that suggestions were made from.</summary>
 public sealed class ChatSources(HubDatabase database, ChatQueries chats, LogQueries messages) : IFeature

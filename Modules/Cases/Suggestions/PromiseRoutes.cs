@@ -1,11 +1,9 @@
-using Grains.Cases;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
 
-namespace Web.Cases;
+namespace Modules.Cases;
 
 /// <summary>Replies to the opinions of a round, and the outcomes of what they promise.</summary>
 [Tags("Rounds")]
@@ -14,12 +12,12 @@ public sealed class PromiseRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost(
+        api.MapLazyPost(
             "/gatherings/{id}/rounds/opinions/{opinion}/reply",
             (string opinion, ReplyToOpinion request, Entrance? entrance, PromiseService promises) =>
                 entrance.RunAsOfficer(it => promises.Reply(it.Actor, it.Gathering, opinion, request))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/gatherings/{id}/rounds/opinions/{opinion}/outcome",
             async (string id, string opinion, SettlePromise request, Acting by, PromiseService promises) =>
                 Answers.Done(await promises.Settle(by, id, opinion, request))

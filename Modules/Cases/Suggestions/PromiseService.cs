@@ -1,7 +1,8 @@
 using Grains.Gatherings;
-using Storage;
+using Modules.Meetings;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>A reply to an opinion of a round. It replaces the one before.</summary>
 /// <param name="Text">Up to 500 characters. Only 研究后答复 and a withdrawal need none.</param>

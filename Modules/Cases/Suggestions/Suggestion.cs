@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>A suggestion that is typed in, or made from one of the caller's chat messages.</summary>
 /// <param name="Text">Left out for a chat message that has a text of its own.</param>

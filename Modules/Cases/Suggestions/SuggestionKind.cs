@@ -1,9 +1,9 @@
 using System.Globalization;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>建议 as a kind of case: it is done, promised by a date, or declined with a reason.</summary>
 public sealed class SuggestionKind(

@@ -1,9 +1,9 @@
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>A row of <c>case_suggestion</c>, with the outcome of its latest answer.</summary>
 [method: ExplicitConstructor]

@@ -1,11 +1,9 @@
-using Grains.Cases;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Cases;
+namespace Modules.Cases;
 
 /// <summary>What suggestions have beside the routes of all cases.</summary>
 [Tags("Suggestions")]
@@ -14,7 +12,7 @@ public sealed class SuggestionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost(
+        api.MapLazyPost(
                 "/suggestions/draft",
                 async (
                     MakeSuggestion asked,
@@ -24,26 +22,26 @@ public sealed class SuggestionRoutes : IRoutes
                 ) => Answers.Found(await suggestions.Draft(by, asked, cancellation))
             )
             .Shows(Shown.Request);
-        api.MapPost("/suggestions", async (MakeSuggestion asked, Acting by, SuggestionService suggestions) =>
+        api.MapLazyPost("/suggestions", async (MakeSuggestion asked, Acting by, SuggestionService suggestions) =>
             CaseRoutes.Filed(await suggestions.Make(by, asked))
         );
-        api.MapGet(
+        api.MapLazyGet(
                 "/suggestions/{id}",
                 async (string id, Acting by, SuggestionQueries suggestions, CancellationToken cancellation) =>
                     Answers.Found(await suggestions.Open(by, id, cancellation))
             )
             .Shows(Shown.Request);
-        api.MapPost(
+        api.MapLazyPost(
             "/suggestions/{id}/follow",
             async (string id, FollowSuggestion asked, Acting by, SuggestionService suggestions) =>
                 Answers.Done(await suggestions.Follow(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/suggestions/{id}/merge",
             async (string id, MergeSuggestion asked, Acting by, SuggestionService suggestions) =>
                 Answers.Done(await suggestions.Merge(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/suggestions/{id}/unmerge",
             async (string id, TakeStepBack asked, Acting by, SuggestionService suggestions) =>
                 Answers.Done(await suggestions.Unmerge(by, id, asked))

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Cases;
+namespace Modules.Cases;
 
 /// <summary>Makes, follows and merges suggestions. Everything else about them is a step of the engine.</summary>
 public sealed class SuggestionService(

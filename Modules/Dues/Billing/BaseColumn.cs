@@ -1,6 +1,6 @@
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>The columns of a table of bases.</summary>
 internal static class BaseColumn

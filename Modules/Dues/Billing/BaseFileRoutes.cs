@@ -1,11 +1,9 @@
-using Grains.Dues;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Dues;
+namespace Modules.Dues;
 
 /// <summary>
 /// The template for bases and their import. The file is a payroll, so it is held in memory and never written to disk.
@@ -20,10 +18,10 @@ public sealed class BaseFileRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/dues/template.xlsx", Template)
+        api.MapLazyGet("/nodes/{id}/dues/template.xlsx", Template)
             .Shows(Shown.Dues, DuesActions.Template)
             .Produces<Stream>(contentType: File.ContentType);
-        api.MapPost("/nodes/{id}/dues/bases", Import).TakesTable();
+        api.MapLazyPost("/nodes/{id}/dues/bases", Import).TakesTable();
     }
 
     private static async Task<IResult> Template(

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>Finds the kind of income of each line of one sheet. 月薪 is the default only where nothing says another.</summary>
 internal sealed class BaseIncomes(TableReading reading, TableDues dues)

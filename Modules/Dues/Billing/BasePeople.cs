@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using Dapper;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <param name="Income">Of their latest base; null where they have none.</param>
 [method: ExplicitConstructor]

@@ -1,4 +1,4 @@
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>The months that a table of dues is about: 2026年9月, 2026年7-9月, 第三季度, 2026年度, or a sheet named 8月.</summary>
 internal readonly record struct BasePeriod(DateOnly First, int Months)

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Grains.Organisation;
-using static Grains.Dues.BaseColumn;
+using Platform.Organisation;
+using static Modules.Dues.BaseColumn;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>
 /// Reads the bases in a table, and adds what is wrong to its problems. A problem never repeats what a cell holds.

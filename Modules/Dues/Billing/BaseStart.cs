@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using static Grains.Dues.BaseColumn;
+using static Modules.Dues.BaseColumn;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>Finds the month with which the bases of one sheet begin, from each line and from the titles.</summary>
 internal sealed class BaseStart(TableReading reading, TableSheet sheet, DateOnly today)

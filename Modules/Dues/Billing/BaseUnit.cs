@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>What the heading of the bases, or a line 单位：… above it, says about their amounts.</summary>
 /// <param name="Times">10,000 for 万元.</param>

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>
 /// Stores everybody's new month, sends reminders and opens cases; in between it follows changes of standing. It writes only

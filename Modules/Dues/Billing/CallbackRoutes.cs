@@ -1,18 +1,17 @@
 using System.Threading.RateLimiting;
-using Grains.Dues;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Dues;
+namespace Modules.Dues;
 
 /// <summary>Providers report payments here. They have no session: their signature says who they are.</summary>
 [Tags("Dues")]
 public sealed class CallbackRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapPost("/payments/{id}", Take)
+        api.MapLazyPost("/payments/{id}", Take)
             .AllowAnonymous()
             .DisableRateLimiting()
             .Produces(StatusCodes.Status204NoContent);

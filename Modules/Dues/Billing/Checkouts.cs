@@ -2,9 +2,8 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using Microsoft.Extensions.Options;
-using Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>Where to pay. With nothing but an id, nothing is left to pay: the receipt with this id is ready.</summary>
 /// <param name="Id">Empty with <paramref name="Authorize"/>, because nothing is ordered yet.</param>

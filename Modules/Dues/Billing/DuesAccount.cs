@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Dapper;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 public enum DuesState
 {

@@ -1,9 +1,9 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>What a member is notified of. The names are stored.</summary>
 public enum DuesNoticeKind

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>
 /// Whoever reads a sum before and after a payment learns the amount, and so the income. A payment is therefore in the ledger at once,

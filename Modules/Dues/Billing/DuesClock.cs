@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>Bills each month, and follows branches that move. A new month does not hold up the moves.</summary>
 [PartOf(OptionalPart.Dues)]

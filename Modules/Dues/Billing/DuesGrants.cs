@@ -1,8 +1,8 @@
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>Ends relief, quarterly payment or a stay abroad that was granted.</summary>
 /// <param name="From">The first month without it. If it is absent, the grant is taken back altogether.</param>

@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>What a member has ordered, paid, got back and been told, the latest first.</summary>
 internal sealed record DuesHistory(

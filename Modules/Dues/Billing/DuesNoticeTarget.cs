@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>Reminders of dues, for members and for finance officers.</summary>
 [PartOf(OptionalPart.Dues)]

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>The policy carries the next version number.</summary>
 public sealed record SetDuesPolicy(string? RequestId, DuesPolicy? Policy);

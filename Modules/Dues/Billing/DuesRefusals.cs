@@ -1,4 +1,4 @@
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 public static class DuesRefusals
 {

@@ -1,12 +1,11 @@
 using System.Security.Cryptography;
 using System.Text;
 using Dapper;
-using Grains.Organisation;
-using Grains.Registry;
-using Storage;
-using Storage.Queries;
+using Modules.Registry;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>Pays the open months up to <paramref name="UpTo"/>. Sent again, it returns the same order.</summary>
 /// <param name="Fen">The total that the payer was shown. It is checked, never used.</param>

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>How many members owe an organisation one month, have paid it, and are settled.</summary>
 /// <param name="Settled">Paid, waived, relief pending, not priced or not yet due.</param>

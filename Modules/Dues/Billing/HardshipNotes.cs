@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>What a member wrote when asking for relief.</summary>
 public sealed class HardshipNotes : IFeature, ISensitiveData

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>The incomes from which dues are worked out.</summary>
 public sealed class IncomeRecords(BooksDirectory books, HubCalendar calendar, TimeProvider clock)

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>Months as a text names them: 9月, 7-9月, 2026年第三季度, 上半年.</summary>
 /// <param name="Year">That of the first month; null where none stands right before it.</param>

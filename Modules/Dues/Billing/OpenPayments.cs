@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>Money that is on its way has to arrive before dues stop asking the providers about it.</summary>
 public sealed class OpenPayments : IFeature, IPartGuard

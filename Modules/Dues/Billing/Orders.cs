@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>An order only moves down this list. The names are stored.</summary>
 public enum OrderState

@@ -1,7 +1,7 @@
-using Grains.Registry;
-using Storage;
+using Modules.Registry;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 public sealed class ReceiptMonths : IFeature, IPaidMonths
 {

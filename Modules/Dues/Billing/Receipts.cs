@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>A receipt. It never shows the base.</summary>
 [method: ExplicitConstructor]

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>
 /// A refused request about dues can be appealed against. Undone, it waits again, for somebody else than who refused it. The reviewer

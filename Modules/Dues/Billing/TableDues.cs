@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>
 /// Holds the dues and rates that one sheet states against what the hub computes. They show which column is the base, who has

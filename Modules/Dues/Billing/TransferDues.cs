@@ -1,6 +1,6 @@
-using Grains.Registry;
+using Modules.Registry;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>Dues follow a transfer whose acceptance is taken back. Paid months stay where they were booked.</summary>
 public sealed class TransferDues(HubCalendar calendar) : IFeature, ITransferDues

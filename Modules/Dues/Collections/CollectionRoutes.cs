@@ -1,10 +1,8 @@
-using Grains.Dues;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Dues;
+namespace Modules.Dues;
 
 /// <summary>The finance officer's sheet of people by months. Statements and the register are held in memory only.</summary>
 [Tags("Dues")]
@@ -17,22 +15,24 @@ public sealed class CollectionRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/nodes/{id}/dues/sheet", async (string id, OpenDuesSheet asked, Acting by, DuesSheets sheets) =>
-                Answers.Either(await sheets.Open(by, id, asked))
+        api.MapLazyPost(
+                "/nodes/{id}/dues/sheet",
+                async (string id, OpenDuesSheet asked, Acting by, DuesSheets sheets) =>
+                    Answers.Either(await sheets.Open(by, id, asked))
             )
             .Shows(Shown.Dues);
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/dues/collections",
             async (string id, CollectDues asked, Acting by, DuesCollections dues) =>
                 Answers.Done(await dues.Collect(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/dues/paid-until",
             async (string id, EnterPaidUntil asked, Acting by, PaidUntilService dues) =>
                 Answers.Done(await dues.Enter(by, id, asked))
         );
-        api.MapPost("/nodes/{id}/dues/transfers", Import).Shows(Shown.Dues).TakesTable();
-        api.MapGet("/nodes/{id}/dues/register.xlsx", Register)
+        api.MapLazyPost("/nodes/{id}/dues/transfers", Import).Shows(Shown.Dues).TakesTable();
+        api.MapLazyGet("/nodes/{id}/dues/register.xlsx", Register)
             .Shows(Shown.Dues)
             .Produces<Stream>(contentType: File.ContentType);
     }

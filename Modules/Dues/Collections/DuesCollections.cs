@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>How money reached a finance officer. The names are stored; never rename one.</summary>
 public enum DuesWay

@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <param name="Month">The last month shown, and the one up to which bills run. Absent: this month.</param>
 public sealed record OpenDuesSheet(DateOnly? Month = null);

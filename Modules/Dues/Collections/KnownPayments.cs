@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>The payments that the books have, or that wait for a second officer, however they were entered.</summary>
 internal sealed class KnownPayments

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <param name="IsOwnEntry">It rests on what a finance officer has entered about themselves.</param>
 public sealed record PaidUntilLine(DateOnly Month, bool IsOwnEntry);

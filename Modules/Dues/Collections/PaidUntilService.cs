@@ -1,4 +1,4 @@
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <param name="Month">The last month that was paid before Hub. Absent: none was, which takes an entry back.</param>
 public sealed record EnterPaidUntil(string? RequestId, string[]? Members, DateOnly? Month = null);

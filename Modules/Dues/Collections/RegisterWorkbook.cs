@@ -1,8 +1,7 @@
-using Grains.Dues;
-using Web.Core;
-using static Grains.Dues.Money;
+using Platform.Http;
+using static Modules.Dues.Money;
 
-namespace Web.Dues;
+namespace Modules.Dues;
 
 /// <summary>The 党费收缴登记表 of a year. A month holds a number only where the books hold that money.</summary>
 internal static class RegisterWorkbook

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>A line of a statement in either direction.</summary>
 /// <param name="Fen">Without its sign; null where it cannot be read.</param>

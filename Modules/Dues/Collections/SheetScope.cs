@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>
 /// Whose dues a finance officer takes on one sheet: those of an organisation and of all below it in the same books.

@@ -1,4 +1,4 @@
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>The columns of a statement from 微信, 支付宝 or a bank.</summary>
 internal static class TransferColumn

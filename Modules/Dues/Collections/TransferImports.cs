@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>What a statement holds. With any problem, nothing is written.</summary>
 /// <param name="Lines">The incoming ones, by day.</param>

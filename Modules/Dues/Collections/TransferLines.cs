@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using static Grains.Dues.TransferColumn;
+using static Modules.Dues.TransferColumn;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>Money that came in and stayed.</summary>
 /// <param name="Key">The same in every statement that has this line.</param>

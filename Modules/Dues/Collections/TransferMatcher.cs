@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>What becomes of an incoming line. Only the first is booked.</summary>
 public enum MatchState

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>What the words of a statement say about a payment.</summary>
 internal static class TransferWords

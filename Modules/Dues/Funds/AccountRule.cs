@@ -1,4 +1,4 @@
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>How a policy changes one account of the standard chart, or adds one to it.</summary>
 /// <param name="Name">Empty for the standard name.</param>

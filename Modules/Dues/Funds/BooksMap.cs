@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>
 /// An organisation of the tree. A committee that has opened its books has a <paramref name="FirstMonth"/>.

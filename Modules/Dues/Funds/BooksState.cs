@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>An amount under an organisation's name.</summary>
 public sealed record NodeAmount(string Node, string Name, FundSource Source, long Fen);

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>A merged branch hands over its months and entries in the tree's own commit.</summary>
 public sealed class BranchSuccession(HubDatabase database) : IFeature, INodeEnds

@@ -1,8 +1,7 @@
-using Grains.Dues;
-using Web.Core;
-using static Grains.Dues.Money;
+using Platform.Http;
+using static Modules.Dues.Money;
 
-namespace Web.Dues;
+namespace Modules.Dues;
 
 /// <summary>A closed month of the books: what moved on each account, and the vouchers behind it.</summary>
 internal static class ClosedMonthWorkbook

@@ -1,12 +1,10 @@
-using Grains.Dues;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Dues;
+namespace Modules.Dues;
 
 /// <summary>The minutes and documents that spending rests on.</summary>
 [Tags("Funds")]
@@ -18,11 +16,11 @@ public sealed class EvidenceRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/funds/minutes", async (string id, Acting by, SpendingEvidence evidence) =>
+        api.MapLazyGet("/nodes/{id}/funds/minutes", async (string id, Acting by, SpendingEvidence evidence) =>
             Answers.Found(await evidence.Minutes(by, id) is { } minutes ? new CitableMinutesView(minutes) : null)
         );
-        api.MapPost("/nodes/{id}/funds/documents", Upload).Takes<Stream>(Bytes).Creates();
-        api.MapGet("/funds/entries/{id}/document", Download).Produces<Stream>(contentType: Bytes);
+        api.MapLazyPost("/nodes/{id}/funds/documents", Upload).Takes<Stream>(Bytes).Creates();
+        api.MapLazyGet("/funds/entries/{id}/document", Download).Produces<Stream>(contentType: Bytes);
     }
 
     private static async Task<IResult> Download(

@@ -1,6 +1,6 @@
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>Opens the books of a branch that runs a hub on its own.</summary>
 public sealed class FirstBooks(HubCalendar calendar) : IFeature, IBranchSetup

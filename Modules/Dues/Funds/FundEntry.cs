@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>What officers do with funds. The names are stored; never rename one.</summary>
 public enum FundKind

@@ -1,7 +1,7 @@
-using Storage;
-using static Grains.Dues.FundAccount;
+using Platform.Storage;
+using static Modules.Dues.FundAccount;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>The vouchers that each kind of entry comes to once it is signed.</summary>
 public sealed class FundPostings(

@@ -1,9 +1,8 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>An organisation whose money the reader looks after.</summary>
 /// <param name="Open">Its committee has opened its books.</param>

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>
 /// Takes back entries other than income and spending. Each voucher of the entry gets its mirror image, and what the entry

@@ -1,12 +1,10 @@
-using Grains.Dues;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Web.Dues;
+namespace Modules.Dues;
 
 /// <summary>Funds, the books behind them, and the yearly report.</summary>
 [Tags("Funds")]
@@ -19,44 +17,44 @@ public sealed class FundRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/funds", async (Acting by, FundQueries funds) => Answers.Ok(await funds.Desks(by)));
-        api.MapGet("/nodes/{id}/funds", async (string id, Acting by, FundQueries funds) =>
+        api.MapLazyGet("/funds", async (Acting by, FundQueries funds) => Answers.Ok(await funds.Desks(by)));
+        api.MapLazyGet("/nodes/{id}/funds", async (string id, Acting by, FundQueries funds) =>
                 Answers.Found(await funds.Read(by, id))
             )
             .Shows(Shown.Office);
-        api.MapGet("/nodes/{id}/funds/entries", async (string id, int? page, Acting by, FundQueries funds) =>
+        api.MapLazyGet("/nodes/{id}/funds/entries", async (string id, int? page, Acting by, FundQueries funds) =>
                 Answers.Found(await funds.Entries(by, id, page ?? 0))
             )
             .Shows(Shown.Office);
-        api.MapPost("/nodes/{id}/funds/entries", Make).Creates();
-        api.MapPost("/funds/entries/{id}", async (string id, SignFundEntry asked, Acting by, FundService funds) =>
+        api.MapLazyPost("/nodes/{id}/funds/entries", Make).Creates();
+        api.MapLazyPost("/funds/entries/{id}", async (string id, SignFundEntry asked, Acting by, FundService funds) =>
             Answers.Done(await funds.Sign(by, id, asked))
         );
-        api.MapGet("/nodes/{id}/funds/report", async (string id, int? year, Acting by, FundQueries funds) =>
+        api.MapLazyGet("/nodes/{id}/funds/report", async (string id, int? year, Acting by, FundQueries funds) =>
             Answers.Found(await funds.Report(by, id, year))
         );
-        api.MapGet("/nodes/{id}/funds/report.xlsx", Export)
+        api.MapLazyGet("/nodes/{id}/funds/report.xlsx", Export)
             .Shows(Shown.Office, FundActions.Export)
             .Produces<Stream>(contentType: Workbook.ContentType);
 
-        api.MapPost("/books/{id}", async (string id, OpenBooks asked, Acting by, Closing closing) =>
+        api.MapLazyPost("/books/{id}", async (string id, OpenBooks asked, Acting by, Closing closing) =>
             Answers.Done(await closing.Open(by, id, asked))
         );
-        api.MapGet(
+        api.MapLazyGet(
             "/books/{id}/vouchers",
             async (string id, DateOnly? month, int? page, Acting by, FundQueries funds) =>
                 Answers.Found(await funds.Vouchers(by, id, month, page ?? 0))
         );
-        api.MapGet("/books/{id}/statements", async (string id, int? page, Acting by, FundQueries funds) =>
+        api.MapLazyGet("/books/{id}/statements", async (string id, int? page, Acting by, FundQueries funds) =>
             Answers.Found(await funds.StatementLines(by, id, page ?? 0))
         );
-        api.MapPost("/books/{id}/statements", async (string id, Acting by, Statements statements) =>
+        api.MapLazyPost("/books/{id}/statements", async (string id, Acting by, Statements statements) =>
             Answers.Done(await statements.Fetch(by, id))
         );
-        api.MapPost("/books/{id}/close", async (string id, CloseBooksMonth asked, Acting by, Closing closing) =>
+        api.MapLazyPost("/books/{id}/close", async (string id, CloseBooksMonth asked, Acting by, Closing closing) =>
             Answers.Done(await closing.Close(by, id, asked))
         );
-        api.MapGet("/books/{id}/closed", async (string id, DateOnly? month, Acting by, Closing closing) =>
+        api.MapLazyGet("/books/{id}/closed", async (string id, DateOnly? month, Acting by, Closing closing) =>
                 await closing.File(by, id, month ?? default) is { } bytes
                     ? (IResult)
                         new Download(
@@ -68,7 +66,7 @@ public sealed class FundRoutes : IRoutes
                     : Answers.Refused(Rulebook.NotFound)
             )
             .Produces<Stream>(contentType: JsonLines);
-        api.MapGet("/books/{id}/closed.xlsx", ExportMonth)
+        api.MapLazyGet("/books/{id}/closed.xlsx", ExportMonth)
             .Shows(Shown.Office, FundActions.Export)
             .Produces<Stream>(contentType: Workbook.ContentType);
     }

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>
 /// Makes and signs fund entries. Nothing reaches the ledger before the last signature, and everything is checked again

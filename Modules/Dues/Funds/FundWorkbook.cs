@@ -1,8 +1,7 @@
-using Grains.Dues;
-using Web.Core;
-using static Grains.Dues.Money;
+using Platform.Http;
+using static Modules.Dues.Money;
 
-namespace Web.Dues;
+namespace Modules.Dues;
 
 /// <summary>
 /// The yearly report as a workbook, with the vouchers for the finance officer. Money is numbers, ids are text.

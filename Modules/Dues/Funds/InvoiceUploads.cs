@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>The documents behind entries of spending.</summary>
 public sealed class InvoiceUploads : IFeature, IUploadUse

@@ -1,4 +1,4 @@
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>
 /// A wrong opening balance is put right by an entry over the difference, which a second officer signs. It is an adjustment

@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>A meeting with signed minutes.</summary>
 /// <param name="Topic">Empty unless the reader was invited or leads the organisation: the post of finance officer opens no meetings.</param>

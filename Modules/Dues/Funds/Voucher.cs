@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>党费, 财政支持, 税前列支, 企业自筹. The names are stored; never rename one.</summary>
 public enum FundSource

@@ -3,9 +3,9 @@ using System.IO.Compression;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using static Grains.Dues.ProviderLink;
+using static Modules.Dues.ProviderLink;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>支付宝's gateway: forms signed with RSA2 over their sorted fields, and amounts in yuan.</summary>
 internal sealed class Alipay(ProviderLink link, Merchant merchant) : IPaymentProvider

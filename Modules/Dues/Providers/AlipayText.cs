@@ -2,7 +2,7 @@ using System.Net;
 using System.Text;
 using System.Text.Unicode;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>
 /// 支付宝 writes some answers and notifications in GBK, whichever charset was asked for, and signs those bytes.

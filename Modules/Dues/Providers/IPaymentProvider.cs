@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>How dues were paid. The names are stored; never rename one.</summary>
 public enum PayChannel

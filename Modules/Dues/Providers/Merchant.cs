@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>The contract of one set of books with one provider.</summary>
 public sealed class Merchant

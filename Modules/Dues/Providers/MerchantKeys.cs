@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>A key with which the provider signs. Only one from a certificate has a serial number and an end.</summary>
 internal sealed record ProviderKey(RSA Key, string? Serial = null, DateTimeOffset? EndsAt = null);

@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>Tries a merchant's settings for <c>hub check</c>. It orders nothing and moves no money.</summary>
 public sealed class MerchantTrial(Merchant merchant, bool acceptsSimulator, TimeProvider clock) : IDisposable

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Net.Http.Json;
 using Microsoft.Extensions.Options;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>What a merchant is called for. Each purpose fails and recovers by itself.</summary>
 internal sealed record Purpose(string Key, string Zh, string En)

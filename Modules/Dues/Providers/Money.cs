@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>
 /// Amounts are integer fen everywhere. This is the only place that rounds them, reads them and writes them out.

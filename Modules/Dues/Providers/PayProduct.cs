@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>Where the payer has opened Hub.</summary>
 public enum PayDevice

@@ -1,4 +1,4 @@
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>What the payment providers' errors mean, and what an operator does about each.</summary>
 internal static class PaymentErrors

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>What the three protocols share: the connection, the keys and the clock.</summary>
 internal sealed class ProviderLink(Merchant merchant, HttpClient http, TimeProvider clock, bool acceptsSimulator)

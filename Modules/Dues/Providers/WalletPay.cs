@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using static Grains.Dues.ProviderLink;
+using static Modules.Dues.ProviderLink;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>An enterprise's own wallet: JSON, with an HMAC over the time and the body in both directions.</summary>
 internal sealed class WalletPay(ProviderLink link, Merchant merchant) : IPaymentProvider

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>
 /// 网页授权, by which JSAPI learns who pays: 微信 sends the payer back with a code, which gives their openid once. The

@@ -2,9 +2,9 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using static Grains.Dues.ProviderLink;
+using static Modules.Dues.ProviderLink;
 
-namespace Grains.Dues;
+namespace Modules.Dues;
 
 /// <summary>微信支付 APIv3: RSA-signed headers, and callbacks encrypted with AES-GCM.</summary>
 internal sealed class WeChatPay(ProviderLink link, Merchant merchant) : IPaymentProvider

@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>A person on a ballot or in a result.</summary>
 [method: ExplicitConstructor]

@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>The names are stored; never rename one.</summary>
 public enum ElectionStage

@@ -1,4 +1,4 @@
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 public sealed class ElectionData : IFeature, IPersonalData
 {

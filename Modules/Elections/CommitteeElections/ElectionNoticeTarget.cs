@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>News of an election or evaluation.</summary>
 [PartOf(OptionalPart.Elections)]

@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>The latest news for a member about the election or evaluation <paramref name="Subject"/>.</summary>
 [method: ExplicitConstructor]

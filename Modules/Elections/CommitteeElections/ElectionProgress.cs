@@ -1,7 +1,7 @@
 using Grains.Gatherings;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 public sealed class ElectionProgress(HubDatabase database) : IFeature, IElectionProgress
 {

@@ -1,10 +1,10 @@
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 [method: ExplicitConstructor]
 public sealed record ElectionLine(string Id, string Node, string NodeName, ElectionStage Stage, DateTimeOffset Since);

@@ -1,4 +1,4 @@
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 public static class ElectionRefusals
 {

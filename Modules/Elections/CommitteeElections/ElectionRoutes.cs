@@ -1,10 +1,8 @@
-using Grains.Elections;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Elections;
+namespace Modules.Elections;
 
 /// <summary>
 /// Elections of committees and secretaries. Their ballots are votes of a meeting and have its routes.
@@ -24,62 +22,62 @@ public sealed class ElectionRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/elections", async (string id, Acting by, ElectionQueries queries) =>
+        api.MapLazyGet("/nodes/{id}/elections", async (string id, Acting by, ElectionQueries queries) =>
             Answers.Found(await queries.List(by, id))
         );
-        api.MapPost(
+        api.MapLazyPost(
                 "/nodes/{id}/elections",
                 async (string id, CallElection asked, Acting by, ElectionService elections) =>
                     StartedView.Of(await elections.Call(by, id, asked))
             )
             .Creates();
-        api.MapGet("/elections/{id}", async (string id, Acting by, ElectionQueries queries) =>
+        api.MapLazyGet("/elections/{id}", async (string id, Acting by, ElectionQueries queries) =>
                 Answers.Found(await queries.Read(by, id))
             )
             .Shows(Shown.Published);
-        api.MapGet(
+        api.MapLazyGet(
                 "/elections/{id}/people",
                 async (string id, string? word, bool? anyMember, Acting by, ElectionQueries queries) =>
                     Answers.Found(await queries.People(by, id, word, anyMember ?? false))
             )
             .Shows(Shown.Roster);
-        api.MapPost(
+        api.MapLazyPost(
             "/elections/{id}/suggest",
             async (string id, SuggestNames asked, Acting by, ElectionService elections) =>
                 Answers.Done(await elections.Suggest(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/elections/{id}/candidates",
             async (string id, ProposeCandidates asked, Acting by, ElectionService elections) =>
                 Answers.Done(await elections.Propose(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/elections/{id}/consent",
             async (string id, ConsentToCandidates asked, Acting by, ElectionService elections) =>
                 Answers.Done(await elections.Consent(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/elections/{id}/method",
             async (string id, ProposeMethod asked, Acting by, ElectionService elections) =>
                 Answers.Done(await elections.SetMethod(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/elections/{id}/portfolios",
             async (string id, SharePortfolios asked, Acting by, ElectionService elections) =>
                 Answers.Done(await elections.Share(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/elections/{id}/confirm",
             async (string id, ConfirmElection asked, Acting by, ElectionService elections) =>
                 Answers.Done(await elections.Confirm(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/elections/{id}/cancel",
             async (string id, GiveReason asked, Acting by, ElectionService elections) =>
                 Answers.Done(await elections.Cancel(by, id, asked))
         );
-        api.MapPost("/stroke-order", Sort).AlwaysOn();
-        api.MapGet("/approvals", Waiting).AlwaysOn();
+        api.MapLazyPost("/stroke-order", Sort).AlwaysOn();
+        api.MapLazyGet("/approvals", Waiting).AlwaysOn();
     }
 
     /// <summary>Shows the order in which these names would stand on a ballot.</summary>

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>Starts an election and invites the members to suggest names.</summary>
 /// <param name="Seats">The size of the committee; 0 with fewer than 7 full members.</param>

@@ -1,8 +1,8 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>
 /// The steps of an election before and after its meeting. None of them can elect anybody: only

@@ -1,7 +1,7 @@
 using Grains.Gatherings;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>
 /// The votes of an election in a 党员大会. The chair only says "next": what is on the ballot follows from the results so

@@ -1,4 +1,4 @@
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>The names of those whom a selection has chosen to stand for secretary at a node's next election.</summary>
 public interface ISelectedCandidates

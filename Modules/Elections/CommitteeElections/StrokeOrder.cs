@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>
 /// Orders names by the strokes of the surname (按姓氏笔画). ICU's stroke collation goes by radicals within a stroke count,

@@ -1,12 +1,10 @@
-using Grains.Elections;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Web.Elections;
+namespace Modules.Elections;
 
 /// <summary>An evaluation's 登记表 and 汇总表 as Word files.</summary>
 [Tags("Evaluations")]
@@ -16,10 +14,10 @@ public sealed class EvaluationFileRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/evaluations/{id}/forms.docx", Forms)
+        api.MapLazyGet("/evaluations/{id}/forms.docx", Forms)
             .Shows(Shown.Evaluation, EvaluationActions.Export)
             .Produces<Stream>(contentType: WordWriter.ContentType);
-        api.MapGet("/evaluations/{id}/summary.docx", Summary)
+        api.MapLazyGet("/evaluations/{id}/summary.docx", Summary)
             .Shows(Shown.Evaluation, EvaluationActions.Export)
             .Produces<Stream>(contentType: WordWriter.ContentType);
     }

@@ -1,8 +1,7 @@
-using Grains.Elections;
-using Grains.Organisation;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Elections;
+namespace Modules.Elections;
 
 /// <summary>民主评议党员登记表: a page for each person. What Hub does not know is left for the pen.</summary>
 internal static class EvaluationForms

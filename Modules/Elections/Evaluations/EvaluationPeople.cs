@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>Somebody in an evaluation, as they were on its day.</summary>
 /// <param name="Group">Their 党小组; empty if they were in none.</param>

@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>A branch's evaluations, newest first.</summary>
 /// <param name="OpenYears">The years for which the reader can start one.</param>

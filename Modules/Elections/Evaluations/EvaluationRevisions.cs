@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>A new version of a grade that has been released.</summary>
 public sealed record ReviseGrade(

@@ -1,11 +1,9 @@
-using Grains.Elections;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Elections;
+namespace Modules.Elections;
 
 /// <summary>The yearly evaluation of a branch's members (民主评议).</summary>
 [Tags("Evaluations")]
@@ -15,56 +13,58 @@ public sealed class EvaluationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/evaluations", async (string id, Acting by, EvaluationQueries queries) =>
+        api.MapLazyGet("/nodes/{id}/evaluations", async (string id, Acting by, EvaluationQueries queries) =>
                 Answers.Found(await queries.List(by, id))
             )
             .Shows(Shown.Evaluation);
-        api.MapPost(
+        api.MapLazyPost(
                 "/nodes/{id}/evaluations",
                 async (string id, StartEvaluation asked, Acting by, EvaluationService evaluations) =>
                     StartedView.Of(await evaluations.Start(by, id, asked))
             )
             .Creates();
-        api.MapGet("/evaluations/{id}", Read).Shows(Shown.Evaluation, EvaluationActions.Look);
-        api.MapPost(
+        api.MapLazyGet("/evaluations/{id}", Read).Shows(Shown.Evaluation, EvaluationActions.Look);
+        api.MapLazyPost(
             "/evaluations/{id}/form",
             async (string id, RateMembers asked, Acting by, EvaluationService evaluations) =>
                 Answers.Done(await evaluations.Rate(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/evaluations/{id}/close",
             async (string id, CloseForms asked, Acting by, EvaluationService evaluations) =>
                 Answers.Done(await evaluations.Close(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/evaluations/{id}/cancel",
             async (string id, Proceed asked, Acting by, EvaluationService evaluations) =>
                 Answers.Done(await evaluations.Cancel(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/evaluations/{id}/grade",
             async (string id, SetGrade asked, Acting by, EvaluationService evaluations) =>
                 Answers.Done(await evaluations.Set(by, id, asked))
         );
-        api.MapPost("/evaluations/{id}/sheet", async (string id, GradeSheet request, Acting by, GradeSheets sheets) =>
-            Answers.Done(await sheets.Save(by, id, request))
+        api.MapLazyPost(
+            "/evaluations/{id}/sheet",
+            async (string id, GradeSheet request, Acting by, GradeSheets sheets) =>
+                Answers.Done(await sheets.Save(by, id, request))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/evaluations/{id}/release",
             async (string id, Proceed asked, Acting by, EvaluationService evaluations) =>
                 Answers.Done(await evaluations.Release(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/evaluations/{id}/revise",
             async (string id, ReviseGrade asked, Acting by, EvaluationRevisions revisions) =>
                 Answers.Done(await revisions.Revise(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/evaluations/{id}/recount",
             async (string id, RecountForms asked, Acting by, EvaluationRevisions revisions) =>
                 Answers.Done(await revisions.Recount(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/evaluations/{id}/dispute",
             async (string id, GiveReason asked, Acting by, EvaluationService evaluations) =>
                 Answers.Done(await evaluations.Dispute(by, id, asked))

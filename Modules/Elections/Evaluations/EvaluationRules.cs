@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>优秀, 合格, 基本合格, 不合格. Names and order are stored; never change them.</summary>
 public enum Grade

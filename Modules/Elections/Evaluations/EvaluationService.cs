@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>Hands out the secret form, after members have assessed themselves and each other aloud.</summary>
 /// <param name="Elsewhere">Mobile members who are evaluated at their other branch.</param>

@@ -1,8 +1,7 @@
-using Grains.Elections;
-using Grains.Organisation;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Elections;
+namespace Modules.Elections;
 
 /// <summary>民主评议党员汇总表, alone or as a part of the handbook.</summary>
 public static class EvaluationSummary

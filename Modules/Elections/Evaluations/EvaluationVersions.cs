@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>A released grade that has been replaced.</summary>
 /// <param name="ReplacedBy">The officer's name.</param>

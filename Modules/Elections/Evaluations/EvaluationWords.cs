@@ -1,7 +1,6 @@
-using Grains.Elections;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Elections;
+namespace Modules.Elections;
 
 /// <summary>The wording that an evaluation's Word files share.</summary>
 internal static class EvaluationWords

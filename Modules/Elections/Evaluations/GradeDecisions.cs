@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>
 /// A grade below 优秀 can be appealed against once it is released. Undone, the member has no grade for that year.

@@ -1,6 +1,4 @@
-using Grains.Organisation;
-
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>One person on a sheet: either a grade, or <paramref name="Exempt"/>.</summary>
 /// <param name="Reason">优秀 and 合格 may leave it out, and then take the sheet's.</param>

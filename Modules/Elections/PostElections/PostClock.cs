@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>Moves elections to posts on when a stage ends. A step that fails is still due at the next turn.</summary>
 [PartOf(OptionalPart.Elections)]

@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>Opens a post for self-nomination. The vote follows by itself.</summary>
 public sealed record CallPostElection(string? RequestId, Role? Role, int NominationDays, int VotingDays, int Years);

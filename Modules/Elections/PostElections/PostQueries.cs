@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>Somebody who nominated themselves.</summary>
 /// <param name="Round">The last ballot they are on.</param>

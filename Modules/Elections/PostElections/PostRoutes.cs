@@ -1,10 +1,8 @@
-using Grains.Elections;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Elections;
+namespace Modules.Elections;
 
 /// <summary>Elections of a branch's 运营官, 财务官 and 宣传官.</summary>
 [Tags("Posts")]
@@ -14,34 +12,36 @@ public sealed class PostRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/post-elections", async (string id, Acting by, PostQueries queries) =>
+        api.MapLazyGet("/nodes/{id}/post-elections", async (string id, Acting by, PostQueries queries) =>
                 Answers.Found(await queries.List(by, id))
             )
             .Shows(Shown.Published);
-        api.MapPost(
+        api.MapLazyPost(
                 "/nodes/{id}/post-elections",
                 async (string id, CallPostElection asked, Acting by, PostElections posts) =>
                     StartedView.Of(await posts.Call(by, id, asked))
             )
             .Creates();
-        api.MapGet("/post-elections/{id}", async (string id, Acting by, PostQueries queries) =>
+        api.MapLazyGet("/post-elections/{id}", async (string id, Acting by, PostQueries queries) =>
                 Answers.Found(await queries.Read(by, id))
             )
             .Shows(Shown.Published);
-        api.MapPost(
+        api.MapLazyPost(
             "/post-elections/{id}/stand",
             async (string id, NominateSelf asked, Acting by, PostElections posts) =>
                 Answers.Done(await posts.Stand(by, id, asked))
         );
-        api.MapPost("/post-elections/{id}/vote", async (string id, VoteForPost asked, Acting by, PostElections posts) =>
-            Answers.Done(await posts.Vote(by, id, asked))
+        api.MapLazyPost(
+            "/post-elections/{id}/vote",
+            async (string id, VoteForPost asked, Acting by, PostElections posts) =>
+                Answers.Done(await posts.Vote(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/post-elections/{id}/accept",
             async (string id, WinnersAnswer asked, Acting by, PostElections posts) =>
                 Answers.Done(await posts.Accept(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/post-elections/{id}/cancel",
             async (string id, GiveReason asked, Acting by, PostElections posts) =>
                 Answers.Done(await posts.Cancel(by, id, asked))

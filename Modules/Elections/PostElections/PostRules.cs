@@ -1,7 +1,7 @@
 using Dapper;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Elections;
+namespace Modules.Elections;
 
 /// <summary>The names are stored; never rename one.</summary>
 public enum PostStage

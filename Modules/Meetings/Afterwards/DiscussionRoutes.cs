@@ -1,11 +1,10 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>One page about a gathering: who came, what was said, what was promised, and what has become of it.</summary>
 /// <param name="Units">Turnout by branch, for those who may read the roster.</param>
@@ -29,8 +28,9 @@ public sealed class DiscussionRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/discussion", Read).Shows(Shown.Minutes | Shown.Office);
-        api.MapGet("/gatherings/{id}/discussion.xlsx", Export).Shows(Shown.Minutes, Workbook.Action, Workbook.Ending);
+        api.MapLazyGet("/gatherings/{id}/discussion", Read).Shows(Shown.Minutes | Shown.Office);
+        api.MapLazyGet("/gatherings/{id}/discussion.xlsx", Export)
+            .Shows(Shown.Minutes, Workbook.Action, Workbook.Ending);
     }
 
     private static async Task<Answer<DiscussionView>> Read(

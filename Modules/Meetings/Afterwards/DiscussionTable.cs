@@ -1,7 +1,7 @@
 using System.Globalization;
 using Grains.Gatherings;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A gathering's discussion as a workbook. Opinions are never broken down by people or branches.</summary>
 internal static class DiscussionTable

@@ -1,7 +1,7 @@
 using Grains.Gatherings;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Rounds and questions in the words of a record.</summary>
 internal static class DiscussionText

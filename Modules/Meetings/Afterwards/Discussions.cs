@@ -1,6 +1,7 @@
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Puts a meeting's rounds and questions together, from what is stored.</summary>
 public sealed class Discussions(HubDatabase database, RoundResults rounds, LogQueries log) : IFeature

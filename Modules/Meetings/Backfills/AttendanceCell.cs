@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Grains.Gatherings;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What one cell says about who came: 全体党员（8人）, 乔木（病假）、沈砚, 请假：乔木, 7/8.</summary>
 internal sealed class AttendanceCell

@@ -1,6 +1,7 @@
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// Signs or voids the meetings of a batch together. Each is its own commit, so one that is refused does not hold up the

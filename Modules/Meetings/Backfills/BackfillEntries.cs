@@ -1,8 +1,9 @@
 using System.Text.Json;
-using Grains.Organisation;
-using Storage;
+using Grains.Gatherings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The level above's answer. Declining needs a reason.</summary>
 public sealed record DecideBackfill(string? RequestId, bool Agree, [Optional, Text(200)] string? Reason);

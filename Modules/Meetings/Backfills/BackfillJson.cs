@@ -1,7 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Grains.Gatherings;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The stored JSON of a past meeting that waits for approval.</summary>
 [JsonSerializable(typeof(EnterLate))]

@@ -1,10 +1,11 @@
 using System.Text.Json;
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Grains.Gatherings;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The names are stored; never rename one.</summary>
 public enum BackfillState

@@ -1,12 +1,10 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>补录: meetings of this year and the last, singly or from a table.</summary>
 [Tags("Minutes")]
@@ -18,31 +16,35 @@ public sealed class BackfillRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/nodes/{id}/backfills", async (string id, EnterLate asked, Acting by, BackfillEntries entries) =>
-            Answers.Either(await entries.Enter(by, id, asked))
+        api.MapLazyPost(
+            "/nodes/{id}/backfills",
+            async (string id, EnterLate asked, Acting by, BackfillEntries entries) =>
+                Answers.Either(await entries.Enter(by, id, asked))
         );
-        api.MapGet("/nodes/{id}/backfills", async (string id, Acting by, BackfillQueries batches) =>
+        api.MapLazyGet("/nodes/{id}/backfills", async (string id, Acting by, BackfillQueries batches) =>
                 Answers.Found(await batches.Of(by, id) is { } lines ? new BackfillLinesView(lines) : null)
             )
             .Shows(Shown.Office);
-        api.MapPost("/nodes/{id}/backfills/import", Import)
+        api.MapLazyPost("/nodes/{id}/backfills/import", Import)
             .Shows(Shown.Attendance, RosterActions.Look, "all")
             .TakesTable();
-        api.MapGet("/backfills/template.xlsx", Template).Produces<Stream>(contentType: File.ContentType);
-        api.MapGet("/backfills/{id}", async (string id, Acting by, BackfillQueries batches) =>
+        api.MapLazyGet("/backfills/template.xlsx", Template).Produces<Stream>(contentType: File.ContentType);
+        api.MapLazyGet("/backfills/{id}", async (string id, Acting by, BackfillQueries batches) =>
                 Answers.Found(await batches.Read(by, id))
             )
             .Shows(Shown.Office);
-        api.MapPost(
+        api.MapLazyPost(
             "/backfills/{id}/decide",
             async (string id, DecideBackfill asked, Acting by, BackfillEntries entries) =>
                 Answers.Done(await entries.Decide(by, id, asked))
         );
-        api.MapPost("/backfills/{id}/sign", async (string id, bool? doubtful, Acting by, BackfillBatches batches) =>
+        api.MapLazyPost("/backfills/{id}/sign", async (string id, bool? doubtful, Acting by, BackfillBatches batches) =>
             Answers.Done(await batches.Sign(by, id, doubtful))
         );
-        api.MapPost("/backfills/{id}/void", async (string id, VoidMeeting asked, Acting by, BackfillBatches batches) =>
-            Answers.Done(await batches.Void(by, id, asked))
+        api.MapLazyPost(
+            "/backfills/{id}/void",
+            async (string id, VoidMeeting asked, Acting by, BackfillBatches batches) =>
+                Answers.Done(await batches.Void(by, id, asked))
         );
     }
 

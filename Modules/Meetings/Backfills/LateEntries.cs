@@ -1,8 +1,9 @@
 using System.Text.Json.Serialization;
-using Grains.Organisation;
-using Storage;
+using Grains.Gatherings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A meeting that was held without the hub.</summary>
 /// <param name="HeldAt">Its start, in Unix milliseconds.</param>

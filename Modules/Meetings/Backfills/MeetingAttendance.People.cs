@@ -1,6 +1,7 @@
-using static Grains.Gatherings.MeetingColumns;
+using Grains.Gatherings;
+using static Modules.Meetings.MeetingColumns;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>This part: people who have a cell of their own, as a column, a line, or a part in the meeting.</summary>
 internal sealed partial class MeetingAttendance

@@ -1,7 +1,8 @@
 using System.Text.RegularExpressions;
-using static Grains.Gatherings.MeetingColumns;
+using Grains.Gatherings;
+using static Modules.Meetings.MeetingColumns;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Puts together who came to the meeting of one line, and holds that against the line's own counts.</summary>
 /// <param name="parts">The lines of the meeting, which <paramref name="line"/> holds together.</param>

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The columns of a table of past meetings.</summary>
 public static class MeetingColumns

@@ -1,4 +1,6 @@
-namespace Grains.Gatherings;
+using Grains.Gatherings;
+
+namespace Modules.Meetings;
 
 /// <summary>What Hub knows about the people of a past meeting's day, in the words of a preview.</summary>
 /// <param name="expected">On that day.</param>

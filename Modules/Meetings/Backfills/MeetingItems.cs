@@ -1,4 +1,6 @@
-namespace Grains.Gatherings;
+using Grains.Gatherings;
+
+namespace Modules.Meetings;
 
 /// <summary>The agenda of a meeting in a table, with what each of its lines says and decides.</summary>
 internal sealed class MeetingItems

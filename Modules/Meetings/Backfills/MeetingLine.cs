@@ -1,9 +1,10 @@
 using System.Text.RegularExpressions;
-using Grains.Organisation;
-using Storage;
-using static Grains.Gatherings.MeetingColumns;
+using Grains.Gatherings;
+using Platform.Organisation;
+using Platform.Storage;
+using static Modules.Meetings.MeetingColumns;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Reads one line of a table of past meetings, but for its people. What is wrong goes to the reading's problems.</summary>
 /// <param name="parts">The lines of the meeting, which <paramref name="line"/> holds together.</param>

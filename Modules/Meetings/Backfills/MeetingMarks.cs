@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using Grains.Gatherings;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Reads the mark in one person's cell of a 考勤表: √, ×, 请假, or a sign that the table explains.</summary>
 internal static class MeetingMarks

@@ -1,6 +1,6 @@
-using static Grains.Gatherings.MeetingColumns;
+using static Modules.Meetings.MeetingColumns;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Finds the lines that are one meeting: one for each of its items, or one for each person.</summary>
 internal sealed class MeetingParts

@@ -1,6 +1,7 @@
-using Grains.Organisation;
+using Grains.Gatherings;
+using Platform.Organisation;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A name in a table of meetings that is nobody's on the roster, or several people's.</summary>
 /// <param name="Key">Under this key, the choices' <c>values</c> take a member's id, or <c>-</c> to leave the name out.</param>

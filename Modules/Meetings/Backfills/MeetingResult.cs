@@ -1,7 +1,8 @@
 using System.Globalization;
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Says in the preview what a meeting of a table is stored as.</summary>
 internal static class MeetingResult

@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
-using Grains.Organisation;
-using static Grains.Gatherings.MeetingColumns;
+using Platform.Organisation;
+using static Modules.Meetings.MeetingColumns;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Finds the lines of a 台账 that are no meetings of this branch: sections, those of others, and those never held.</summary>
 /// <param name="own">The name of the branch.</param>

@@ -1,8 +1,9 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Grains.Gatherings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What a table of past meetings enters; after a check, what it would.</summary>
 /// <param name="Known">Lines that are on record already, or wait for the level above.</param>

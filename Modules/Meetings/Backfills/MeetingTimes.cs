@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using static Grains.Gatherings.MeetingColumns;
+using static Modules.Meetings.MeetingColumns;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Reads when the meeting of one line was held. What is wrong goes to the reading's problems.</summary>
 internal sealed class MeetingTimes(TableRecord line, TableReading reading)

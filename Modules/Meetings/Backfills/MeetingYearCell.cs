@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Reads which year the meeting of one line is for. The preview lists every year that is not plain from the date.</summary>
 internal sealed class MeetingYearCell(TableRecord line, TableReading reading, DateOnly day, string topic)

@@ -1,6 +1,6 @@
-using Storage;
+using Grains.Gatherings;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What a 台账 says of a past meeting, and what it leaves open.</summary>
 /// <param name="Also">Further kinds that it was held as: 主题党日 of a 党员大会暨主题党日.</param>

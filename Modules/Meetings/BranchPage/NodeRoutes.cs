@@ -1,14 +1,13 @@
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
+using Grains.VirtualBranches;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage.Queries;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage.Queries;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// Pages of nodes, the first page with the own branch, and the nodes for which the member may summon.
@@ -22,13 +21,13 @@ public sealed class NodeRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/now", async (Acting by, OwnGatherings own, CancellationToken cancellation) =>
+        api.MapLazyGet("/now", async (Acting by, OwnGatherings own, CancellationToken cancellation) =>
                 Answers.Found(await own.Read(by, cancellation))
             )
             .Shows(Shown.Office);
-        api.MapGet("/nodes", Summonable);
-        api.MapGet("/nodes/{id}", Read).Shows(Shown.Office);
-        api.MapGet("/nodes/{id}/online", Online).Shows(Shown.Roster, OnlineActions.Look);
+        api.MapLazyGet("/nodes", Summonable);
+        api.MapLazyGet("/nodes/{id}", Read).Shows(Shown.Office);
+        api.MapLazyGet("/nodes/{id}/online", Online).Shows(Shown.Roster, OnlineActions.Look);
     }
 
     private static async Task<Answer<NodeView>> Read(

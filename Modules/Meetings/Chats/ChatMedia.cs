@@ -1,8 +1,8 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Pictures, recordings and files in chats.</summary>
 public sealed class ChatMedia(ChatQueries chats, LogQueries log, IOrganisationStore organisation, TimeProvider clock)

@@ -1,12 +1,11 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage.Queries;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage.Queries;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// The chats of a member; what is said in one goes over the live hub. For who does not take part there is none.
@@ -21,11 +20,11 @@ public sealed class ChatRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/chats", async (Acting by, OwnChats own, CancellationToken cancellation) =>
+        api.MapLazyGet("/chats", async (Acting by, OwnChats own, CancellationToken cancellation) =>
                 Answers.Ok(await own.Read(by.Actor.Member, cancellation))
             )
             .Shows(Shown.Speech);
-        api.MapGet(
+        api.MapLazyGet(
                 "/chats/matters",
                 async Task<Answer<ChatMattersView>> (Acting by, ChatQueries chats, CancellationToken cancellation) =>
                     new ChatMattersView(
@@ -34,7 +33,7 @@ public sealed class ChatRoutes : IRoutes
             )
             .Shows(Shown.Speech);
         // Who has nothing to decide there is turned away before the grain is woken.
-        api.MapPost(
+        api.MapLazyPost(
             "/chats/{id}/judge",
             async Task<Answer> (
                 string id,
@@ -50,10 +49,10 @@ public sealed class ChatRoutes : IRoutes
                         await grains.GetGrain<IChatGrain>(id).Judge(by, asked.Seq, asked.Stands, asked.Reason ?? "")
                     )
         );
-        api.MapGet("/chats/unread", Unread);
-        api.MapGet("/chats/{id}/log", Log).Shows(Shown.Speech);
-        api.MapGet("/chats/{id}/files", Files).Shows(Shown.Speech);
-        api.MapGet("/chats/{id}/flags", Flags).Shows(Shown.Speech);
+        api.MapLazyGet("/chats/unread", Unread);
+        api.MapLazyGet("/chats/{id}/log", Log).Shows(Shown.Speech);
+        api.MapLazyGet("/chats/{id}/files", Files).Shows(Shown.Speech);
+        api.MapLazyGet("/chats/{id}/flags", Flags).Shows(Shown.Speech);
     }
 
     private static async Task<Answer<UnreadView>> Unread(

@@ -1,6 +1,7 @@
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What to look for in one chat. Every part that is given has to fit.</summary>
 /// <param name="Pictures">Only pictures and videos.</param>

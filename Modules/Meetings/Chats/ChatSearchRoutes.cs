@@ -1,10 +1,9 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What to look for in a chat. Every part that is given has to fit.</summary>
 /// <param name="Author">A member's id.</param>
@@ -28,8 +27,8 @@ public sealed class ChatSearchRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/search/chat", Find).Shows(Shown.Speech);
-        api.MapGet("/chats/{id}/authors", Authors).Shows(Shown.Speech);
+        api.MapLazyPost("/search/chat", Find).Shows(Shown.Speech);
+        api.MapLazyGet("/chats/{id}/authors", Authors).Shows(Shown.Speech);
     }
 
     private static async Task<Answer<ChatHits>> Find(

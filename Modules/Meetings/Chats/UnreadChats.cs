@@ -1,8 +1,9 @@
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Grains.Gatherings;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What a member has not read in a chat. Nobody else can ask for it.</summary>
 /// <param name="Read">The last entry that one of the member's devices has shown.</param>

@@ -1,7 +1,6 @@
-using Grains.Gatherings;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>How a file says that a meeting is 补录.</summary>
 public static class BackfillText

@@ -1,7 +1,8 @@
 using Dapper;
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 [method: ExplicitConstructor]
 public sealed record ExpectedLine(

@@ -1,11 +1,9 @@
-using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A meeting's papers as Word files: the notice, the sign-in sheet and the record.</summary>
 [Tags("Documents")]
@@ -14,13 +12,13 @@ public sealed class MeetingDocumentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/notice.docx", Notice)
+        api.MapLazyGet("/gatherings/{id}/notice.docx", Notice)
             .Shows(Shown.Office)
             .Produces<Stream>(contentType: WordWriter.ContentType);
-        api.MapGet("/gatherings/{id}/sign-in.docx", SignIn)
+        api.MapLazyGet("/gatherings/{id}/sign-in.docx", SignIn)
             .Shows(Shown.Attendance, DocumentActions.Export, "sign-in")
             .Produces<Stream>(contentType: WordWriter.ContentType);
-        api.MapGet("/gatherings/{id}/minutes.docx", Record)
+        api.MapLazyGet("/gatherings/{id}/minutes.docx", Record)
             .Shows(Shown.Minutes, DocumentActions.Export, "minutes")
             .ReadsRecord()
             .Produces<Stream>(contentType: WordWriter.ContentType);

@@ -1,8 +1,7 @@
 using System.Globalization;
-using Grains.Gatherings;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The time of a meeting as documents write it.</summary>
 public static class MeetingTime

@@ -1,7 +1,7 @@
 using Grains.Gatherings;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>会议通知, laid out by GB/T 9704. It has no 发文字号, because the hub keeps no register of documents.</summary>
 internal static class NoticePage

@@ -1,11 +1,10 @@
 using System.Text;
-using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.Extensions.Logging;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// Draws each photo and scan of a record once, at the size of a printed page. A process draws one photo and one PDF at a

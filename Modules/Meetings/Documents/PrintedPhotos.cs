@@ -1,6 +1,4 @@
-using Grains.Gatherings;
-
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A picture with its caption or, without a picture, a note on what was left out.</summary>
 public sealed record DrawnPhoto(string Text, MediaRow? Picture);

@@ -1,9 +1,8 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A heading of a record, or a paragraph that may begin with a label.</summary>
 public sealed record PrintedLine(string Text, string Label = "", bool IsHeading = false);

@@ -3,9 +3,9 @@ using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Wordprocessing;
 using Grains.Gatherings;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>An office's own form for 会议记录: which placeholders it may have, checking one, and filling it in.</summary>
 internal static class RecordFormFile

@@ -1,13 +1,11 @@
-using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The form that holds for an organisation, absent where that is the hub's own layout, and what a form may ask for.</summary>
 public sealed record RecordFormView(RecordForm? Form, string[] Placeholders);
@@ -19,10 +17,10 @@ public sealed class RecordFormRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/record-form", Read).Shows(Shown.Office);
-        api.MapGet("/nodes/{id}/record-form.docx", Download).Produces<Stream>(contentType: WordWriter.ContentType);
-        api.MapPost("/nodes/{id}/record-form", Upload).Takes<Stream>("application/octet-stream");
-        api.MapDelete("/nodes/{id}/record-form", Remove);
+        api.MapLazyGet("/nodes/{id}/record-form", Read).Shows(Shown.Office);
+        api.MapLazyGet("/nodes/{id}/record-form.docx", Download).Produces<Stream>(contentType: WordWriter.ContentType);
+        api.MapLazyPost("/nodes/{id}/record-form", Upload).Takes<Stream>("application/octet-stream");
+        api.MapLazyDelete("/nodes/{id}/record-form", Remove);
     }
 
     private static async Task<Answer<RecordFormView>> Read(

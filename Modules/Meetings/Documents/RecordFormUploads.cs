@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The offices' own forms for 会议记录.</summary>
 public sealed class RecordFormUploads : IFeature, IUploadUse

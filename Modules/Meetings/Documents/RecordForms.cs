@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>An office's own Word form for 会议记录.</summary>
 /// <param name="Node">Whose it is: the organisation that was asked about, or one above it.</param>

@@ -1,7 +1,7 @@
 using Grains.Gatherings;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>会议记录 in the hub's own layout, alone or as a part of a book.</summary>
 public static class RecordPage

@@ -1,9 +1,9 @@
 using System.Globalization;
 using Grains.Gatherings;
+using Platform.Http;
 using SkiaSharp;
-using Web.Core;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// The child process that draws a PDF for printing. In its working folder it reads <see cref="Pdf"/>, and writes

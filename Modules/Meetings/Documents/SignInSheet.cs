@@ -1,10 +1,9 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>签到表: the people expected, each with room to sign.</summary>
 public sealed class SignInSheet(

@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The results of votes and polls in sentences, with the figures of the page.</summary>
 internal static class VoteText

@@ -1,9 +1,8 @@
 using System.Globalization;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Web.Organisation;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// The attendance as a table of text and whole numbers, the same for every format. Names of categories are the Party's

@@ -1,13 +1,12 @@
 using System.Runtime.CompilerServices;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Attendance and polls of a gathering as files, for its officers; each export is on record.</summary>
 [Tags("Exports")]
@@ -18,7 +17,7 @@ public sealed class ExportRoutes : IRoutes
     {
         foreach (var file in (ExportFile[])[ExportFile.Csv("attendance"), ExportFile.Xlsx("attendance")])
         {
-            api.MapGet(
+            api.MapLazyGet(
                     $"/gatherings/{{id}}/attendance.{file.Ending}",
                     (
                         Entrance? entrance,
@@ -41,7 +40,7 @@ public sealed class ExportRoutes : IRoutes
 
         foreach (var file in (ExportFile[])[ExportFile.Csv("poll"), ExportFile.Xlsx("poll")])
         {
-            api.MapGet(
+            api.MapLazyGet(
                     $"/gatherings/{{id}}/polls/{{poll}}/result.{file.Ending}",
                     (
                         string poll,

@@ -1,8 +1,7 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Web.Organisation;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The result of a poll as a table: how it stands, the tally, and where it is named a line a ballot.</summary>
 public static class PollTable

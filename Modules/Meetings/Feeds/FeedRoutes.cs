@@ -3,9 +3,9 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <param name="ClientId">Names the tap that opened it.</param>
 /// <param name="Resume">The page still holds it. Refused if it was closed meanwhile.</param>
@@ -30,16 +30,16 @@ public sealed class FeedRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/feeds/plan", Plan);
-        api.MapGet("/guest/{id}/feeds/plan", Plan).AllowAnonymous();
-        api.MapPost("/gatherings/{id}/feeds", Open);
-        api.MapPost("/guest/{id}/feeds", Open).AllowAnonymous();
-        api.MapDelete("/gatherings/{id}/feeds/{feed}", Close);
-        api.MapDelete("/guest/{id}/feeds/{feed}", Close).AllowAnonymous();
-        Sending(api.MapPost("/gatherings/{id}/feeds/{feed}/frames", Show));
-        Sending(api.MapPost("/guest/{id}/feeds/{feed}/frames", Show)).AllowAnonymous();
-        Sending(api.MapPost("/gatherings/{id}/feeds/sound", Sound));
-        Sending(api.MapPost("/guest/{id}/feeds/sound", Sound)).AllowAnonymous();
+        api.MapLazyGet("/gatherings/{id}/feeds/plan", Plan);
+        api.MapLazyGet("/guest/{id}/feeds/plan", Plan).AllowAnonymous();
+        api.MapLazyPost("/gatherings/{id}/feeds", Open);
+        api.MapLazyPost("/guest/{id}/feeds", Open).AllowAnonymous();
+        api.MapLazyDelete("/gatherings/{id}/feeds/{feed}", Close);
+        api.MapLazyDelete("/guest/{id}/feeds/{feed}", Close).AllowAnonymous();
+        Sending(api.MapLazyPost("/gatherings/{id}/feeds/{feed}/frames", Show));
+        Sending(api.MapLazyPost("/guest/{id}/feeds/{feed}/frames", Show)).AllowAnonymous();
+        Sending(api.MapLazyPost("/gatherings/{id}/feeds/sound", Sound));
+        Sending(api.MapLazyPost("/guest/{id}/feeds/sound", Sound)).AllowAnonymous();
     }
 
     private static RouteHandlerBuilder Sending(RouteHandlerBuilder route)

@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The screen, the cameras and the film of a room, without anybody's id: for the hall's screen and for guests.</summary>
 public sealed record HallShow(HallScreenShare? Screen, HallFilm? Film, bool? Cameras)

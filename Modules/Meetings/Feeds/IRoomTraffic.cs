@@ -1,4 +1,4 @@
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>This node's budget for traffic, for planning what a room is sent.</summary>
 public interface IRoomTraffic

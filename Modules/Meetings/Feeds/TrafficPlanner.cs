@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What viewers would get of a screen or a film that began now.</summary>
 /// <param name="Viewers">Those inside who are not on site; none unless the meeting is open.</param>

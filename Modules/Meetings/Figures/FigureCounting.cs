@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Stores the figures of gatherings that have ended, or whose attendance has been corrected since they were stored.</summary>
 public sealed class FigureCounting(HubDatabase database, CommandRunner commands) : IFeature, IDueSource

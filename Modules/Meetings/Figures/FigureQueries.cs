@@ -1,7 +1,8 @@
 using Dapper;
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <param name="Expected">应到 of the frozen roster; 0 before it is frozen.</param>
 /// <param name="Present">实到: expected members who came in at least once.</param>

@@ -1,8 +1,8 @@
 using System.Globalization;
 using Grains.Gatherings;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The paths of a film's renditions, or why there are none.</summary>
 internal sealed record ConvertedFilm(Refusal? Refusal, string? File = null, string? Sound = null, string? Small = null);

@@ -1,9 +1,9 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>This node's ffmpeg for films. It converts one at a time.</summary>
 public sealed class FilmConverter(IOptions<UploadOptions> options, TimeProvider clock, ILogger<FilmConverter> log)

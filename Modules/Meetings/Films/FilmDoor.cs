@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <param name="Films">The caller's own and those that were played; for the chair and the lecturer all. The newest first.</param>
 /// <param name="ServerAt">The hub's clock, by which a film's position is worked out.</param>

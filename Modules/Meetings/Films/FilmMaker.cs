@@ -2,10 +2,10 @@ using System.Globalization;
 using System.Security.Cryptography;
 using Grains.Gatherings;
 using Microsoft.Extensions.Hosting;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// Makes films of files. The request only brings the file; it is converted afterwards, and the film's row tells how far that

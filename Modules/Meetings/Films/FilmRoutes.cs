@@ -3,9 +3,9 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <param name="Id">The caller's own: <c>f-</c> and 22 letters, digits, hyphens or underscores.</param>
 /// <param name="Lesson">A 微党课 that the caller may play.</param>
@@ -22,15 +22,15 @@ public sealed class FilmRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/films", Read);
-        api.MapGet("/guest/{id}/films", Read).AllowAnonymous();
-        api.MapPost("/gatherings/{id}/films", Upload).Takes<Stream>("application/octet-stream");
-        api.MapPost("/guest/{id}/films", Upload).Takes<Stream>("application/octet-stream").AllowAnonymous();
-        api.MapPost("/gatherings/{id}/films/from", Copy);
-        api.MapDelete("/gatherings/{id}/films/{film}", Remove);
-        api.MapDelete("/guest/{id}/films/{film}", Remove).AllowAnonymous();
-        api.MapPost("/gatherings/{id}/stage/film", Cue);
-        api.MapPost("/guest/{id}/stage/film", Cue).AllowAnonymous();
+        api.MapLazyGet("/gatherings/{id}/films", Read);
+        api.MapLazyGet("/guest/{id}/films", Read).AllowAnonymous();
+        api.MapLazyPost("/gatherings/{id}/films", Upload).Takes<Stream>("application/octet-stream");
+        api.MapLazyPost("/guest/{id}/films", Upload).Takes<Stream>("application/octet-stream").AllowAnonymous();
+        api.MapLazyPost("/gatherings/{id}/films/from", Copy);
+        api.MapLazyDelete("/gatherings/{id}/films/{film}", Remove);
+        api.MapLazyDelete("/guest/{id}/films/{film}", Remove).AllowAnonymous();
+        api.MapLazyPost("/gatherings/{id}/stage/film", Cue);
+        api.MapLazyPost("/guest/{id}/stage/film", Cue).AllowAnonymous();
     }
 
     private static async Task<Answer<FilmsView>> Read(StageCaller? caller, FilmDoor door) =>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The files of films and music, with their smaller renditions.</summary>
 public sealed class FilmUploads : IFeature, IUploadUse

@@ -1,4 +1,4 @@
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Lessons (微党课) that the stage can play.</summary>
 public interface IPlayableLessons

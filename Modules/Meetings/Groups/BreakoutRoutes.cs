@@ -1,10 +1,9 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 public sealed record SplitView(GroupSize[] Groups);
 
@@ -46,24 +45,26 @@ public sealed class BreakoutRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/breakouts", Rounds);
-        api.MapPost("/gatherings/{id}/breakouts", (SplitRequest request, Entrance? entrance, IGrainFactory grains) =>
-            Split(request, entrance, grains, preview: false)
+        api.MapLazyGet("/gatherings/{id}/breakouts", Rounds);
+        api.MapLazyPost(
+            "/gatherings/{id}/breakouts",
+            (SplitRequest request, Entrance? entrance, IGrainFactory grains) =>
+                Split(request, entrance, grains, preview: false)
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/gatherings/{id}/breakouts/preview",
             (SplitRequest request, Entrance? entrance, IGrainFactory grains) =>
                 Split(request, entrance, grains, preview: true)
         );
-        api.MapPost("/gatherings/{id}/breakouts/end", End);
-        api.MapPost("/gatherings/{id}/breakouts/notice", Tell);
-        api.MapGet("/gatherings/{id}/breakouts/people", People).Shows(Shown.Attendance);
-        api.MapPost("/gatherings/{id}/breakouts/move", Move);
-        api.MapGet("/gatherings/{id}/breakouts/calls", Calls);
-        api.MapGet("/gatherings/{id}/breakouts/own", Own);
-        api.MapPost("/breakouts/{id}/call", Call);
-        api.MapPost("/breakouts/{id}/summary", Summarise);
-        api.MapGet("/breakouts/{id}/log", Log).Shows(Shown.Speech);
+        api.MapLazyPost("/gatherings/{id}/breakouts/end", End);
+        api.MapLazyPost("/gatherings/{id}/breakouts/notice", Tell);
+        api.MapLazyGet("/gatherings/{id}/breakouts/people", People).Shows(Shown.Attendance);
+        api.MapLazyPost("/gatherings/{id}/breakouts/move", Move);
+        api.MapLazyGet("/gatherings/{id}/breakouts/calls", Calls);
+        api.MapLazyGet("/gatherings/{id}/breakouts/own", Own);
+        api.MapLazyPost("/breakouts/{id}/call", Call);
+        api.MapLazyPost("/breakouts/{id}/summary", Summarise);
+        api.MapLazyGet("/breakouts/{id}/log", Log).Shows(Shown.Speech);
     }
 
     private static async Task<Answer<GroupRoundsView>> Rounds(Entrance? entrance, Breakouts breakouts) =>

@@ -1,7 +1,7 @@
 using Grains.Gatherings;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Brings a request about a group to the room that decides it, for members and guests alike.</summary>
 public sealed class GroupCommands(ILiveRooms rooms, Breakouts breakouts, IGrainFactory grains) : IWebFeature

@@ -2,9 +2,9 @@ using Grains.Gatherings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <param name="Room">Absent if nothing has changed.</param>
 /// <param name="Notice">What was last written to all groups.</param>
@@ -50,21 +50,21 @@ public sealed class GuestGroupRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/guest/{id}/breakouts/own", Own).AllowAnonymous().DisableRateLimiting();
-        api.MapPost("/guest/{id}/breakouts/{group}/follow", Follow)
+        api.MapLazyGet("/guest/{id}/breakouts/own", Own).AllowAnonymous().DisableRateLimiting();
+        api.MapLazyPost("/guest/{id}/breakouts/{group}/follow", Follow)
             .Shows(Shown.Speech)
             .AllowAnonymous()
             .DisableRateLimiting();
-        api.MapPost("/guest/{id}/breakouts/{group}/say", Say).AllowAnonymous();
-        api.MapPost("/guest/{id}/breakouts/{group}/call", Call).AllowAnonymous();
-        api.MapPost("/guest/{id}/breakouts/{group}/summary", Summarise).AllowAnonymous();
-        api.MapGet("/guest/{id}/breakouts/{group}/sound", Hear)
+        api.MapLazyPost("/guest/{id}/breakouts/{group}/say", Say).AllowAnonymous();
+        api.MapLazyPost("/guest/{id}/breakouts/{group}/call", Call).AllowAnonymous();
+        api.MapLazyPost("/guest/{id}/breakouts/{group}/summary", Summarise).AllowAnonymous();
+        api.MapLazyGet("/guest/{id}/breakouts/{group}/sound", Hear)
             .Shows(Shown.Speech)
             .AllowAnonymous()
             .DisableRateLimiting();
-        api.MapPost("/guest/{id}/breakouts/{group}/sound", Speak).AllowAnonymous().DisableRateLimiting();
-        api.MapPost("/guest/{id}/breakouts/{group}/microphone", Open).AllowAnonymous();
-        api.MapDelete("/guest/{id}/breakouts/{group}/microphone/{number}", Close).AllowAnonymous();
+        api.MapLazyPost("/guest/{id}/breakouts/{group}/sound", Speak).AllowAnonymous().DisableRateLimiting();
+        api.MapLazyPost("/guest/{id}/breakouts/{group}/microphone", Open).AllowAnonymous();
+        api.MapLazyDelete("/guest/{id}/breakouts/{group}/microphone/{number}", Close).AllowAnonymous();
     }
 
     private static async Task<Answer<FormerGroupsView>> Own(

@@ -1,7 +1,7 @@
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A guest who belongs to the group in the route right now. Null for anybody else.</summary>
 public sealed record GuestInGroup(string Group, GuestCaller Guest)

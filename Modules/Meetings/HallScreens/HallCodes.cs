@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The check-in code on a hall's screen. It changes every 30 s and is the same on every web node.</summary>
 public sealed class HallCodes(HubDatabase database, TimeProvider clock) : IFeature

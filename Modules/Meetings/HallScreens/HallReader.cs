@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>All that a hall's screen gets. It names only speakers, candidates and the people elected.</summary>
 /// <param name="Item">The current agenda item, from 1; 0 during the roll call.</param>

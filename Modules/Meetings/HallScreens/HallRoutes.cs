@@ -2,10 +2,10 @@ using Grains.Gatherings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The screen in the hall: pairing it, what it shows, and checking in with its code.</summary>
 [Tags("Halls")]
@@ -16,32 +16,32 @@ public sealed class HallRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/hall", Register).AllowAnonymous();
-        api.MapGet("/hall", Show).AllowAnonymous();
-        api.MapGet("/gatherings/{id}/hall", (Entrance? entrance, HallReader reader) =>
+        api.MapLazyPost("/hall", Register).AllowAnonymous();
+        api.MapLazyGet("/hall", Show).AllowAnonymous();
+        api.MapLazyGet("/gatherings/{id}/hall", (Entrance? entrance, HallReader reader) =>
                 ForOfficer(entrance, it => reader.Read(it.Gathering, it.Actor.Member))
             )
             .Shows(Shown.Speech);
-        api.MapGet("/gatherings/{id}/screens", (Entrance? entrance, HallScreens screens) =>
+        api.MapLazyGet("/gatherings/{id}/screens", (Entrance? entrance, HallScreens screens) =>
             ForOfficer(entrance, async it => new HallScreensView(
                 await screens.Count(it.Id),
                 await screens.Pinned(it.Id, it.Actor.Member)
             ))
         );
-        api.MapPost("/gatherings/{id}/screens", (PairScreen asked, Entrance? entrance, HallScreens screens) =>
+        api.MapLazyPost("/gatherings/{id}/screens", (PairScreen asked, Entrance? entrance, HallScreens screens) =>
             entrance.RunAsOfficer(it => screens.Pair(it.Actor, it.Gathering, asked))
         );
-        api.MapDelete("/gatherings/{id}/screens", (Entrance? entrance, HallScreens screens) =>
+        api.MapLazyDelete("/gatherings/{id}/screens", (Entrance? entrance, HallScreens screens) =>
             entrance.RunAsOfficer(it => screens.Unpair(it.Actor, it.Id))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/gatherings/{id}/pin",
             (PinRequest asked, Entrance? entrance, HallScreens screens, MeetingLogs logs) =>
                 entrance.RunAsOfficer(async it =>
                     await logs.Ask(it.Id, it.Actor.Member) ?? await screens.Pin(it.Actor, it.Id, asked.Seq)
                 )
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/gatherings/{id}/check-in",
             (CheckInRequest asked, Entrance? entrance, HallCodes codes, IGrainFactory grains, WebSettings settings) =>
                 entrance.Run(async it =>

@@ -1,9 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
 using Dapper;
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>An officer types the code that a screen shows.</summary>
 public sealed record PairScreen(string? RequestId, string? Code);

@@ -1,11 +1,10 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Putting a meeting's course right: start it early, reopen it, void it.</summary>
 [Tags("Gatherings")]
@@ -14,18 +13,18 @@ public sealed class LifecycleRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/gatherings/{id}/start", (Entrance? entrance, IGrainFactory grains) =>
+        api.MapLazyPost("/gatherings/{id}/start", (Entrance? entrance, IGrainFactory grains) =>
             entrance.Run(it => grains.GetGrain<IGatheringGrain>(it.Id).Start(it.Actor))
         );
-        api.MapGet("/gatherings/{id}/ending", Ending);
-        api.MapGet("/gatherings/{id}/remedies", Remedies).Shows(Shown.Office).ReadsRecord();
-        api.MapPost("/gatherings/{id}/reopen", (Entrance? entrance, IGrainFactory grains) =>
+        api.MapLazyGet("/gatherings/{id}/ending", Ending);
+        api.MapLazyGet("/gatherings/{id}/remedies", Remedies).Shows(Shown.Office).ReadsRecord();
+        api.MapLazyPost("/gatherings/{id}/reopen", (Entrance? entrance, IGrainFactory grains) =>
             entrance.Run(it => grains.GetGrain<IGatheringGrain>(it.Id).Reopen(it.Actor))
         );
-        api.MapPost("/gatherings/{id}/void", (VoidMeeting asked, Entrance? entrance, MeetingVoids voids) =>
+        api.MapLazyPost("/gatherings/{id}/void", (VoidMeeting asked, Entrance? entrance, MeetingVoids voids) =>
             entrance.Run(it => voids.Void(it.Actor, it.Id, asked))
         );
-        api.MapPost("/gatherings/{id}/restore", (RestoreMeeting asked, Entrance? entrance, MeetingVoids voids) =>
+        api.MapLazyPost("/gatherings/{id}/restore", (RestoreMeeting asked, Entrance? entrance, MeetingVoids voids) =>
             entrance.Run(it => voids.Restore(it.Actor, it.Id, asked))
         );
     }

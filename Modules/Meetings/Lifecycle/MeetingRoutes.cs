@@ -1,10 +1,9 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>会议: all of the member's meetings that are over, and the search in their minutes.</summary>
 [Tags("Gatherings")]
@@ -13,8 +12,8 @@ public sealed class MeetingRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/meetings", Past).Shows(Shown.Office);
-        api.MapPost("/search/minutes", Search);
+        api.MapLazyGet("/meetings", Past).Shows(Shown.Office);
+        api.MapLazyPost("/search/minutes", Search);
     }
 
     private static async Task<Answer<PastMeetings>> Past(

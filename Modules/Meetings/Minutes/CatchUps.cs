@@ -1,11 +1,13 @@
 using System.Text;
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Journal;
+using Grains.Gatherings;
+using Grains.Members;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What the member took from a meeting they missed.</summary>
 public sealed record CatchUpRequest(string? RequestId, [Text(RoomLimits.TextCodePoints, Lines = true)] string? Text);
@@ -208,6 +210,5 @@ internal sealed record MeetingAward(Award Award) : RelationWrite
 {
     public override IEnumerable<RowWrite> Rows() => [];
 
-    public override void Write(FactWriter writer) =>
-        LedgerFacts.WriteDue(writer, Caps.GroupOf(Award.Source), [Award]);
+    public override void Write(FactWriter writer) => LedgerFacts.WriteDue(writer, Caps.GroupOf(Award.Source), [Award]);
 }

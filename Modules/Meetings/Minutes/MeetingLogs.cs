@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// Who may read what was said in a meeting, and for how long it is kept. Decisions, polls and votes stay with the

@@ -1,7 +1,6 @@
-using Grains.Organisation;
-using Storage;
+using Grains.Gatherings;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A decision that was noted without a vote (未经表决).</summary>
 public sealed record NotedDecision(string Id, string Text);

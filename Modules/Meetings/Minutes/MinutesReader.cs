@@ -1,10 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Web.Organisation;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The minutes of a meeting for one reader. Both parts are empty for a member until they are signed.</summary>
 /// <param name="Versions">The newest first.</param>

@@ -1,7 +1,8 @@
 using Dapper;
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Who came to a meeting that is over, and who was expected but did not.</summary>
 public sealed class MinutesRoll(HubDatabase database) : IFeature

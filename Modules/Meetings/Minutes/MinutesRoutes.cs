@@ -1,12 +1,11 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage.Queries;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage.Queries;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What follows a meeting: its minutes, published decisions, and the reader's own mark with 补学.</summary>
 [Tags("Minutes")]
@@ -15,23 +14,23 @@ public sealed class MinutesRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/minutes", Read)
+        api.MapLazyGet("/gatherings/{id}/minutes", Read)
             .Shows(Shown.Minutes | Shown.Decision, RosterActions.Look, "all")
             .ReadsRecord();
-        api.MapGet("/gatherings/{id}/minutes/annex", Annex)
+        api.MapLazyGet("/gatherings/{id}/minutes/annex", Annex)
             .Shows(Shown.Minutes, RosterActions.Look, "all")
             .ReadsRecord();
-        api.MapPost("/gatherings/{id}/minutes", Sign).Shows(Shown.Minutes | Shown.Decision);
-        api.MapPost(
+        api.MapLazyPost("/gatherings/{id}/minutes", Sign).Shows(Shown.Minutes | Shown.Decision);
+        api.MapLazyPost(
             "/gatherings/{id}/published",
             (PublishDecision asked, Entrance? entrance, PublishedDecisions decisions) =>
                 entrance.RunAsOfficer(it => decisions.Set(it.Actor, it.Gathering, asked))
         );
-        api.MapGet("/decisions", Decisions);
-        api.MapPost("/gatherings/{id}/catch-up", (CatchUpRequest asked, Entrance? entrance, CatchUps catchUps) =>
+        api.MapLazyGet("/decisions", Decisions);
+        api.MapLazyPost("/gatherings/{id}/catch-up", (CatchUpRequest asked, Entrance? entrance, CatchUps catchUps) =>
             entrance.Run(it => catchUps.Finish(it.Actor, it.Gathering.Charter, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/gatherings/{id}/decisions/withdraw",
             (WithdrawNotedDecision asked, Entrance? entrance, NotedDecisions decisions) =>
                 entrance.Run(async it =>

@@ -1,7 +1,8 @@
-using Storage;
-using Storage.Queries;
+using Grains.Gatherings;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Finds signed minutes by their topic, votes, decisions, gists and remarks. The names of people in them are not searched.</summary>
 public sealed class MinutesSearch(

@@ -1,7 +1,8 @@
-using Grains.Organisation;
-using Storage;
+using Grains.Gatherings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Signs the draft, or amends signed minutes with a reason (≤200 code points).</summary>
 /// <param name="Messages">Up to five messages to quote, by seq. A 生活会 quotes none.</param>

@@ -1,6 +1,7 @@
-using Grains.Organisation;
+using Grains.Gatherings;
+using Platform.Organisation;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Takes a decision that was noted without a vote out of unsigned minutes.</summary>
 /// <param name="Decision">Its id in the minutes.</param>

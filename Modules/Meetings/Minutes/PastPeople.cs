@@ -1,7 +1,8 @@
-using Grains.Organisation;
-using Storage;
+using Grains.Gatherings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What a table says of the people whom it does not name, while its record has only counts for them.</summary>
 /// <param name="StatedExpected">应到 as the table has it.</param>

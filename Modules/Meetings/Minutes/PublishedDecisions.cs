@@ -1,9 +1,10 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Grains.Gatherings;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Publishes one decision or vote of a committee's minutes, or takes it back.</summary>
 public sealed record PublishDecision(string? RequestId, string? Decision, [property: JsonRequired] bool Published);

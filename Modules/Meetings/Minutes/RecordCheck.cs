@@ -1,7 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
+using Grains.Gatherings;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 public enum RecordDoubtKind
 {

@@ -1,8 +1,8 @@
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Marks a route that gives no more of a meeting than its record.</summary>
 public sealed record ReadsRecord;

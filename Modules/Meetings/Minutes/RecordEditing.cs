@@ -1,6 +1,6 @@
-using Storage;
+using Grains.Gatherings;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Writes one field of a record.</summary>
 /// <param name="Key">As in <see cref="RecordField"/>.</param>

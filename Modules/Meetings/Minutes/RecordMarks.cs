@@ -1,7 +1,8 @@
-using Grains.Organisation;
-using Storage;
+using Grains.Gatherings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A member's line in the record. Its field is <c>mark/MEMBER</c>.</summary>
 /// <param name="Mark">The field's text: <c>Present</c>, <c>Late</c>, <c>LeftEarly</c>, <c>LateAndLeftEarly</c>, <c>Excused</c> or <c>Absent</c>. Empty where only counts were written down.</param>

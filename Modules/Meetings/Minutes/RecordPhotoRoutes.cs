@@ -1,12 +1,11 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The photos and scans in a meeting's record.</summary>
 [Tags("Minutes")]
@@ -18,8 +17,8 @@ public sealed class RecordPhotoRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/gatherings/{id}/record/photos", Upload).Takes<Stream>(Bytes);
-        api.MapGet("/gatherings/{id}/record/photos/{file}", Download)
+        api.MapLazyPost("/gatherings/{id}/record/photos", Upload).Takes<Stream>(Bytes);
+        api.MapLazyGet("/gatherings/{id}/record/photos/{file}", Download)
             .ReadsRecord()
             .Produces<Stream>(contentType: Bytes);
     }

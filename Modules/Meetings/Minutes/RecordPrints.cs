@@ -1,7 +1,7 @@
 using System.Globalization;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Why pages of a photo or scan were not drawn. The names are stored; never rename one.</summary>
 public enum PrintFault

@@ -1,6 +1,7 @@
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Reads the working copy of a record: what the meeting itself knows, with everything that was typed over it.</summary>
 public sealed class RecordQueries(HubDatabase database, ProceedingsQueries proceedings, LogQueries log) : IFeature

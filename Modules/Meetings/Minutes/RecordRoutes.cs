@@ -1,11 +1,9 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The working copy of a meeting's record.</summary>
 [Tags("Minutes")]
@@ -14,10 +12,10 @@ public sealed class RecordRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/record", Read).Shows(Shown.Minutes);
-        api.MapPost("/gatherings/{id}/record", Edit).Shows(Shown.Speech);
-        api.MapGet("/gatherings/{id}/record/marks", Marks).Shows(Shown.Attendance, RosterActions.Look, "all");
-        api.MapPost(
+        api.MapLazyGet("/gatherings/{id}/record", Read).Shows(Shown.Minutes);
+        api.MapLazyPost("/gatherings/{id}/record", Edit).Shows(Shown.Speech);
+        api.MapLazyGet("/gatherings/{id}/record/marks", Marks).Shows(Shown.Attendance, RosterActions.Look, "all");
+        api.MapLazyPost(
             "/gatherings/{id}/record/discard",
             (DiscardCorrection asked, Entrance? entrance, RecordEditing editing) =>
                 entrance.Run(it => editing.Discard(it.Actor, it.Id, asked))

@@ -1,6 +1,7 @@
 using System.Globalization;
+using Grains.Gatherings;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Who said what. The text is empty for somebody who had the floor and of whom nothing was written down.</summary>
 public sealed record MinutesSpeech([property: NamesInText] string Name, string Text);

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The photos and scans in a meeting's record.</summary>
 public sealed class RecordUploads : IFeature, IUploadUse

@@ -1,14 +1,11 @@
-using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Storage.Queries;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Who came to the year's meetings: one table of people by meetings, in the order of the roster.</summary>
 [Tags("Participation")]
@@ -19,8 +16,8 @@ public sealed class AttendanceRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/attendance", Read).Shows(Shown.Attendance, MemberActions.Look, "attendance");
-        api.MapGet("/nodes/{id}/attendance.xlsx", Export).Shows(Shown.Attendance, Workbook.Action, Workbook.Ending);
+        api.MapLazyGet("/nodes/{id}/attendance", Read).Shows(Shown.Attendance, MemberActions.Look, "attendance");
+        api.MapLazyGet("/nodes/{id}/attendance.xlsx", Export).Shows(Shown.Attendance, Workbook.Action, Workbook.Ending);
     }
 
     private static async Task<Answer<AttendanceSheet>> Read(

@@ -1,8 +1,8 @@
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.Extensions.Options;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The points that today's meetings still offer, and those for catching up on missed ones.</summary>
 public sealed class MeetingChances(

@@ -1,13 +1,10 @@
-using Grains.Gatherings;
-using Grains.Notifications;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Notifications;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A member's file, the same for the member and for those who keep it.</summary>
 [Tags("Participation")]
@@ -16,11 +13,11 @@ public sealed class MemberFileRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/file", (int? year, Acting by, MemberFiles files, CancellationToken cancellation) =>
+        api.MapLazyGet("/me/file", (int? year, Acting by, MemberFiles files, CancellationToken cancellation) =>
                 files.Read(by, by.Actor.Member, year, cancellation)
             )
             .Shows(Shown.Roster);
-        api.MapGet(
+        api.MapLazyGet(
                 "/members/{id}/file",
                 (string id, int? year, Acting by, MemberFiles files, CancellationToken cancellation) =>
                     files.Read(by, id, year, cancellation)

@@ -1,7 +1,8 @@
-using Grains.Organisation;
-using Storage;
+using Grains.Gatherings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// Past meetings follow the roster. Somebody who was no member then is no longer expected, and a duplicate's attendance goes to

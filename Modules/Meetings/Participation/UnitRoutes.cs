@@ -1,10 +1,9 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Who is here now, branch by branch.</summary>
 [Tags("Participation")]
@@ -16,8 +15,8 @@ public sealed class UnitRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/units", Read);
-        api.MapPost("/gatherings/{id}/units/remind", Remind);
+        api.MapLazyGet("/gatherings/{id}/units", Read);
+        api.MapLazyPost("/gatherings/{id}/units/remind", Remind);
     }
 
     private static async Task<Answer<UnitTurnout[]>> Read(

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The people of one branch at a gathering. Those of a group count to its branch.</summary>
 /// <param name="Present">实到: came in at least once.</param>

@@ -1,8 +1,6 @@
-using Grains.Gatherings;
-using Grains.Organisation;
-using Web.Organisation;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The year's attendance as the cells of a workbook.</summary>
 internal static class YearTable

@@ -1,9 +1,10 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Grains.Gatherings;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A member proposes an agenda item.</summary>
 public sealed record ProposeItem(string? RequestId, [Text(RoomLimits.TopicCodePoints)] string? Title);

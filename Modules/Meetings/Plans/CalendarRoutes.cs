@@ -1,13 +1,13 @@
 using System.Text;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Options;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Meetings for calendar apps: one as a file, or all of a member's at a secret address.</summary>
 [Tags("Plans")]
@@ -18,10 +18,12 @@ public sealed class CalendarRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/calendar.ics", One).Produces<string>(contentType: Calendar);
-        api.MapGet("/calendars/{secret}/meetings.ics", All).Produces<string>(contentType: Calendar).AllowAnonymous();
-        api.MapPost("/me/calendar", Renew);
-        api.MapDelete("/me/calendar", static async (HttpContext context, CalendarAddresses addresses) =>
+        api.MapLazyGet("/gatherings/{id}/calendar.ics", One).Produces<string>(contentType: Calendar);
+        api.MapLazyGet("/calendars/{secret}/meetings.ics", All)
+            .Produces<string>(contentType: Calendar)
+            .AllowAnonymous();
+        api.MapLazyPost("/me/calendar", Renew);
+        api.MapLazyDelete("/me/calendar", static async (HttpContext context, CalendarAddresses addresses) =>
             Answers.Done(await addresses.Set(context.User.Member(), null))
         );
     }

@@ -1,4 +1,4 @@
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A day of each month, such as its second Friday.</summary>
 /// <param name="Week">1 to 4, or 5 for the last.</param>

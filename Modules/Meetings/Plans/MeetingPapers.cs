@@ -1,7 +1,8 @@
 using Dapper;
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>One version of a meeting's paper. All its versions have the same <paramref name="Paper"/>.</summary>
 [method: ExplicitConstructor]

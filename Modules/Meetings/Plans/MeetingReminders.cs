@@ -1,6 +1,7 @@
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// An hour before a planned gathering opens, everybody who is invited and has not asked to be excused gets a reminder

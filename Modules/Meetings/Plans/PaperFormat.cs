@@ -1,9 +1,9 @@
 using System.IO.Compression;
 using System.Xml;
 using System.Xml.Linq;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Recognises a paper by its content. The name and type that the sender claims are not trusted.</summary>
 public static class PaperFormat

@@ -1,10 +1,10 @@
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Takes a document that is the body of a request, and checks it by its content.</summary>
 public sealed class PaperReceiver(UploadAllowance allowance, MediaConverter converter, Spool spool) : IWebFeature

@@ -1,10 +1,8 @@
-using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A meeting's papers: checked by their content, and served as downloads to the people invited.</summary>
 [Tags("Plans")]
@@ -13,7 +11,7 @@ public sealed class PaperRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
             "/gatherings/{id}/papers",
             async Task<Answer<MeetingPapersView>> (Entrance? entrance, MeetingPapers papers) =>
                 entrance is null
@@ -23,13 +21,15 @@ public sealed class PaperRoutes : IRoutes
                         MeetingPapers.AskChange(entrance.Gathering, entrance.Actor) is null
                     )
         );
-        api.MapPost("/gatherings/{id}/papers", Upload).Takes<Stream>("application/octet-stream");
-        api.MapGet("/gatherings/{id}/papers/{file}", Download)
+        api.MapLazyPost("/gatherings/{id}/papers", Upload).Takes<Stream>("application/octet-stream");
+        api.MapLazyGet("/gatherings/{id}/papers/{file}", Download)
             .Produces<Stream>(contentType: "application/octet-stream");
-        api.MapDelete("/gatherings/{id}/papers/{file}", async (string file, Entrance? entrance, MeetingPapers papers) =>
-            Answers.Done(
-                entrance is null ? Rulebook.NotFound : await papers.Remove(entrance.Actor, entrance.Gathering, file)
-            )
+        api.MapLazyDelete(
+            "/gatherings/{id}/papers/{file}",
+            async (string file, Entrance? entrance, MeetingPapers papers) =>
+                Answers.Done(
+                    entrance is null ? Rulebook.NotFound : await papers.Remove(entrance.Actor, entrance.Gathering, file)
+                )
         );
     }
 

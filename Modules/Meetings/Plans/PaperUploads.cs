@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The papers of a meeting.</summary>
 public sealed class PaperUploads : IFeature, IUploadUse

@@ -1,4 +1,4 @@
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 public sealed class PlanData : IFeature, IPersonalData
 {

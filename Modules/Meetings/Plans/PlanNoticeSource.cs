@@ -1,6 +1,7 @@
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Invitations, cancellations, and answers to proposals for an agenda.</summary>
 public sealed class PlanNoticeSource(PlanQueries plans, AgendaProposals proposals) : IFeature, INoticeSource

@@ -1,8 +1,9 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Grains.Gatherings;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A reply to an invitation.</summary>
 /// <param name="Reason">Of a 请假; absent for 参加.</param>

@@ -1,11 +1,10 @@
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A planned meeting: replies, proposals and changes.</summary>
 [Tags("Plans")]
@@ -14,20 +13,20 @@ public sealed class PlanRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/plan", Read).Shows(Shown.Attendance);
-        api.MapGet("/gatherings/{id}/series-preview", PreviewSeries);
-        api.MapPost("/gatherings/{id}/reply", (ReplyRequest asked, Entrance? entrance, PlanService plans) =>
+        api.MapLazyGet("/gatherings/{id}/plan", Read).Shows(Shown.Attendance);
+        api.MapLazyGet("/gatherings/{id}/series-preview", PreviewSeries);
+        api.MapLazyPost("/gatherings/{id}/reply", (ReplyRequest asked, Entrance? entrance, PlanService plans) =>
             Reply(entrance, plans, by =>
                 asked.Coming ? new AcceptInvitation(by) : new ExcuseMember(by, by.Member, Excuse.NoReason)
             )
         );
-        api.MapPost("/gatherings/{id}/excuse", (ExcuseRequest asked, Entrance? entrance, PlanService plans) =>
+        api.MapLazyPost("/gatherings/{id}/excuse", (ExcuseRequest asked, Entrance? entrance, PlanService plans) =>
             Reply(entrance, plans, by => new ExcuseMember(by, by.Member, asked.Reason ?? ""))
         );
-        api.MapDelete("/gatherings/{id}/excuse", (Entrance? entrance, PlanService plans) =>
+        api.MapLazyDelete("/gatherings/{id}/excuse", (Entrance? entrance, PlanService plans) =>
             Reply(entrance, plans, static by => new AcceptInvitation(by))
         );
-        api.MapPost("/gatherings/{id}/time", (TimeRequest asked, Entrance? entrance, PlanService plans) =>
+        api.MapLazyPost("/gatherings/{id}/time", (TimeRequest asked, Entrance? entrance, PlanService plans) =>
             entrance.Run(async it =>
                 Moments.Is(asked.OpensAt)
                     ? await plans.Submit(
@@ -44,23 +43,27 @@ public sealed class PlanRoutes : IRoutes
                     : GatheringRefusals.OpensAtPast
             )
         );
-        api.MapPost("/gatherings/{id}/cancel", (CancelRequest asked, Entrance? entrance, PlanService plans) =>
+        api.MapLazyPost("/gatherings/{id}/cancel", (CancelRequest asked, Entrance? entrance, PlanService plans) =>
             entrance.Run(it => plans.Cancel(it.Actor, it.Gathering.Charter, asked.Reason ?? "", asked.Following))
         );
-        api.MapPost("/gatherings/{id}/series", (RepeatMeeting asked, Entrance? entrance, PlanService plans) =>
+        api.MapLazyPost("/gatherings/{id}/series", (RepeatMeeting asked, Entrance? entrance, PlanService plans) =>
             entrance.Run(it => plans.Repeat(it.Actor, it.Gathering.Charter, asked))
         );
-        api.MapPost("/gatherings/{id}/proposals", (ProposeItem asked, Entrance? entrance, AgendaProposals proposals) =>
-            entrance.Run(async it =>
-                MayPropose(it) ? await proposals.Propose(it.Actor, it.Gathering, asked) : PlanRefusals.ProposalMembers
-            )
+        api.MapLazyPost(
+            "/gatherings/{id}/proposals",
+            (ProposeItem asked, Entrance? entrance, AgendaProposals proposals) =>
+                entrance.Run(async it =>
+                    MayPropose(it)
+                        ? await proposals.Propose(it.Actor, it.Gathering, asked)
+                        : PlanRefusals.ProposalMembers
+                )
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/gatherings/{id}/proposals/{proposal}",
             (string proposal, DecideProposal asked, Entrance? entrance, AgendaProposals proposals) =>
                 entrance.Run(it => proposals.Decide(it.Actor, it.Gathering.Charter, proposal, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/gatherings/{id}/excuse/withdraw",
             (WithdrawEnteredExcuse asked, Entrance? entrance, EnteredExcuses excuses) =>
                 entrance.Run(async it =>

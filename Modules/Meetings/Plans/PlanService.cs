@@ -1,7 +1,8 @@
 using System.Text.Json.Serialization;
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Turns a planned meeting into a series. <paramref name="Times"/> includes the first meeting.</summary>
 /// <param name="On">For a monthly series. If absent, it keeps the day of the month.</param>

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using Grains.Gatherings;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A later meeting of a series.</summary>
 /// <param name="MovedFrom">The day off on which it would have fallen.</param>

@@ -1,4 +1,4 @@
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Encodes a recorded screen again, so that it no longer depends on frames that are cut.</summary>
 public interface IScreenEncoder

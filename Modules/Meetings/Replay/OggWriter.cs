@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Packets of 20 ms of mono Opus as an Ogg file (RFC 3533, RFC 7845), a second on each page.</summary>
 internal sealed class OggWriter(Stream file)

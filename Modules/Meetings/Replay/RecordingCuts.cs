@@ -1,7 +1,8 @@
 using System.Buffers.Binary;
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Deletes parts of a recording for good: sound to the packet, and a screen to the frame.</summary>
 public sealed class RecordingCuts(

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using Grains.Gatherings;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A recording as one Ogg Opus file. It is written as it is read, a few seconds at a time.</summary>
 public sealed class ReplayFile(Recordings recordings) : IWebFeature

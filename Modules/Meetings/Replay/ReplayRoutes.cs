@@ -3,9 +3,9 @@ using Grains.Gatherings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 public sealed record RecordingRequest(bool? On);
 
@@ -57,19 +57,19 @@ public sealed class ReplayRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/gatherings/{id}/recording", Record);
-        api.MapGet("/gatherings/{id}/replay", Read).Shows(Shown.Minutes);
-        api.MapGet("/gatherings/{id}/replay/sound", Sound);
-        api.MapGet("/gatherings/{id}/replay/screen", Screen).Produces<Stream>(contentType: Binary);
-        api.MapGet("/gatherings/{id}/replay.opus", Download)
+        api.MapLazyPost("/gatherings/{id}/recording", Record);
+        api.MapLazyGet("/gatherings/{id}/replay", Read).Shows(Shown.Minutes);
+        api.MapLazyGet("/gatherings/{id}/replay/sound", Sound);
+        api.MapLazyGet("/gatherings/{id}/replay/screen", Screen).Produces<Stream>(contentType: Binary);
+        api.MapLazyGet("/gatherings/{id}/replay.opus", Download)
             .Shows(Shown.Speech, RecordingActions.Download)
             .Produces<Stream>(contentType: ReplayFile.ContentType);
-        api.MapPost("/gatherings/{id}/replay/cuts", Cut);
-        api.MapDelete("/gatherings/{id}/replay", Delete);
-        api.MapDelete("/gatherings/{id}/replay/own", (Entrance? entrance, Recordings recordings) =>
+        api.MapLazyPost("/gatherings/{id}/replay/cuts", Cut);
+        api.MapLazyDelete("/gatherings/{id}/replay", Delete);
+        api.MapLazyDelete("/gatherings/{id}/replay/own", (Entrance? entrance, Recordings recordings) =>
             Withdraw(entrance?.Gathering, entrance?.Actor, recordings)
         );
-        api.MapDelete(
+        api.MapLazyDelete(
                 "/guest/{id}/replay/own",
                 async (GuestCaller? guest, GatheringQueries gatherings, Recordings recordings) =>
                     await Withdraw(

@@ -1,4 +1,6 @@
-namespace Grains.Gatherings;
+using Grains.Gatherings;
+
+namespace Modules.Meetings;
 
 /// <summary>
 /// Cuts a recorded screen to the frame. A frame holds only what has changed since the one before, so those between the cut

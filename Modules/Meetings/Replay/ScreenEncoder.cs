@@ -1,10 +1,10 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>This node's ffmpeg for cuts in a recorded screen. It does not wait behind the conversion of films.</summary>
 public sealed class ScreenEncoder(

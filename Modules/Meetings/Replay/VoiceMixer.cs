@@ -2,7 +2,7 @@ using Concentus;
 using Concentus.Enums;
 using Concentus.Structs;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// Makes one packet of what is said in the same 20 ms. One voice passes as it is; only where people speak at once is

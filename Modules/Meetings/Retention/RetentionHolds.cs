@@ -1,8 +1,9 @@
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Grains.Gatherings;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// A retention rule touches data from before its time only after somebody has seen the amounts and confirmed.

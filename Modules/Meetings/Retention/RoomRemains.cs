@@ -1,6 +1,7 @@
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What stays of a gathering besides its text: pictures and recordings, and who was inside when.</summary>
 public sealed class RoomRemains(

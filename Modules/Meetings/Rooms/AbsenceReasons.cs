@@ -1,6 +1,7 @@
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Why a member asked for leave.</summary>
 public sealed class AbsenceReasons(HubDatabase database, IGrainFactory grains) : IFeature, ISensitiveData

@@ -1,6 +1,6 @@
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Shortens routes that change something about a gathering.</summary>
 public static class EntranceCommands

@@ -2,10 +2,10 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// For officers: the one place where the text of a hidden message is still read. Whoever asks again and again tells what is

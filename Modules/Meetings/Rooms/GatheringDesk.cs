@@ -1,9 +1,10 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Grains.Gatherings;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What gatherings leave to officers: minutes to sign, flags and appeals to decide.</summary>
 public sealed class GatheringDesk(

@@ -1,12 +1,11 @@
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Storage.Queries;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage.Queries;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// A gathering as one member may see it. A route of <c>/gatherings/{id}</c> takes it as a parameter; null: for the caller

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Gatherings follow their node through the tree.</summary>
 internal sealed class GatheringNodes(HubDatabase database) : IFeature, INodeEnds

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 public sealed class GatheringPeaks(HubDatabase database, TimeProvider clock) : IFeature, IPeakLoad
 {

@@ -1,9 +1,8 @@
 using System.Runtime.CompilerServices;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Web.Organisation;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// Reads a roster from the live gathering while it is open, else from the database. Names that the viewer may not see

@@ -1,12 +1,10 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Reading a gathering.</summary>
 [Tags("Gatherings")]
@@ -19,22 +17,22 @@ public sealed class GatheringRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         // Nobody sees another's attendance here.
-        api.MapGet(
+        api.MapLazyGet(
             "/attendance",
             async (HttpContext context, AttendanceQueries attendance, CancellationToken cancellation) =>
                 Answers.Ok(await attendance.Own(context.User.Member(), cancellation))
         );
-        api.MapGet("/gatherings/{id}", Read).Shows(Shown.Minutes | Shown.Office).ReadsRecord();
-        api.MapGet("/gatherings/{id}/log", Log).Shows(Shown.Minutes | Shown.Office);
-        api.MapGet("/gatherings/{id}/messages/{seq:long}/versions", Versions).Shows(Shown.Speech);
-        api.MapGet("/gatherings/{id}/roster", Roster).Shows(Shown.Attendance, RosterActions.Look, "all");
-        api.MapGet("/gatherings/{id}/timeline", Timeline);
-        api.MapGet("/gatherings/{id}/flags", Flags)
+        api.MapLazyGet("/gatherings/{id}", Read).Shows(Shown.Minutes | Shown.Office).ReadsRecord();
+        api.MapLazyGet("/gatherings/{id}/log", Log).Shows(Shown.Minutes | Shown.Office);
+        api.MapLazyGet("/gatherings/{id}/messages/{seq:long}/versions", Versions).Shows(Shown.Speech);
+        api.MapLazyGet("/gatherings/{id}/roster", Roster).Shows(Shown.Attendance, RosterActions.Look, "all");
+        api.MapLazyGet("/gatherings/{id}/timeline", Timeline);
+        api.MapLazyGet("/gatherings/{id}/flags", Flags)
             .Shows(Shown.Speech, MessageActions.ReadFlags)
             .Produces<FlagsView>()
             .Produces(StatusCodes.Status204NoContent, typeof(void));
-        api.MapGet("/gatherings/{id}/polls", Polls);
-        api.MapGet("/gatherings/{id}/polls/{poll}/ballots", Ballots).Shows(Shown.Attendance, PollActions.Look);
+        api.MapLazyGet("/gatherings/{id}/polls", Polls);
+        api.MapLazyGet("/gatherings/{id}/polls/{poll}/ballots", Ballots).Shows(Shown.Attendance, PollActions.Look);
     }
 
     private static async Task<Answer<BriefView>> Read(

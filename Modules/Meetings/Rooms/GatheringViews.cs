@@ -1,7 +1,7 @@
 using Grains.Gatherings;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A summons. <paramref name="Id"/> is the caller's own, so that a retry opens the gathering once.</summary>
 /// <param name="Minutes">Length, 5–240, or up to 1,440 for a 主题党日; 30 where absent.</param>

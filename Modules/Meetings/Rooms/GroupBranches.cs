@@ -1,7 +1,8 @@
-using Grains.Organisation;
-using Storage;
+using Grains.Gatherings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A line of a gathering's roster keeps the name of a 党小组, which says little without its branch.</summary>
 public sealed class GroupBranches(HubDatabase database) : IFeature

@@ -1,11 +1,10 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Takes a guest's seat from plain HTTP to the secure address, also in another browser.</summary>
 [Tags("Gatherings")]
@@ -13,8 +12,8 @@ public sealed class GuestHandOverRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/guest/{id}/hand-over", Offer).AllowAnonymous();
-        api.MapPost("/guest/{id}/hand-over/take", Take).AllowAnonymous();
+        api.MapLazyPost("/guest/{id}/hand-over", Offer).AllowAnonymous();
+        api.MapLazyPost("/guest/{id}/hand-over/take", Take).AllowAnonymous();
     }
 
     private static async Task<Answer<HandOverView>> Offer(

@@ -1,13 +1,12 @@
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 public sealed record GuestLinkRequest(bool Renew = false);
 
@@ -155,11 +154,11 @@ public sealed class GuestRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/gatherings/{id}/guest-link", Link);
-        api.MapPost("/guest/{id}/enter", Enter).AllowAnonymous();
-        api.MapPost("/guest/{id}/follow", Follow).Shows(Shown.Speech).AllowAnonymous().DisableRateLimiting();
-        api.MapPost("/guest/{id}/say", Say).AllowAnonymous();
-        api.MapPost("/guest/{id}/hand", async Task<Answer> (GuestHand asked, GuestCaller? guest) =>
+        api.MapLazyPost("/gatherings/{id}/guest-link", Link);
+        api.MapLazyPost("/guest/{id}/enter", Enter).AllowAnonymous();
+        api.MapLazyPost("/guest/{id}/follow", Follow).Shows(Shown.Speech).AllowAnonymous().DisableRateLimiting();
+        api.MapLazyPost("/guest/{id}/say", Say).AllowAnonymous();
+        api.MapLazyPost("/guest/{id}/hand", async Task<Answer> (GuestHand asked, GuestCaller? guest) =>
                 guest is null
                     ? Rulebook.NotFound
                     : Answers.Done(

@@ -1,4 +1,4 @@
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Study items that an agenda can name, or the stage show.</summary>
 public interface IStudyMaterial

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What moderation, notices and search need to know about the threads of study items and forum topics.</summary>
 public interface IThreadSource

@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Who reads which log. Of <paramref name="From"/> and before they may know nothing.</summary>
 public sealed record LogReader(string Room, string Member, bool Officer = false, long From = 0);

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A meeting's slides and recording. The recording of a trial is not kept.</summary>
 public sealed class MeetingUploads : IFeature, IUploadUse

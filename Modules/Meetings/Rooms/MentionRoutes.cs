@@ -1,11 +1,10 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The names that are offered after an <c>@</c>.</summary>
 [Tags("Chats")]
@@ -14,8 +13,8 @@ public sealed class MentionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/chats/{id}/mentionable", OfChat).Shows(Shown.Speech);
-        api.MapGet("/gatherings/{id}/mentionable", OfGathering).Shows(Shown.Speech);
+        api.MapLazyGet("/chats/{id}/mentionable", OfChat).Shows(Shown.Speech);
+        api.MapLazyGet("/gatherings/{id}/mentionable", OfGathering).Shows(Shown.Speech);
     }
 
     private static async Task<Answer<MentionableView>> OfChat(

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What messages carry in meetings, discussion groups, chats and reflections.</summary>
 public sealed class MessageUploads : IFeature, IUploadUse

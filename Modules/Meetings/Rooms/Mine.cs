@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>How a member stands to a gathering; <paramref name="Presence"/> is null where it is not known here.</summary>
 public sealed record Mine(bool Expected, Presence? Presence, bool Officer)

@@ -1,8 +1,9 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Grains.Gatherings;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The member's own messages that were hidden.</summary>
 public sealed class ModerationNoticeSource(HubDatabase database, IThreadSource threads) : IFeature, INoticeSource

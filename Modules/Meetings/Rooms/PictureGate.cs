@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Checks that a message's attachment is what its author uploaded.</summary>
 public sealed class PictureGate(MediaStore media, LogQueries log) : IWebFeature

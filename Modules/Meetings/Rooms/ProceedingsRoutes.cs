@@ -1,11 +1,10 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 public sealed record AgendaRequest(AgendaItem[]? Items, FieldValues? Was = null) : IEdit;
 
@@ -30,15 +29,15 @@ public sealed class ProceedingsRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/chair", Chairing).Shows(Shown.Speech);
-        api.MapGet("/gatherings/{id}/gists", Gists);
-        api.MapPost("/gatherings/{id}/agenda", Agenda);
-        api.MapPost("/gatherings/{id}/chair", Chair);
-        api.MapPost("/gatherings/{id}/recorder", Recorder);
-        api.MapPost("/gatherings/{id}/current-item", (ItemRequest asked, Entrance? entrance, ILiveRooms rooms) =>
+        api.MapLazyGet("/gatherings/{id}/chair", Chairing).Shows(Shown.Speech);
+        api.MapLazyGet("/gatherings/{id}/gists", Gists);
+        api.MapLazyPost("/gatherings/{id}/agenda", Agenda);
+        api.MapLazyPost("/gatherings/{id}/chair", Chair);
+        api.MapLazyPost("/gatherings/{id}/recorder", Recorder);
+        api.MapLazyPost("/gatherings/{id}/current-item", (ItemRequest asked, Entrance? entrance, ILiveRooms rooms) =>
             Submit(entrance, rooms, by => new GoToItem(by, asked.Item))
         );
-        api.MapPost("/gatherings/{id}/on-site", (OnSiteRequest asked, Entrance? entrance, ILiveRooms rooms) =>
+        api.MapLazyPost("/gatherings/{id}/on-site", (OnSiteRequest asked, Entrance? entrance, ILiveRooms rooms) =>
             Submit(entrance, rooms, by => new MarkOnSite(by, asked.Member ?? "", asked.On)
             {
                 WasMistaken = asked.Mistaken,

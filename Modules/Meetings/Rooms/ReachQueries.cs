@@ -1,8 +1,9 @@
-using Grains.Notifications;
-using Grains.Organisation;
-using Storage;
+using Grains.Gatherings;
+using Platform.Notifications;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Tells officers how far a summons has got.</summary>
 public sealed class ReachQueries(

@@ -1,10 +1,9 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>How far a summons has got.</summary>
 [Tags("Inbox")]
@@ -12,7 +11,7 @@ namespace Web.Gatherings;
 public sealed class ReachRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapGet("/gatherings/{id}/reached", Reached).Shows(Shown.Attendance);
+        api.MapLazyGet("/gatherings/{id}/reached", Reached).Shows(Shown.Attendance);
 
     private static async Task<Answer<Reached>> Reached(
         Entrance? entrance,

@@ -1,7 +1,7 @@
 using Dapper;
-using Grains.Notifications;
+using Platform.Notifications;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>How far a summons has got among those expected. Who is in neither figure has a turn yet to come.</summary>
 /// <param name="Notified">They have come, excused themselves, or a message went to their phone. Nobody learns which.</param>

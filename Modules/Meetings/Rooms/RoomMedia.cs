@@ -1,7 +1,7 @@
 using Grains.Gatherings;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Pictures, recordings and files in gatherings.</summary>
 public sealed class RoomMedia(GatheringDoor door, LogQueries log, MeetingLogs logs, CatchUps catchUps)

@@ -1,7 +1,8 @@
-using Grains.Notifications;
-using Storage;
+using Grains.Gatherings;
+using Platform.Notifications;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Summons, reminders of meetings, and what was said to the member in a room or chat.</summary>
 public sealed class RoomNoticeTarget : IFeature, INoticeTarget, ISummonsSource

@@ -1,13 +1,11 @@
 using System.Text.RegularExpressions;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>召集: the kinds on offer, who would be expected, and the summons itself.</summary>
 [Tags("Gatherings")]
@@ -18,15 +16,15 @@ public sealed partial class SummonRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/meeting-kinds", Offer).Shows(Shown.Office);
-        api.MapGet("/nodes/{id}/meeting-preview", Preview).Shows(Shown.Attendance, RosterActions.Look);
-        api.MapPost("/nodes/{id}/stand-ins", async (string id, NameStandIn asked, Acting by, Summoning summoning) =>
+        api.MapLazyGet("/nodes/{id}/meeting-kinds", Offer).Shows(Shown.Office);
+        api.MapLazyGet("/nodes/{id}/meeting-preview", Preview).Shows(Shown.Attendance, RosterActions.Look);
+        api.MapLazyPost("/nodes/{id}/stand-ins", async (string id, NameStandIn asked, Acting by, Summoning summoning) =>
             Answers.Done(await summoning.Name(by, id, asked))
         );
-        api.MapPost("/nodes/{id}/centre", async (string id, NameCentre asked, Acting by, Summoning summoning) =>
+        api.MapLazyPost("/nodes/{id}/centre", async (string id, NameCentre asked, Acting by, Summoning summoning) =>
             Answers.Done(await summoning.Name(by, id, asked))
         );
-        api.MapPost("/gatherings", Summon).Shows(Shown.Office).Creates();
+        api.MapLazyPost("/gatherings", Summon).Shows(Shown.Office).Creates();
     }
 
     private static async Task<Answer<MeetingOffer>> Offer(

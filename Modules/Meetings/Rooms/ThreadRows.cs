@@ -1,6 +1,7 @@
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The changes that other areas make to logs.</summary>
 public static class ThreadRows

@@ -1,11 +1,10 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Posting without the live socket, for programs.</summary>
 [Tags("Tokens")]
@@ -14,8 +13,8 @@ public sealed class TokenPostRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/chats/{id}/messages", ToChat);
-        api.MapPost(
+        api.MapLazyPost("/chats/{id}/messages", ToChat);
+        api.MapLazyPost(
             "/gatherings/{id}/messages",
             static async Task<Answer<Posted>> (PostText asked, Entrance? entrance, IGrainFactory grains) =>
                 entrance is null

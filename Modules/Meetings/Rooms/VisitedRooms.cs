@@ -1,6 +1,7 @@
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Where a member may hold a seat.</summary>
 public sealed class VisitedRooms(HubDatabase database) : IFeature

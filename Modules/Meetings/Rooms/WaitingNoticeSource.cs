@@ -1,7 +1,8 @@
 using Dapper;
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// Recent lines of the inbox that lead to a room, a chat or an <see cref="IWaitingPlace"/>, in one query.

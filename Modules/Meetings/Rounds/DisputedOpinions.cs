@@ -1,9 +1,10 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Grains.Gatherings;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A disputed hiding waits for the gathering's other officers and for the level above.</summary>
 public sealed class DisputedOpinions(HubDatabase database) : IFeature, IDesk

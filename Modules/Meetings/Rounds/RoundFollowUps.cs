@@ -1,8 +1,9 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Grains.Gatherings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What past rounds need from their officers: a new owner for a promise, or an amendment of a signed order.</summary>
 public sealed class RoundFollowUps(HubDatabase database, MinutesService minutes, SignedOrders orders) : IFeature, IDesk

@@ -1,10 +1,9 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The id is in the body, because a proxy's log of addresses would tell who asks for which opinion.</summary>
 public sealed record FindOpinion(string? Opinion);
@@ -18,38 +17,40 @@ public sealed class RoundRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/rounds/{round:int}", Page).Shows(Shown.Minutes | Shown.Office);
-        api.MapGet("/gatherings/{id}/rounds/{round:int}/alike", Alike);
-        api.MapPost("/gatherings/{id}/rounds/opinions/find", Find).Shows(Shown.Minutes);
-        api.MapPost(
+        api.MapLazyGet("/gatherings/{id}/rounds/{round:int}", Page).Shows(Shown.Minutes | Shown.Office);
+        api.MapLazyGet("/gatherings/{id}/rounds/{round:int}/alike", Alike);
+        api.MapLazyPost("/gatherings/{id}/rounds/opinions/find", Find).Shows(Shown.Minutes);
+        api.MapLazyPost(
             "/gatherings/{id}/rounds/opinions/dispute",
             (DisputeHiding request, Entrance? entrance, OpinionService opinions) =>
                 entrance.Run(it => opinions.Dispute(it.Id, request))
         );
-        api.MapPost(
+        api.MapLazyPost(
             $"{One}/merge",
             (string opinion, MergeOpinions request, Entrance? entrance, OpinionService opinions) =>
                 entrance.RunAsOfficer(it => opinions.Merge(it.Actor, it.Id, opinion, request))
         );
-        api.MapPost(
+        api.MapLazyPost(
             $"{One}/unmerge",
             (string opinion, UndoOnOpinion request, Entrance? entrance, OpinionService opinions) =>
                 entrance.RunAsOfficer(it => opinions.Unmerge(it.Actor, it.Id, opinion, request))
         );
-        api.MapPost($"{One}/pick", (string opinion, PickOpinion request, Entrance? entrance, OpinionService opinions) =>
-            entrance.RunAsOfficer(it => opinions.Pick(it.Actor, it.Id, opinion, request))
+        api.MapLazyPost(
+            $"{One}/pick",
+            (string opinion, PickOpinion request, Entrance? entrance, OpinionService opinions) =>
+                entrance.RunAsOfficer(it => opinions.Pick(it.Actor, it.Id, opinion, request))
         );
-        api.MapPost(
+        api.MapLazyPost(
             $"{One}/hide",
             (string opinion, RuleOnOpinion request, Entrance? entrance, OpinionService opinions) =>
                 entrance.RunAsOfficer(it => opinions.Hide(it.Actor, it.Id, opinion, request))
         );
-        api.MapPost(
+        api.MapLazyPost(
             $"{One}/restore",
             (string opinion, UndoOnOpinion request, Entrance? entrance, OpinionService opinions) =>
                 entrance.RunAsOfficer(it => opinions.Restore(it.Actor, it.Id, opinion, request))
         );
-        api.MapPost(
+        api.MapLazyPost(
             $"{One}/uphold",
             (string opinion, RuleOnOpinion request, Entrance? entrance, OpinionService opinions) =>
                 entrance.RunAsOfficer(it => opinions.Uphold(it.Actor, it.Id, opinion, request))

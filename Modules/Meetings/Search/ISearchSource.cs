@@ -1,4 +1,4 @@
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Published articles, which search finds beside what is said in rooms.</summary>
 public interface ISearchSource

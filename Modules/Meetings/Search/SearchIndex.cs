@@ -1,12 +1,11 @@
-using System.Collections.Concurrent;
 using System.Data.Common;
-using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Grains.Gatherings;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Something that may hold what is looked for.</summary>
 /// <param name="Id">Its place among all, by time.</param>

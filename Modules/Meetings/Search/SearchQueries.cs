@@ -1,7 +1,8 @@
 using Dapper;
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Where something was found.</summary>
 public enum SearchKind

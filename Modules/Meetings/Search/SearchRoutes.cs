@@ -1,11 +1,9 @@
 using System.Globalization;
-using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What somebody looks for.</summary>
 /// <param name="After">The <c>next</c> of the page before.</param>
@@ -18,7 +16,7 @@ public sealed record SearchFor([Text(SearchWords.CodePointsMost)] string? Words,
 [OpenToUnconfirmed]
 public sealed class SearchRoutes : IRoutes
 {
-    public void Map(IEndpointRouteBuilder api) => api.MapPost("/search", Find).Shows(Shown.Speech);
+    public void Map(IEndpointRouteBuilder api) => api.MapLazyPost("/search", Find).Shows(Shown.Speech);
 
     private static async Task<Answer<SearchPage>> Find(
         SearchFor asked,

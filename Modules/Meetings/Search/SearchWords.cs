@@ -1,4 +1,4 @@
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// Words that all have to stand in a text, each as it was typed: signs are characters like others, and what reads the same

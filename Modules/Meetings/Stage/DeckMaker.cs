@@ -1,10 +1,10 @@
 using System.Globalization;
 using Grains.Gatherings;
 using Markdig;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Makes decks of files, papers, study items and 小结. Asked again with the same id, it answers the same deck.</summary>
 public sealed class DeckMaker(

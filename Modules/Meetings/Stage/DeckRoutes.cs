@@ -3,10 +3,10 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Makes a deck of something that the hub has. One of the last three is set.</summary>
 /// <param name="Id">The caller's own: <c>k-</c> and 22 letters, digits, hyphens or underscores.</param>
@@ -22,11 +22,11 @@ public sealed class DeckRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/gatherings/{id}/decks", Upload).Takes<Stream>("application/octet-stream");
-        api.MapPost("/guest/{id}/decks", Upload).Takes<Stream>("application/octet-stream").AllowAnonymous();
-        api.MapPost("/gatherings/{id}/decks/from", Copy);
-        api.MapDelete("/gatherings/{id}/decks/{deck}", Remove);
-        api.MapDelete("/guest/{id}/decks/{deck}", Remove).AllowAnonymous();
+        api.MapLazyPost("/gatherings/{id}/decks", Upload).Takes<Stream>("application/octet-stream");
+        api.MapLazyPost("/guest/{id}/decks", Upload).Takes<Stream>("application/octet-stream").AllowAnonymous();
+        api.MapLazyPost("/gatherings/{id}/decks/from", Copy);
+        api.MapLazyDelete("/gatherings/{id}/decks/{deck}", Remove);
+        api.MapLazyDelete("/guest/{id}/decks/{deck}", Remove).AllowAnonymous();
     }
 
     private static async Task<Answer<DeckView>> Upload(

@@ -1,10 +1,9 @@
-using Grains.Gatherings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>One page of a deck, for members, guests and the hall's screen.</summary>
 [Tags("Gatherings")]
@@ -13,12 +12,12 @@ public sealed class SlideRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/decks/{deck}/pages/{page}", ForMember).Produces<SlideView>();
-        api.MapGet("/guest/{id}/decks/{deck}/pages/{page}", ForGuest)
+        api.MapLazyGet("/gatherings/{id}/decks/{deck}/pages/{page}", ForMember).Produces<SlideView>();
+        api.MapLazyGet("/guest/{id}/decks/{deck}/pages/{page}", ForGuest)
             .Produces<SlideView>()
             .AllowAnonymous()
             .DisableRateLimiting();
-        api.MapGet("/hall/decks/{deck}/pages/{page}", ForScreen).Produces<SlideView>().AllowAnonymous();
+        api.MapLazyGet("/hall/decks/{deck}/pages/{page}", ForScreen).Produces<SlideView>().AllowAnonymous();
     }
 
     // Thousands ask for one page at once. For those who sit in the room, this node knows the answer without the database.

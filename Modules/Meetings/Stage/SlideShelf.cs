@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A page in one answer, so that a turn costs a phone one request.</summary>
 /// <param name="Name">Of its deck.</param>

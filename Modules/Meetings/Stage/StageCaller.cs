@@ -2,7 +2,7 @@ using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A member, or below <c>/guest</c> a guest, of the gathering in the route. Null for anybody else.</summary>
 public sealed record StageCaller(GatheringSummary Gathering, Actor Actor, bool IsSeated)

@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <param name="Decks">The caller's own and those that were shown; for the chair and the lecturer all. The newest first.</param>
 /// <param name="MayPresent">The caller may add a deck now.</param>

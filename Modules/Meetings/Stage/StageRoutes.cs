@@ -2,9 +2,9 @@ using Grains.Gatherings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <param name="Deck">If absent, the stage is cleared.</param>
 /// <param name="Page">From 1.</param>
@@ -22,13 +22,13 @@ public sealed class StageRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/stage", Read);
-        api.MapGet("/guest/{id}/stage", Read).AllowAnonymous();
-        api.MapPost("/gatherings/{id}/stage", Show);
-        api.MapPost("/guest/{id}/stage", Show).AllowAnonymous();
-        api.MapPost("/gatherings/{id}/conference", SetConference);
-        api.MapPost("/gatherings/{id}/conference/follow", Follow);
-        api.MapPost("/guest/{id}/conference/follow", Follow).AllowAnonymous();
+        api.MapLazyGet("/gatherings/{id}/stage", Read);
+        api.MapLazyGet("/guest/{id}/stage", Read).AllowAnonymous();
+        api.MapLazyPost("/gatherings/{id}/stage", Show);
+        api.MapLazyPost("/guest/{id}/stage", Show).AllowAnonymous();
+        api.MapLazyPost("/gatherings/{id}/conference", SetConference);
+        api.MapLazyPost("/gatherings/{id}/conference/follow", Follow);
+        api.MapLazyPost("/guest/{id}/conference/follow", Follow).AllowAnonymous();
     }
 
     private static async Task<Answer<StageView>> Read(StageCaller? caller, StageDoor door) =>

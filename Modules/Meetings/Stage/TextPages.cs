@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Cuts a text into pages that can be read on a phone and from the back of a hall.</summary>
 public static class TextPages

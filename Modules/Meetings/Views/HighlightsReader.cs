@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What 重点 is made of. It is the same for every reader.</summary>
 /// <param name="Messages">The pinned ones, the chair's latest and the most liked, by seq.</param>

@@ -1,7 +1,8 @@
-using Grains.Organisation;
-using Storage;
+using Grains.Gatherings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Entries as they stand, and what the reader has put under them.</summary>
 public sealed record StandingEntries(RoomMessage[] Entries, Reacted[] Reacted);

@@ -1,10 +1,9 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What a room holds beside its messages, from its whole log.</summary>
 public sealed record OutlineView(
@@ -24,9 +23,9 @@ public sealed class ViewRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/messages", Messages).Shows(Shown.Minutes | Shown.Office);
-        api.MapGet("/gatherings/{id}/highlights", Highlights).Shows(Shown.Minutes | Shown.Office);
-        api.MapGet("/gatherings/{id}/outline", Outline).Shows(Shown.Minutes | Shown.Office);
+        api.MapLazyGet("/gatherings/{id}/messages", Messages).Shows(Shown.Minutes | Shown.Office);
+        api.MapLazyGet("/gatherings/{id}/highlights", Highlights).Shows(Shown.Minutes | Shown.Office);
+        api.MapLazyGet("/gatherings/{id}/outline", Outline).Shows(Shown.Minutes | Shown.Office);
     }
 
     private static async Task<Answer<LogView>> Messages(

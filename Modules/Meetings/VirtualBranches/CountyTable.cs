@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace Web.Organisation;
+namespace Modules.Meetings;
 
 /// <summary>Where the <see cref="CountyTable"/> comes from.</summary>
 [Section("Counties", Applies.OnServer)]

@@ -1,14 +1,15 @@
 using System.Globalization;
-using Grains.Organisation;
+using Grains.VirtualBranches;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Storage.Queries;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage.Queries;
 
-namespace Web.Organisation;
+namespace Modules.Meetings;
 
 /// <summary>
 /// Virtual branches and life groups: found, join, leave, lead, supervise. <c>{id}</c> is one of either. What changes
@@ -27,7 +28,7 @@ public sealed class VirtualRoutes : IRoutes
     {
         // A table that cannot be read stops the start, not a founder.
         api.ServiceProvider.GetRequiredService<CountyTable>();
-        api.MapGet(
+        api.MapLazyGet(
             "/virtual-branches",
             async (
                 Acting by,
@@ -39,79 +40,81 @@ public sealed class VirtualRoutes : IRoutes
                     new OwnVirtualsView(options.Value.Most, await queries.OfMember(by.Actor.Member, cancellation))
                 )
         );
-        api.MapPost("/virtual-branches", (FoundVirtual asked, Acting by, VirtualSender sender) =>
+        api.MapLazyPost("/virtual-branches", (FoundVirtual asked, Acting by, VirtualSender sender) =>
                 Found(asked, by, sender, OutsideTree.IsVirtualId(asked.Id))
             )
             .Creates();
-        api.MapPost("/life-groups", (FoundVirtual asked, Acting by, VirtualSender sender) =>
+        api.MapLazyPost("/life-groups", (FoundVirtual asked, Acting by, VirtualSender sender) =>
                 Found(asked, by, sender, OutsideTree.IsGroupId(asked.Id))
             )
             .Creates();
-        api.MapGet(
+        api.MapLazyGet(
             "/virtual-branches/texts",
             async (Acting by, VirtualQueries queries, TimeProvider clock, CancellationToken cancellation) =>
                 Answers.Ok(await queries.Texts(clock.Now(), by.Actor.Member, cancellation))
         );
-        api.MapPost("/virtual-branches/texts", async (PublishText asked, Acting by, VirtualService service) =>
+        api.MapLazyPost("/virtual-branches/texts", async (PublishText asked, Acting by, VirtualService service) =>
                 await service.Publish(by, asked) is { } refusal
                     ? refusal
                     : Answers.Created(new VirtualDoneView("published"))
             )
             .Creates();
-        api.MapGet("/virtual-branches/texts/versions", Versions);
-        api.MapGet("/virtual-branches/counties", Counties);
-        api.MapGet("/virtual-branches/supervised", Supervised);
-        api.MapGet("/virtual-branches/{id}", Read).Shows(Shown.Published);
-        api.MapGet("/virtual-branches/{id}/requests", Requests).Shows(Shown.Request, VirtualActions.Requests);
-        api.MapGet("/virtual-branches/{id}/members", Members).Shows(Shown.Roster, VirtualActions.Members);
+        api.MapLazyGet("/virtual-branches/texts/versions", Versions);
+        api.MapLazyGet("/virtual-branches/counties", Counties);
+        api.MapLazyGet("/virtual-branches/supervised", Supervised);
+        api.MapLazyGet("/virtual-branches/{id}", Read).Shows(Shown.Published);
+        api.MapLazyGet("/virtual-branches/{id}/requests", Requests).Shows(Shown.Request, VirtualActions.Requests);
+        api.MapLazyGet("/virtual-branches/{id}/members", Members).Shows(Shown.Roster, VirtualActions.Members);
         var one = api.MapGroup("/virtual-branches/{id}");
-        one.MapPost("/join", (string id, JoinVirtual asked, Acting by, VirtualSender sender) =>
+        one.MapLazyPost("/join", (string id, JoinVirtual asked, Acting by, VirtualSender sender) =>
             Send(id, asked, by, sender)
         );
-        one.MapPost("/take-back", (string id, TakeBackRequest asked, Acting by, VirtualSender sender) =>
+        one.MapLazyPost("/take-back", (string id, TakeBackRequest asked, Acting by, VirtualSender sender) =>
             Send(id, asked, by, sender)
         );
-        one.MapPost("/answer", (string id, AnswerRequest asked, Acting by, VirtualSender sender) =>
+        one.MapLazyPost("/answer", (string id, AnswerRequest asked, Acting by, VirtualSender sender) =>
             Send(id, asked, by, sender)
         );
-        one.MapPost("/leave", (string id, LeaveVirtual asked, Acting by, VirtualSender sender) =>
+        one.MapLazyPost("/leave", (string id, LeaveVirtual asked, Acting by, VirtualSender sender) =>
             Send(id, asked, by, sender)
         );
-        one.MapPost("/sign", (string id, SignTexts asked, Acting by, VirtualSender sender) =>
+        one.MapLazyPost("/sign", (string id, SignTexts asked, Acting by, VirtualSender sender) =>
             Send(id, asked, by, sender)
         );
-        one.MapPost("/settings", (string id, ChangeVirtual asked, Acting by, VirtualSender sender) =>
+        one.MapLazyPost("/settings", (string id, ChangeVirtual asked, Acting by, VirtualSender sender) =>
             Send(id, asked, by, sender)
         );
-        one.MapPost("/offer", (string id, OfferPost asked, Acting by, VirtualSender sender) =>
+        one.MapLazyPost("/offer", (string id, OfferPost asked, Acting by, VirtualSender sender) =>
             Send(id, asked, by, sender)
         );
-        one.MapPost("/accept", (string id, AcceptPost asked, Acting by, VirtualSender sender) =>
+        one.MapLazyPost("/accept", (string id, AcceptPost asked, Acting by, VirtualSender sender) =>
             Send(id, asked, by, sender)
         );
-        one.MapPost("/stand", (string id, StandForPost asked, Acting by, VirtualSender sender) =>
+        one.MapLazyPost("/stand", (string id, StandForPost asked, Acting by, VirtualSender sender) =>
             Send(id, asked, by, sender)
         );
-        one.MapPost("/vote", (string id, CastVote asked, Acting by, VirtualSender sender) =>
+        one.MapLazyPost("/vote", (string id, CastVote asked, Acting by, VirtualSender sender) =>
             Send(id, asked, by, sender)
         );
-        one.MapPost("/county", (string id, MoveCounty asked, Acting by, VirtualSender sender) =>
+        one.MapLazyPost("/county", (string id, MoveCounty asked, Acting by, VirtualSender sender) =>
             Send(id, asked, by, sender)
         );
-        one.MapPost("/suspend", (string id, SuperviseVirtual asked, Acting by, VirtualSender sender) =>
+        one.MapLazyPost("/suspend", (string id, SuperviseVirtual asked, Acting by, VirtualSender sender) =>
             Send(id, asked with { To = VirtualState.Suspended }, by, sender)
         );
-        one.MapPost("/resume", (string id, SuperviseVirtual asked, Acting by, VirtualSender sender) =>
+        one.MapLazyPost("/resume", (string id, SuperviseVirtual asked, Acting by, VirtualSender sender) =>
             Send(id, asked with { To = VirtualState.Active }, by, sender)
         );
-        one.MapPost("/dissolve", (string id, SuperviseVirtual asked, Acting by, VirtualSender sender) =>
+        one.MapLazyPost("/dissolve", (string id, SuperviseVirtual asked, Acting by, VirtualSender sender) =>
             Send(id, asked with { To = VirtualState.Dissolved }, by, sender)
         );
-        api.MapGet("/life-groups", (string? q, string? after, VirtualQueries queries, CancellationToken cancellation) =>
-            Register(NodeKind.LifeGroup, q, null, after, queries, cancellation)
+        api.MapLazyGet(
+            "/life-groups",
+            (string? q, string? after, VirtualQueries queries, CancellationToken cancellation) =>
+                Register(NodeKind.LifeGroup, q, null, after, queries, cancellation)
         );
         // For anyone: the caller needs no session, and learns of no member.
-        api.MapGet(
+        api.MapLazyGet(
                 "/register",
                 (string? q, string? county, string? after, VirtualQueries queries, CancellationToken cancellation) =>
                     Register(NodeKind.Virtual, q, county, after, queries, cancellation)

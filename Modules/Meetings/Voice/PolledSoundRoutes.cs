@@ -2,9 +2,9 @@ using Grains.Gatherings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <param name="Last">To be sent as <c>after</c> next time, to any web node.</param>
 /// <param name="Packets">Base64 of what has come since, within the last second.</param>
@@ -25,12 +25,12 @@ public sealed class PolledSoundRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/hall/sound", HearAsOfficer).Shows(Shown.Speech).DisableRateLimiting();
-        api.MapGet("/hall/sound", HearAsScreen).Shows(Shown.Speech).AllowAnonymous().DisableRateLimiting();
-        api.MapGet("/guest/{id}/sound", HearAsGuest).Shows(Shown.Speech).AllowAnonymous().DisableRateLimiting();
-        api.MapPost("/guest/{id}/sound", Speak).AllowAnonymous().DisableRateLimiting();
-        api.MapPost("/guest/{id}/microphone", Open).AllowAnonymous();
-        api.MapDelete("/guest/{id}/microphone/{number}", Close).AllowAnonymous();
+        api.MapLazyGet("/gatherings/{id}/hall/sound", HearAsOfficer).Shows(Shown.Speech).DisableRateLimiting();
+        api.MapLazyGet("/hall/sound", HearAsScreen).Shows(Shown.Speech).AllowAnonymous().DisableRateLimiting();
+        api.MapLazyGet("/guest/{id}/sound", HearAsGuest).Shows(Shown.Speech).AllowAnonymous().DisableRateLimiting();
+        api.MapLazyPost("/guest/{id}/sound", Speak).AllowAnonymous().DisableRateLimiting();
+        api.MapLazyPost("/guest/{id}/microphone", Open).AllowAnonymous();
+        api.MapLazyDelete("/guest/{id}/microphone/{number}", Close).AllowAnonymous();
     }
 
     private static async Task<Answer<SoundView>> HearAsOfficer(

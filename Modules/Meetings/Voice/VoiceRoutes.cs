@@ -1,10 +1,9 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 public sealed record VoiceRequest(VoiceMode? Mode);
 
@@ -15,8 +14,8 @@ public sealed class VoiceRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/gatherings/{id}/voice", SetMode);
-        api.MapPost("/gatherings/{id}/lecturer", NameLecturer);
+        api.MapLazyPost("/gatherings/{id}/voice", SetMode);
+        api.MapLazyPost("/gatherings/{id}/lecturer", NameLecturer);
     }
 
     private static Task<Answer> SetMode(VoiceRequest request, Entrance? entrance, ILiveRooms rooms) =>

@@ -1,4 +1,4 @@
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A feature whose rows follow when a meeting is voided or restored. What it answers is committed with that change.</summary>
 public interface IVoidFollower

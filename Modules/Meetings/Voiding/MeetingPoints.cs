@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Grains.Members;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Takes back all points of a meeting, and gives them again. Both are new entries of the members' ledgers.</summary>
 internal static class MeetingPoints

@@ -1,9 +1,10 @@
 using Dapper;
-using Grains.Organisation;
+using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Voids a meeting that is over. Everybody on its roster can read the reason.</summary>
 public sealed record VoidMeeting(string? RequestId, [Text(200)] string? Reason);

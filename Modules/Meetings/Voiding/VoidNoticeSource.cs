@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Tells the people of a meeting that it was voided, or that it counts again.</summary>
 public sealed class VoidNoticeSource(HubDatabase database) : IFeature, INoticeSource

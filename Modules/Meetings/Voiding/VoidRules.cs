@@ -1,4 +1,6 @@
-namespace Grains.Gatherings;
+using Grains.Gatherings;
+
+namespace Modules.Meetings;
 
 /// <summary>Who may void a meeting, and who may take that back.</summary>
 internal static class VoidRules

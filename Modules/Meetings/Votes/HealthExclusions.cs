@@ -1,6 +1,7 @@
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Exclusions from a vote's base for reasons of health.</summary>
 public sealed class HealthExclusions : IFeature, ISensitiveData

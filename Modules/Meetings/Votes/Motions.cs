@@ -1,4 +1,6 @@
-namespace Grains.Gatherings;
+using Grains.Gatherings;
+
+namespace Modules.Meetings;
 
 /// <summary>Motions in the chair's own words. Their result goes into the minutes and changes nothing else.</summary>
 public sealed class Motions : IVoteTopic, IFeature

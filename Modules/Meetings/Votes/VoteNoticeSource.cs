@@ -1,6 +1,7 @@
-using Storage;
+using Grains.Gatherings;
+using Platform.Storage;
 
-namespace Grains.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Paper counts to confirm, and meetings that were entered late.</summary>
 public sealed class VoteNoticeSource(VoteQueries votes, LateEntries lateEntries) : IFeature, INoticeSource

@@ -1,13 +1,12 @@
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// Running a meeting's votes. Ballots go through the socket instead, where no proxy logs who sent one and when.
@@ -18,38 +17,38 @@ public sealed class VoteRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/votes", Votes).Shows(Shown.Decision | Shown.Minutes);
-        api.MapGet("/gatherings/{id}/vote-desk", (VotingRoom room, Acting by) =>
+        api.MapLazyGet("/gatherings/{id}/votes", Votes).Shows(Shown.Decision | Shown.Minutes);
+        api.MapLazyGet("/gatherings/{id}/vote-desk", (VotingRoom room, Acting by) =>
                 room.Read(grain => grain.ChairDesk(by))
             )
             .Shows(Shown.Decision);
-        api.MapGet("/gatherings/{id}/votes/{vote}/names", (string vote, VotingRoom room, Acting by) =>
+        api.MapLazyGet("/gatherings/{id}/votes/{vote}/names", (string vote, VotingRoom room, Acting by) =>
                 room.Read(grain => grain.VoteNames(by, vote))
             )
             .Shows(Shown.Decision);
-        api.MapPost(
+        api.MapLazyPost(
             "/gatherings/{id}/votes",
             (string id, VoteRequest asked, VotingRoom room, Acting by, CommandStore commands) =>
                 commands.InGrain(by.Actor.Member, CommandFact.Making(id, asked.Id), () =>
                     room.Conduct(by, new OpenVote(asked))
                 )
         );
-        api.MapPost("/gatherings/{id}/votes/{vote}/close", Close);
-        api.MapPost(
+        api.MapLazyPost("/gatherings/{id}/votes/{vote}/close", Close);
+        api.MapLazyPost(
             "/gatherings/{id}/votes/{vote}/void",
             (string vote, VoidVoteRequest asked, VotingRoom room, Acting by) =>
                 room.Conduct(by, new VoidVote(vote, asked.Reason))
         );
-        api.MapPost("/gatherings/{id}/votes/{vote}/count", Count);
-        api.MapPost(
+        api.MapLazyPost("/gatherings/{id}/votes/{vote}/count", Count);
+        api.MapLazyPost(
             "/gatherings/{id}/votes/{vote}/confirm",
             (string vote, ConfirmCountRequest asked, VotingRoom room, Acting by) =>
                 room.Conduct(by, new ConfirmCount(vote, asked.Version))
         );
-        api.MapPost("/gatherings/{id}/announced-votes", (AnnounceVote asked, VotingRoom room, Acting by) =>
+        api.MapLazyPost("/gatherings/{id}/announced-votes", (AnnounceVote asked, VotingRoom room, Acting by) =>
             room.Conduct(by, asked)
         );
-        api.MapPost("/gatherings/{id}/opinions", (OpinionRequest asked, VotingRoom room, Acting by) =>
+        api.MapLazyPost("/gatherings/{id}/opinions", (OpinionRequest asked, VotingRoom room, Acting by) =>
             room.Conduct(by, new SendOpinion(asked.Subject, asked.Choice))
         );
     }

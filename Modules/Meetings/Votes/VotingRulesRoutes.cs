@@ -1,12 +1,10 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>What is settled before a meeting: the policy, permission to vote on phones, and exclusions.</summary>
 [Tags("Votes")]
@@ -15,21 +13,25 @@ public sealed class VotingRulesRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/meeting-policy", Policy);
-        api.MapPost("/meeting-policy", async (SetMeetingPolicy asked, Acting by, MeetingPolicies policies) =>
+        api.MapLazyGet("/meeting-policy", Policy);
+        api.MapLazyPost("/meeting-policy", async (SetMeetingPolicy asked, Acting by, MeetingPolicies policies) =>
             Answers.Done(await policies.Set(by, asked))
         );
-        api.MapGet("/nodes/{id}/voting", Read).Shows(Shown.Attendance, MemberActions.Look, "names");
-        api.MapPost(
+        api.MapLazyGet("/nodes/{id}/voting", Read).Shows(Shown.Attendance, MemberActions.Look, "names");
+        api.MapLazyPost(
             "/nodes/{id}/phone-votes",
             async (string id, AllowPhones asked, Acting by, PhonePermissions phones) =>
                 Answers.Done(await phones.Set(by, id, asked))
         );
-        api.MapPost("/nodes/{id}/exclusions", async (string id, AskExclusion asked, Acting by, Exclusions exclusions) =>
-            Answers.Done(await exclusions.Ask(by, id, asked))
+        api.MapLazyPost(
+            "/nodes/{id}/exclusions",
+            async (string id, AskExclusion asked, Acting by, Exclusions exclusions) =>
+                Answers.Done(await exclusions.Ask(by, id, asked))
         );
-        api.MapPost("/exclusions/{id}", async (string id, DecideExclusion asked, Acting by, Exclusions exclusions) =>
-            Answers.Done(await exclusions.Decide(by, id, asked))
+        api.MapLazyPost(
+            "/exclusions/{id}",
+            async (string id, DecideExclusion asked, Acting by, Exclusions exclusions) =>
+                Answers.Done(await exclusions.Decide(by, id, asked))
         );
     }
 

@@ -1,6 +1,6 @@
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 public sealed class CardData : IFeature, IPersonalData
 {

@@ -1,9 +1,8 @@
 using System.Globalization;
-using Grains.Cases;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>The host notes on the card what the guest has paid for a month.</summary>
 /// <param name="Month">yyyy-MM.</param>

@@ -1,10 +1,8 @@
-using Grains.Registry;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Registry;
+namespace Modules.Registry;
 
 /// <summary>Activity cards: the member asks, the home branch gives, the host's records endorse.</summary>
 [Tags("Cards")]
@@ -13,10 +11,10 @@ public sealed class CardRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/cards", Desk).Shows(Shown.Request);
-        api.MapPost("/cards", Ask).Shows(Shown.Request).Creates();
-        api.MapGet("/cards/{id}", Page).Shows(Shown.Request);
-        api.MapPost(
+        api.MapLazyGet("/cards", Desk).Shows(Shown.Request);
+        api.MapLazyPost("/cards", Ask).Shows(Shown.Request).Creates();
+        api.MapLazyGet("/cards/{id}", Page).Shows(Shown.Request);
+        api.MapLazyPost(
                 "/cards/{id}/give",
                 async (
                     string id,
@@ -29,7 +27,7 @@ public sealed class CardRoutes : IRoutes
                 ) => await cards.Give(by, id, asked) ?? await Page(id, by, cards, dues, clock, cancellation)
             )
             .Shows(Shown.Request);
-        api.MapPost(
+        api.MapLazyPost(
                 "/cards/{id}/end",
                 async (
                     string id,
@@ -42,10 +40,10 @@ public sealed class CardRoutes : IRoutes
                 ) => await cards.End(by, id, asked) ?? await Page(id, by, cards, dues, clock, cancellation)
             )
             .Shows(Shown.Request);
-        api.MapPost("/cards/{id}/dues/remove", async (string id, RemoveCardDues asked, Acting by, CardDues dues) =>
+        api.MapLazyPost("/cards/{id}/dues/remove", async (string id, RemoveCardDues asked, Acting by, CardDues dues) =>
             Answers.Done(await dues.Remove(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
                 "/cards/{id}/dues",
                 async (
                     string id,

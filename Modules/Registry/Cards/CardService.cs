@@ -1,12 +1,12 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Journal;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
+using Platform.Storage.Queries;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>States of an activity card. The names are stored; never rename one.</summary>
 public enum CardState

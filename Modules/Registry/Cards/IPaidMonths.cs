@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>The dues that a card shows as paid to its host.</summary>
 public interface IPaidMonths

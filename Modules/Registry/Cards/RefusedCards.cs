@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// The refusal of an activity card can be appealed against. Undone, the request waits at the home branch again, if its

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>A census that waits for the member's answer.</summary>
 public sealed class CensusNoticeTarget : IFeature, INoticeTarget, IWaitingPlace

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>A closed census takes answers again, with those that it has.</summary>
 /// <param name="ClosesAt">Unix milliseconds, within the same limits as at its opening.</param>

@@ -1,13 +1,11 @@
 using System.Globalization;
-using Grains.Registry;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage.Queries;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage.Queries;
 
-namespace Web.Registry;
+namespace Modules.Registry;
 
 /// <summary>Censuses: opened, filled in and decided on by officers, answered by each member for themselves.</summary>
 [Tags("Censuses")]
@@ -16,21 +14,23 @@ public sealed class CensusRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/censuses", async (HttpContext context, CensusService censuses, CancellationToken cancellation) =>
-            Answers.Ok(await censuses.Own(context.User.Member(), cancellation))
+        api.MapLazyGet(
+            "/censuses",
+            async (HttpContext context, CensusService censuses, CancellationToken cancellation) =>
+                Answers.Ok(await censuses.Own(context.User.Member(), cancellation))
         );
-        api.MapPost("/censuses", Open).Creates();
-        api.MapGet("/nodes/{id}/censuses", OfNode);
-        api.MapGet("/censuses/{id}", Read);
-        api.MapGet("/censuses/{id}/lines", Lines).Shows(Shown.Roster, CensusActions.Look);
-        api.MapPost("/censuses/{id}/answer", Answer);
-        api.MapPost("/censuses/{id}/close", Close);
-        api.MapPost(
+        api.MapLazyPost("/censuses", Open).Creates();
+        api.MapLazyGet("/nodes/{id}/censuses", OfNode);
+        api.MapLazyGet("/censuses/{id}", Read);
+        api.MapLazyGet("/censuses/{id}/lines", Lines).Shows(Shown.Roster, CensusActions.Look);
+        api.MapLazyPost("/censuses/{id}/answer", Answer);
+        api.MapLazyPost("/censuses/{id}/close", Close);
+        api.MapLazyPost(
             "/censuses/{id}/reopen",
             async (string id, ReopenCensus asked, Acting by, CensusReopening reopening) =>
                 Answers.Done(await reopening.Reopen(by, id, asked))
         );
-        api.MapPost("/censuses/{id}/apply", Apply);
+        api.MapLazyPost("/censuses/{id}/apply", Apply);
     }
 
     private static async Task<Answer<IReadOnlyList<Census>>> OfNode(

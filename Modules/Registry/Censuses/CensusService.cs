@@ -4,13 +4,13 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Notifications;
-using Grains.Organisation;
 using Microsoft.Extensions.Caching.Memory;
-using Storage;
-using Storage.Queries;
+using Platform.Notifications;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>What an answer rests on. The names are stored; never rename one.</summary>
 public enum CensusEvidence

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Gatherings;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>Fields of a member's own data that can be asked to be put right. The names are stored; never rename one.</summary>
 public enum CorrectionField
@@ -13,10 +13,10 @@ public enum CorrectionField
     /// <summary>Day of joining, <c>yyyy-MM-dd</c>.</summary>
     Joined,
 
-    /// <summary>A <see cref="Core.Category"/>.</summary>
+    /// <summary>A <see cref="Platform.Core.Category"/>.</summary>
     Category,
 
-    /// <summary>A <see cref="Core.Relation"/>.</summary>
+    /// <summary>A <see cref="Platform.Core.Relation"/>.</summary>
     Relation,
 
     /// <summary>The member's <see cref="MeetingMark"/> at the gathering that the correction is about.</summary>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>Answers to the member's disputes and requests for correction.</summary>
 public sealed class CorrectionNoticeSource(CorrectionService corrections) : IFeature, INoticeSource

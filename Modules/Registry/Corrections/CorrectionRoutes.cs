@@ -1,11 +1,9 @@
-using Grains.Registry;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Registry;
+namespace Modules.Registry;
 
 /// <summary>Members ask for their data to be put right; the desk that decides.</summary>
 [Tags("Corrections")]
@@ -14,24 +12,24 @@ public sealed class CorrectionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
                 "/me/corrections",
                 async (HttpContext context, CorrectionService corrections, CancellationToken cancellation) =>
                     Answers.Ok(new CorrectionsView(await corrections.OfMember(context.User.Member(), cancellation)))
             )
             .Shows(Shown.Request);
-        api.MapPost(
+        api.MapLazyPost(
             "/me/corrections",
             async (FileCorrection asked, HttpContext context, CorrectionService corrections) =>
                 Done(await corrections.File(context.User.Member(), asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/me/corrections/{id}/withdraw",
             async (string id, WithdrawCorrection asked, HttpContext context, CorrectionService corrections) =>
                 Done(await corrections.Withdraw(context.User.Member(), id, asked))
         );
-        api.MapGet("/corrections", Desk).Shows(Shown.Request, CorrectionActions.Look);
-        api.MapPost(
+        api.MapLazyGet("/corrections", Desk).Shows(Shown.Request, CorrectionActions.Look);
+        api.MapLazyPost(
             "/corrections/{id}/decide",
             async (string id, DecideCorrection asked, Acting by, CorrectionService corrections) =>
                 Done(await corrections.Decide(by, id, asked))

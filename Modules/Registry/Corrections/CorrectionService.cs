@@ -1,11 +1,12 @@
 using System.Globalization;
 using System.Text;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Modules.Meetings;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// Members say what is wrong in their data, and officers put it right. What is written holds only while the correction is

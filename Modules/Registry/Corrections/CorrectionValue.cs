@@ -1,7 +1,7 @@
 using System.Globalization;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>What may stand in a field: the same forms as in a roster.</summary>
 public static class CorrectionValue

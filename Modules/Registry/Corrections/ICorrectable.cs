@@ -1,4 +1,4 @@
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>A feature with a figure about a member, which the member can dispute.</summary>
 public interface ICorrectable

@@ -1,7 +1,7 @@
 using Grains.Gatherings;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>Whose figures are disputed and not decided yet: whoever reads one of them reads 「有异议」 beside it.</summary>
 public sealed class OpenDisputes(HubDatabase database) : IFeature, IAttendanceDisputes

@@ -1,19 +1,17 @@
 using Grains.Gatherings;
-using Grains.Registry;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
 
-namespace Web.Registry;
+namespace Modules.Registry;
 
 /// <summary>A member's own attendance at a meeting, with any dispute about it.</summary>
 [Tags("Minutes")]
 [OpenToUnconfirmed]
 public sealed class OwnMarkRoutes : IRoutes
 {
-    public void Map(IEndpointRouteBuilder api) => api.MapGet("/gatherings/{id}/mark", Mark).Shows(Shown.Request);
+    public void Map(IEndpointRouteBuilder api) => api.MapLazyGet("/gatherings/{id}/mark", Mark).Shows(Shown.Request);
 
     private static async Task<Answer<OwnMarkView>> Mark(
         string id,

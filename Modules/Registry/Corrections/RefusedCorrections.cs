@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// A refusal to correct a member's data can be appealed against. Undone, the request is open again, for somebody else than who refused

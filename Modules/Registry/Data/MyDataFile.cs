@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.IO.Compression;
 using System.Text.Json;
-using Grains.Organisation;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Web.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// Everything about one member as a ZIP of two files that say the same: <c>my-data.json</c> for programs and

@@ -1,4 +1,4 @@
-namespace Web.Registry;
+namespace Modules.Registry;
 
 /// <summary>The columns of a member's own data in plain words, by their names in the JSON file.</summary>
 public static class MyDataHeadings

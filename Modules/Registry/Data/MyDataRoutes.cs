@@ -1,11 +1,10 @@
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Web.Registry;
+namespace Modules.Registry;
 
 /// <summary>What the hub holds about the member, as a file.</summary>
 [Tags("Data")]
@@ -14,7 +13,7 @@ public sealed class MyDataRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/data.zip", Download).Shows(Shown.Office, MyDataActions.Export);
+        api.MapLazyGet("/me/data.zip", Download).Shows(Shown.Office, MyDataActions.Export);
     }
 
     private static async Task<IResult> Download(

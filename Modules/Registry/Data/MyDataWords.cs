@@ -1,6 +1,6 @@
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Web.Registry;
+namespace Modules.Registry;
 
 /// <summary>The stored states and kinds in a member's own data, in plain words.</summary>
 public static class MyDataWords

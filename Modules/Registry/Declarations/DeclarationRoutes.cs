@@ -1,12 +1,10 @@
-using Grains.Organisation;
-using Grains.Registry;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// People who say that they have no organisation. Without a session nothing is looked up: the answer is the same
@@ -20,26 +18,26 @@ public sealed class DeclarationRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/declarations/places", async (TreeQueries tree, CancellationToken cancellation) =>
+        api.MapLazyGet("/declarations/places", async (TreeQueries tree, CancellationToken cancellation) =>
                 Answers.Ok(await tree.Counties(CountiesMost, cancellation))
             )
             .AllowAnonymous();
-        api.MapPost("/declarations", Declare).AllowAnonymous();
-        api.MapPost("/declarations/status", Status).AllowAnonymous();
-        api.MapGet(
+        api.MapLazyPost("/declarations", Declare).AllowAnonymous();
+        api.MapLazyPost("/declarations/status", Status).AllowAnonymous();
+        api.MapLazyGet(
             "/me/declaration",
             async (HttpContext context, DeclarationService declarations, CancellationToken cancellation) =>
                 Answers.Ok(
                     new OwnDeclarationView(await declarations.StatusOfMember(context.User.Member(), cancellation))
                 )
         );
-        api.MapGet("/declarations", Waiting).Shows(Shown.Request, DeclarationActions.Look, "waiting");
-        api.MapPost(
+        api.MapLazyGet("/declarations", Waiting).Shows(Shown.Request, DeclarationActions.Look, "waiting");
+        api.MapLazyPost(
             "/declarations/{id}/accept",
             async (string id, AcceptDeclaration asked, Acting by, DeclarationService declarations) =>
                 Answers.Done(await declarations.Accept(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/declarations/{id}/answer",
             async (string id, AnswerDeclaration asked, Acting by, DeclarationService declarations) =>
                 Answers.Done(await declarations.Answer(by, id, asked))

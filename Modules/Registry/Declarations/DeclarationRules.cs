@@ -1,7 +1,7 @@
 using System.Globalization;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>What a declaration must say, and what an officer may make of it: pure.</summary>
 public static class DeclarationRules

@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
 using Microsoft.Extensions.Options;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>Where a declaration stands. The names are stored; never rename one.</summary>
 public enum DeclarationState

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>The committee's decisions about the member's admission.</summary>
 public sealed class AdmissionNoticeSource(Admissions admissions) : IFeature, INoticeSource

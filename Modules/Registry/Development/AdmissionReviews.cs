@@ -1,10 +1,10 @@
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>What an admission needs beforehand: two introducers and the 预审.</summary>
 /// <param name="Introducers">Those named who are still full members.</param>

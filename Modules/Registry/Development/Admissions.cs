@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>The names are stored; never rename one.</summary>
 public enum AdmissionState

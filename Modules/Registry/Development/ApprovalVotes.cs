@@ -1,7 +1,7 @@
 using Grains.Gatherings;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>The approving committee's vote on a branch's 决议. The result and the new standing are one commit.</summary>
 public sealed class ApprovalVotes(

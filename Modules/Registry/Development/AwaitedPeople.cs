@@ -1,6 +1,6 @@
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>Somebody whose 预审 or approval waits for the reader.</summary>
 /// <param name="ApproveBy">Set where the branch has voted.</param>

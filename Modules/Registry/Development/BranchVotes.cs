@@ -1,8 +1,8 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// A branch's secret votes on one person. One that passes writes a 决议; the standing changes only with

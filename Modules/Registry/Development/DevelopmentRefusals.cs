@@ -1,4 +1,4 @@
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 public static class DevelopmentRefusals
 {

@@ -1,12 +1,9 @@
-using Grains.Organisation;
-using Grains.Registry;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Registry;
+namespace Modules.Registry;
 
 /// <summary>The development of members: a board for who keeps the files, one's own way for the member.</summary>
 [Tags("Development")]
@@ -15,41 +12,41 @@ public sealed class DevelopmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/development", Board).Shows(Shown.Development, DevelopmentActions.Look, "board");
-        api.MapGet("/nodes/{id}/admissions", async (string id, Acting by, AwaitedPeople people) =>
+        api.MapLazyGet("/nodes/{id}/development", Board).Shows(Shown.Development, DevelopmentActions.Look, "board");
+        api.MapLazyGet("/nodes/{id}/admissions", async (string id, Acting by, AwaitedPeople people) =>
                 Answers.Found(await people.Below(by, id))
             )
             .Shows(Shown.Admission, DevelopmentActions.Look, "awaited");
-        api.MapGet("/nodes/{id}/admission-authority", async (string id, Acting by, OutsideApprovals approvals) =>
+        api.MapLazyGet("/nodes/{id}/admission-authority", async (string id, Acting by, OutsideApprovals approvals) =>
             Answers.Found(await approvals.Authority(by, id))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/admission-authority",
             async (string id, StateAuthority asked, Acting by, OutsideApprovals approvals) =>
                 Answers.Done(await approvals.State(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/members/{id}/approval",
             async (string id, RecordApproval asked, Acting by, OutsideApprovals approvals) =>
                 Answers.Done(await approvals.Record(by, id, asked))
         );
-        api.MapGet("/members/{id}/development", File).Shows(Shown.Development, DevelopmentActions.Look, "file");
-        api.MapPost(
+        api.MapLazyGet("/members/{id}/development", File).Shows(Shown.Development, DevelopmentActions.Look, "file");
+        api.MapLazyPost(
             "/members/{id}/development",
             async (string id, TakeStep asked, Acting by, DevelopmentService development) =>
                 Answers.Done(await development.Take(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/members/{id}/introducers",
             async (string id, NameIntroducers asked, Acting by, AdmissionReviews reviews) =>
                 Answers.Done(await reviews.Introduce(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/members/{id}/review",
             async (string id, RecordReview asked, Acting by, AdmissionReviews reviews) =>
                 Answers.Done(await reviews.Record(by, id, asked))
         );
-        api.MapGet("/me/development", async (Acting by, DevelopmentFiles files, CancellationToken cancellation) =>
+        api.MapLazyGet("/me/development", async (Acting by, DevelopmentFiles files, CancellationToken cancellation) =>
                 Answers.Ok(await files.Read(by, by, cancellation))
             )
             .Shows(Shown.Office);

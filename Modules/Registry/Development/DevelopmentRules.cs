@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>What a step asks and where it leads (rules §9): pure.</summary>
 public static class DevelopmentRules

@@ -1,11 +1,11 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
-using Storage.Journal;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>Steps of development (rules §9). The names are stored; never rename one.</summary>
 public enum DevelopmentStep

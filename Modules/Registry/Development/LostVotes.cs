@@ -1,7 +1,7 @@
 using Grains.Gatherings;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// A branch's vote against an admission or a conversion can be appealed against. Undone, no extension follows from it,

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>What a 党委 outside Hub has decided about a branch's resolution.</summary>
 /// <param name="Reference">Of its letter (批复).</param>

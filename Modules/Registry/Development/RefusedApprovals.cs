@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// A committee's refusal to approve an admission or a conversion can be appealed against. Undone, the resolution waits

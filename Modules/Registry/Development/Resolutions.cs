@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// The wording of motions and resolutions on people. They go into the archive, so they are in Chinese only.

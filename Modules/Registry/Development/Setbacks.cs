@@ -1,8 +1,8 @@
 using System.Globalization;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// A step back, an extended probation and the end of somebody's way can be appealed against, until another step follows. Undone, a new

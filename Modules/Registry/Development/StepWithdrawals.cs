@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// The last step on somebody's way to membership can be withdrawn by whoever could have entered it, and then the one before.

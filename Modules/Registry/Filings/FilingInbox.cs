@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// Whom a filing goes to. Of a transfer the source's superior and the target's; of a month the centre and a county's

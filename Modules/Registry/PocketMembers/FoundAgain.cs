@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>Somebody who was invited or visited. Id and name are absent where the reader may not know who it is.</summary>
 /// <param name="Key">Of the first invitation or visit, which was at <paramref name="At"/> on the roster of <paramref name="NodeName"/>.</param>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>An unanswered invitation to transfer in.</summary>
 public sealed class InvitationNoticeSource(Invitations invitations) : IFeature, INoticeSource

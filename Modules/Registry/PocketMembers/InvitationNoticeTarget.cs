@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>An invitation to transfer in.</summary>
 public sealed class InvitationNoticeTarget : IFeature, INoticeTarget

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>Takes back a recorded visit or call, or an invitation to transfer in.</summary>
 /// <param name="At">When it was recorded, in Unix milliseconds, as the list shows it.</param>

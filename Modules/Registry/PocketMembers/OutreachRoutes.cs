@@ -1,12 +1,9 @@
-using Grains.Organisation;
-using Grains.Registry;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// Bringing pocket members back: invitations and their answers, who was found again, the cards of grids, and namesakes.
@@ -17,18 +14,18 @@ public sealed class OutreachRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost(
+        api.MapLazyPost(
             "/members/{id}/invitation",
             async (string id, InviteMember asked, Acting by, Invitations invitations) =>
                 Answers.Done(await invitations.Invite(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/me/invitations/{id}",
             async (string id, AnswerInvitation asked, Acting by, Invitations invitations, TimeProvider clock) =>
                 Answers.Done(await invitations.Answer(by, id, asked, clock.Now()))
         );
-        api.MapGet("/transfers/pocket/sought", Sought).Shows(Shown.Roster, TransferActions.PocketLook);
-        api.MapGet(
+        api.MapLazyGet("/transfers/pocket/sought", Sought).Shows(Shown.Roster, TransferActions.PocketLook);
+        api.MapLazyGet(
                 "/transfers/pocket/grids",
                 (
                     Acting by,
@@ -53,11 +50,11 @@ public sealed class OutreachRoutes : IRoutes
                     )
             )
             .Shows(Shown.Office);
-        api.MapGet("/transfers/pocket/namesakes", Namesakes).Shows(Shown.Roster, TransferActions.PocketLook);
-        api.MapPost("/members/{id}/apart", async (string id, TellApart asked, Acting by, Namesakes namesakes) =>
+        api.MapLazyGet("/transfers/pocket/namesakes", Namesakes).Shows(Shown.Roster, TransferActions.PocketLook);
+        api.MapLazyPost("/members/{id}/apart", async (string id, TellApart asked, Acting by, Namesakes namesakes) =>
             Answers.Done(await namesakes.TellApart(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/members/{id}/outreach/withdraw",
             async (string id, WithdrawOutreach asked, Acting by, OutreachAmendments amendments) =>
                 Answers.Done(await amendments.Withdraw(by, id, asked))

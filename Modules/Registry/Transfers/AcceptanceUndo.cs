@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>Takes back the acceptance of a transfer.</summary>
 public sealed record UndoAcceptance(string? RequestId, [Text(200)] string? Reason);

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>An officer who drafted or sent off a transfer for a member can withdraw it, until a letter has gone out.</summary>
 public sealed class DraftWithdrawals(HubDatabase database, TransferQueries queries, TransferService transfers)

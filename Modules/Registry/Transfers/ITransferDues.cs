@@ -1,4 +1,4 @@
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>What dues do so that the acceptance of a transfer can be taken back.</summary>
 public interface ITransferDues

@@ -1,10 +1,8 @@
-using Grains.Registry;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Registry;
+namespace Modules.Registry;
 
 /// <summary>Letters and receipts between installations, and whose signatures count.</summary>
 [Tags("Transfers")]
@@ -13,7 +11,7 @@ public sealed class LetterRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
             "/transfers/{id}/letter",
             static async Task<Answer<CaseLetter>> (
                 string id,
@@ -23,12 +21,12 @@ public sealed class LetterRoutes : IRoutes
                 CancellationToken cancellation
             ) => await transfers.Open(by, id, cancellation) is { } it ? await letters.Of(it) : Rulebook.NotFound
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/transfers/{id}/letter",
             static async (string id, AddressLetter asked, Acting by, Letters letters) =>
                 Answers.Done(await letters.Address(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
                 "/letters/read",
                 static async Task<Answer<LetterRead>> (ShowLetter asked, Acting by, Letters letters) =>
                 {
@@ -37,7 +35,7 @@ public sealed class LetterRoutes : IRoutes
                 }
             )
             .Shows(Shown.Request);
-        api.MapPost(
+        api.MapLazyPost(
             "/letters/take",
             static async Task<Answer<LetterTaken>> (TakeLetter asked, Acting by, Letters letters) =>
             {
@@ -47,11 +45,11 @@ public sealed class LetterRoutes : IRoutes
         );
 
         var security = api.MapAdmin(Duty.Security);
-        security.MapGet("/partners", static async (Partners partners) => Answers.Ok(await partners.Read()));
-        security.MapPost("/partners", static async (AddPartner asked, Operating by, Partners partners) =>
+        security.MapLazyGet("/partners", static async (Partners partners) => Answers.Ok(await partners.Read()));
+        security.MapLazyPost("/partners", static async (AddPartner asked, Operating by, Partners partners) =>
             Answers.Done(await partners.Add(by, asked))
         );
-        security.MapDelete("/partners/{id}", static async (string id, Operating by, Partners partners) =>
+        security.MapLazyDelete("/partners/{id}", static async (string id, Operating by, Partners partners) =>
             Answers.Done(await partners.Remove(by, id))
         );
     }

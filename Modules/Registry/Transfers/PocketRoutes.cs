@@ -1,12 +1,9 @@
-using Grains.Organisation;
-using Grains.Registry;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// Who has a letter in the pocket, a temporary one, or none that anybody knows of. Lists of names, so that each look is on
@@ -18,9 +15,9 @@ public sealed class PocketRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/transfers/pocket", Read).Shows(Shown.Roster, TransferActions.PocketLook);
-        api.MapGet("/transfers/pocket/people", People).Shows(Shown.Roster, TransferActions.PocketLook);
-        api.MapPost("/members/{id}/outreach", async (string id, ReachOut asked, Acting by, PocketService pockets) =>
+        api.MapLazyGet("/transfers/pocket", Read).Shows(Shown.Roster, TransferActions.PocketLook);
+        api.MapLazyGet("/transfers/pocket/people", People).Shows(Shown.Roster, TransferActions.PocketLook);
+        api.MapLazyPost("/members/{id}/outreach", async (string id, ReachOut asked, Acting by, PocketService pockets) =>
             Answers.Done(await pockets.Seek(by, id, asked))
         );
     }

@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>Somebody whose relation is not registered here.</summary>
 /// <param name="Member">Absent, as the name is, where the reader may not know who it is.</param>

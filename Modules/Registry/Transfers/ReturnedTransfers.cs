@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// The return of a member's transfer can be appealed against. Undone, the transfer waits where it was returned.

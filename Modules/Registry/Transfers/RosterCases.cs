@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// Ends the running transfer and activity cards of somebody who leaves the roster. Refuses to admit by an edit

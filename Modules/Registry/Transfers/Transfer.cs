@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>States of a case (rules §7). The names are stored; never rename one.</summary>
 public enum TransferState

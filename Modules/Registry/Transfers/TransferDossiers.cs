@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>The papers of a member's transfers.</summary>
 public sealed class TransferDossiers : IFeature, ISensitiveData

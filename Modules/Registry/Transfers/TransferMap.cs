@@ -1,6 +1,6 @@
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>Who acts on transfers: the secretary, a deputy, or who keeps the rosters.</summary>
 public static class TransferRights

@@ -1,8 +1,7 @@
-using Grains.Organisation;
-using Grains.Registry;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Registry;
+namespace Modules.Registry;
 
 /// <summary>The pictures of a transfer's dossier, for its parties.</summary>
 public sealed class TransferMedia(TransferQueries transfers, IOrganisationStore organisation, MediaStore media)

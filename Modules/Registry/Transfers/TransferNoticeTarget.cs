@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>News of a transfer.</summary>
 public sealed class TransferNoticeTarget : IFeature, INoticeTarget, IWaitingPlace

@@ -1,4 +1,4 @@
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// The state machine of rules §7 as one table: whose turn a state is, and where it goes when that one says yes.

@@ -1,9 +1,9 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>A branch that somebody may move to, with what stands above it.</summary>
 [method: ExplicitConstructor]

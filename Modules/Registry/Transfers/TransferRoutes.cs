@@ -1,11 +1,9 @@
-using Grains.Organisation;
-using Grains.Registry;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Registry;
+namespace Modules.Registry;
 
 /// <summary>Transfers of relations, of one member or of a whole unit.</summary>
 [Tags("Transfers")]
@@ -17,11 +15,11 @@ public sealed class TransferRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/transfers", async (Acting by, OwnTransfers own, CancellationToken cancellation) =>
+        api.MapLazyGet("/transfers", async (Acting by, OwnTransfers own, CancellationToken cancellation) =>
                 Answers.Ok(await own.Read(by, cancellation))
             )
             .Shows(Shown.Request);
-        api.MapPost(
+        api.MapLazyPost(
                 "/transfers",
                 async (
                     BeginTransfer asked,
@@ -33,15 +31,15 @@ public sealed class TransferRoutes : IRoutes
             )
             .Shows(Shown.Request)
             .Creates();
-        api.MapPost(
+        api.MapLazyPost(
             "/members/{id}/transfer",
             async (string id, BeginTransfer asked, Acting by, TransferService transfers) =>
                 Answers.Done(await transfers.BeginFor(by, id, asked))
         );
-        api.MapGet("/transfers/targets", Targets);
-        api.MapGet("/transfers/desk", Desk).Shows(Shown.Request);
-        api.MapGet("/transfers/units", Unit);
-        api.MapPost(
+        api.MapLazyGet("/transfers/targets", Targets);
+        api.MapLazyGet("/transfers/desk", Desk).Shows(Shown.Request);
+        api.MapLazyGet("/transfers/units", Unit);
+        api.MapLazyPost(
                 "/transfers/units",
                 async (
                     BeginUnit asked,
@@ -53,25 +51,27 @@ public sealed class TransferRoutes : IRoutes
             )
             .Shows(Shown.Request)
             .Creates();
-        api.MapGet("/transfers/{id}", Page).Shows(Shown.Request);
-        api.MapGet("/transfers/{id}/members", Members).Shows(Shown.Request, TransferActions.MembersLook);
-        api.MapPost("/transfers/{id}/papers", Paper).Shows(Shown.Request);
-        api.MapPost("/transfers/{id}/submit", ([AsParameters] CaseCall on, SendTransfer asked) => on.Do(asked))
+        api.MapLazyGet("/transfers/{id}", Page).Shows(Shown.Request);
+        api.MapLazyGet("/transfers/{id}/members", Members).Shows(Shown.Request, TransferActions.MembersLook);
+        api.MapLazyPost("/transfers/{id}/papers", Paper).Shows(Shown.Request);
+        api.MapLazyPost("/transfers/{id}/submit", ([AsParameters] CaseCall on, SendTransfer asked) => on.Do(asked))
             .Shows(Shown.Request);
-        api.MapPost("/transfers/{id}/advance", ([AsParameters] CaseCall on, AdvanceTransfer asked) => on.Do(asked))
+        api.MapLazyPost("/transfers/{id}/advance", ([AsParameters] CaseCall on, AdvanceTransfer asked) => on.Do(asked))
             .Shows(Shown.Request);
-        api.MapPost("/transfers/{id}/return", ([AsParameters] CaseCall on, ReturnTransfer asked) => on.Do(asked))
+        api.MapLazyPost("/transfers/{id}/return", ([AsParameters] CaseCall on, ReturnTransfer asked) => on.Do(asked))
             .Shows(Shown.Request);
-        api.MapPost("/transfers/{id}/withdraw", ([AsParameters] CaseCall on, WithdrawTransfer asked) => on.Do(asked))
+        api.MapLazyPost("/transfers/{id}/withdraw", ([AsParameters] CaseCall on, WithdrawTransfer asked) =>
+                on.Do(asked)
+            )
             .Shows(Shown.Request);
-        api.MapPost(
+        api.MapLazyPost(
             "/transfers/{id}/undo",
             async (string id, UndoAcceptance asked, Acting by, AcceptanceUndo acceptance) =>
                 Answers.Done(await acceptance.Undo(by, id, asked))
         );
-        api.MapPost("/transfers/{id}/papers/check", ([AsParameters] CaseCall on, CheckPaper asked) => on.Do(asked))
+        api.MapLazyPost("/transfers/{id}/papers/check", ([AsParameters] CaseCall on, CheckPaper asked) => on.Do(asked))
             .Shows(Shown.Request);
-        api.MapPost("/transfers/{id}/outreach", ([AsParameters] CaseCall on, ReachOut asked) => on.Do(asked))
+        api.MapLazyPost("/transfers/{id}/outreach", ([AsParameters] CaseCall on, ReachOut asked) => on.Do(asked))
             .Shows(Shown.Request);
     }
 

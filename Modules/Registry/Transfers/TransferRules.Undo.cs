@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 internal sealed partial class TransferRules
 {

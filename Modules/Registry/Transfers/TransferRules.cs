@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// Decides about a case: who may, and what comes of it. Pure. No changes and no refusal: it has been done already.

@@ -1,8 +1,8 @@
-using Grains.Organisation;
 using Microsoft.Extensions.Options;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>
 /// Transfers of relations. Each command is decided on what the database holds and committed against the version it was

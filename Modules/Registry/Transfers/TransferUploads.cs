@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Registry;
+namespace Modules.Registry;
 
 /// <summary>The papers in a transfer's dossier.</summary>
 public sealed class TransferUploads : IFeature, IUploadUse

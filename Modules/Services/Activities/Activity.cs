@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>路演, 对接会, 分享会, 参访, 救助, 演出 and others. The names are stored; never rename one.</summary>
 public enum ActivityKind

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>Takes back the cancelling of an activity, or its award. People who have signed up keep their places.</summary>
 public sealed class ActivityAmendments(CommandRunner commands, HubDatabase database, ActivityStore store, Hosts hosts)

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>News of activities, projects and stints.</summary>
 [PartOf(OptionalPart.Activities, OptionalPart.Services)]

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>What an activity, a project or a free slot asks of the member.</summary>
 [PartOf(OptionalPart.Activities, OptionalPart.Services)]

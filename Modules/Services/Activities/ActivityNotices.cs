@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>A notice about the activity, project, stint or booking <paramref name="Subject"/>.</summary>
 [method: ExplicitConstructor]

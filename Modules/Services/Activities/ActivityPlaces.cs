@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <param name="Option">Which task or time, from 0. Who has another one gives that up.</param>
 public sealed record JoinActivity(string? RequestId, int Option);

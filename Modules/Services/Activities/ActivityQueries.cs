@@ -1,9 +1,9 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <param name="Placed">Whether the reader has a place or waits; absent for who has not signed up.</param>
 public sealed record ActivityBrief(

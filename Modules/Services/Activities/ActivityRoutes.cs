@@ -1,12 +1,10 @@
-using Grains.Organisation;
-using Grains.Services;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Services;
+namespace Modules.Services;
 
 /// <summary>Activities: proposing them, finding a host, places, and the live part.</summary>
 [Tags("Activities")]
@@ -16,81 +14,81 @@ public sealed class ActivityRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/activities", async (Acting by, ActivityQueries activities) =>
+        api.MapLazyGet("/activities", async (Acting by, ActivityQueries activities) =>
             Answers.Ok(await activities.List(by))
         );
-        api.MapPost("/activities", async (ProposeActivity asked, Acting by, ActivityService activities) =>
+        api.MapLazyPost("/activities", async (ProposeActivity asked, Acting by, ActivityService activities) =>
                 Made(await activities.Propose(by, asked))
             )
             .Creates();
-        api.MapGet("/activities/units", async (string? q, Acting by, Hosts hosts) =>
+        api.MapLazyGet("/activities/units", async (string? q, Acting by, Hosts hosts) =>
             Answers.Ok(new HostUnitsView(await hosts.Find(by, q)))
         );
 
         var one = api.MapGroup("/activities/{id}");
-        api.MapGet("/activities/{id}", async (string id, Acting by, ActivityQueries activities) =>
+        api.MapLazyGet("/activities/{id}", async (string id, Acting by, ActivityQueries activities) =>
                 Answers.Found(await activities.View(by, id))
             )
             .Shows(Shown.Published);
-        api.MapPost(
+        api.MapLazyPost(
             "/activities/{id}",
             async (string id, ChangeActivity asked, Acting by, ActivityService activities) =>
                 Answers.Done(await activities.Change(by, id, asked))
         );
-        one.MapPost("/cancel", async (string id, ReasonedRequest asked, Acting by, ActivityService activities) =>
+        one.MapLazyPost("/cancel", async (string id, ReasonedRequest asked, Acting by, ActivityService activities) =>
             Answers.Done(await activities.Cancel(by, id, asked))
         );
-        one.MapPost("/restore", async (string id, TakeStepBack request, Acting by, ActivityAmendments amendments) =>
+        one.MapLazyPost("/restore", async (string id, TakeStepBack request, Acting by, ActivityAmendments amendments) =>
             Answers.Done(await amendments.Restore(by, id, request))
         );
-        one.MapPost(
+        one.MapLazyPost(
             "/withdraw-award",
             async (string id, TakeStepBack request, Acting by, ActivityAmendments amendments) =>
                 Answers.Done(await amendments.WithdrawAward(by, id, request))
         );
-        one.MapPost("/join", async (string id, JoinActivity asked, Acting by, ActivityPlaces places) =>
+        one.MapLazyPost("/join", async (string id, JoinActivity asked, Acting by, ActivityPlaces places) =>
             Answers.Done(await places.Join(by, id, asked))
         );
-        one.MapPost("/leave", async (string id, ActivityRequest asked, Acting by, ActivityPlaces places) =>
+        one.MapLazyPost("/leave", async (string id, ActivityRequest asked, Acting by, ActivityPlaces places) =>
             Answers.Done(await places.Leave(by, id, asked))
         );
-        one.MapGet("/roster", async (string id, Acting by, ActivityPlaces places, Showing showing) =>
+        one.MapLazyGet("/roster", async (string id, Acting by, ActivityPlaces places, Showing showing) =>
                 Looked(await places.Roster(by, id), id, showing)
             )
             .Shows(Shown.SignUp, ActivityActions.Look);
-        one.MapPost("/room", async (string id, Acting by, ActivityRooms rooms) => Made(await rooms.Open(by, id)))
+        one.MapLazyPost("/room", async (string id, Acting by, ActivityRooms rooms) => Made(await rooms.Open(by, id)))
             .Creates();
 
-        one.MapPost("/seek", async (string id, SeekHost asked, Acting by, HostSearch hosting) =>
+        one.MapLazyPost("/seek", async (string id, SeekHost asked, Acting by, HostSearch hosting) =>
             Answers.Done(await hosting.Seek(by, id, asked))
         );
-        one.MapPost("/rethink", async (string id, ActivityRequest asked, Acting by, HostSearch hosting) =>
+        one.MapLazyPost("/rethink", async (string id, ActivityRequest asked, Acting by, HostSearch hosting) =>
             Answers.Done(await hosting.Rethink(by, id, asked))
         );
-        one.MapPost("/host", async (string id, UnitRequest asked, Acting by, HostSearch hosting) =>
+        one.MapLazyPost("/host", async (string id, UnitRequest asked, Acting by, HostSearch hosting) =>
             Answers.Done(await hosting.Accept(by, id, asked))
         );
-        one.MapPost("/decline", async (string id, DeclineHosting asked, Acting by, HostSearch hosting) =>
+        one.MapLazyPost("/decline", async (string id, DeclineHosting asked, Acting by, HostSearch hosting) =>
             Answers.Done(await hosting.Decline(by, id, asked))
         );
 
-        one.MapPost("/bid", async (string id, PlaceBid asked, Acting by, Bidding bidding) =>
+        one.MapLazyPost("/bid", async (string id, PlaceBid asked, Acting by, Bidding bidding) =>
             Answers.Done(await bidding.Bid(by, id, asked))
         );
-        one.MapGet("/jurors", async (string id, string? q, Acting by, Jury jury) =>
+        one.MapLazyGet("/jurors", async (string id, string? q, Acting by, Jury jury) =>
                 Answers.Found(await jury.Choices(by, id, q) is { } people ? new JurorChoicesView(people) : null)
             )
             .Shows(Shown.Office);
-        one.MapPost("/jury", async (string id, NameJury asked, Acting by, Jury jury) =>
+        one.MapLazyPost("/jury", async (string id, NameJury asked, Acting by, Jury jury) =>
             Answers.Done(await jury.Name(by, id, asked))
         );
-        one.MapPost("/marks", async (string id, MarkBid asked, Acting by, Jury jury) =>
+        one.MapLazyPost("/marks", async (string id, MarkBid asked, Acting by, Jury jury) =>
             Answers.Done(await jury.Mark(by, id, asked))
         );
-        one.MapPost("/count", async (string id, ActivityRequest asked, Acting by, Jury jury) =>
+        one.MapLazyPost("/count", async (string id, ActivityRequest asked, Acting by, Jury jury) =>
             Answers.Done(await jury.Count(by, id, asked))
         );
-        one.MapPost("/award", async (string id, AwardBid asked, Acting by, Bidding bidding) =>
+        one.MapLazyPost("/award", async (string id, AwardBid asked, Acting by, Bidding bidding) =>
             Answers.Done(await bidding.Award(by, id, asked))
         );
     }

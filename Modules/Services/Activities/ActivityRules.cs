@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>What a plan has to be like.</summary>
 internal static partial class ActivityRules

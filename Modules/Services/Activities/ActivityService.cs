@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <param name="Node">The proposer's own unit or one above it; for officers also one below.</param>
 public sealed record ProposeActivity(string? RequestId, string? Node, ActivityPlan? Plan);

@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>Reads activities, and decides for whom they exist.</summary>
 public sealed class ActivityStore(HubDatabase database) : IFeature

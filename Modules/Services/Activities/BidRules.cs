@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 [method: ExplicitConstructor]
 public sealed record BidCriterion([Text(60)] string Name, int Weight);

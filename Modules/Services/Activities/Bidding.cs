@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <param name="Text">Absent to withdraw the bid.</param>
 public sealed record PlaceBid(string? RequestId, string? Unit, [Optional, Text(4_000, Lines = true)] string? Text);

@@ -1,8 +1,8 @@
 using System.Globalization;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <param name="Marks">For each criterion, the highest first, so that nobody can tell whose they are. Absent until the last juror has marked the bid.</param>
 /// <param name="Own">What the reader has given it as a juror.</param>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>
 /// A member's proposal that was declined can be appealed for. Undone, it waits for its organisers again.

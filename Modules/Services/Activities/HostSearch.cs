@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <param name="Hosts">Of <see cref="HostingWay.Joint"/>.</param>
 /// <param name="Criteria">Of <see cref="HostingWay.Bid"/>, like <paramref name="Deadline"/>, which is in Unix milliseconds.</param>

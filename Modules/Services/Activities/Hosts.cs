@@ -1,9 +1,9 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>Units that host activities, projects and stints, and who acts for them.</summary>
 public sealed class Hosts(HubDatabase database) : IFeature

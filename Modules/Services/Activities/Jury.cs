@@ -1,10 +1,9 @@
 using System.Security.Cryptography;
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <param name="Jurors">They join those who were named before: nobody is taken off a jury.</param>
 /// <param name="Until">Until when they mark, in Unix milliseconds. It can only be put off.</param>

@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>The names are stored; never rename one.</summary>
 public enum AgencyKind

@@ -1,10 +1,8 @@
-using Grains.Cases;
-using Grains.Services;
 using Microsoft.AspNetCore.Http;
-using Web.Cases;
-using Web.Core;
+using Modules.Cases;
+using Platform.Http;
 
-namespace Web.Services;
+namespace Modules.Services;
 
 /// <summary>
 /// Lets an agency's contact in by a personal link. Its code travels in the body, and tries count with those of other

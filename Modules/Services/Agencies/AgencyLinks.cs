@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Cases;
-using Storage;
+using Modules.Cases;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>Somebody who speaks for an agency, by a personal link.</summary>
 /// <param name="Node">Keeps the directory that the agency is in.</param>

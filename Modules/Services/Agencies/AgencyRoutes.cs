@@ -1,11 +1,10 @@
-using Grains.Services;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Cases;
-using Web.Core;
+using Modules.Cases;
+using Platform.Http;
 
-namespace Web.Services;
+namespace Modules.Services;
 
 /// <summary>The directory of the service desk: everybody reads it, and the committee keeps it.</summary>
 [Tags("Agencies")]
@@ -15,31 +14,33 @@ public sealed class AgencyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/agencies", async (Acting by, AgencyDirectory directory, CancellationToken cancellation) =>
+        api.MapLazyGet("/agencies", async (Acting by, AgencyDirectory directory, CancellationToken cancellation) =>
             Answers.Ok(await directory.For(by, cancellation))
         );
-        api.MapPost("/agencies", Add);
-        api.MapPost("/agencies/{id}", async (string id, ChangeAgency asked, Acting by, AgencyService agencies) =>
+        api.MapLazyPost("/agencies", Add);
+        api.MapLazyPost("/agencies/{id}", async (string id, ChangeAgency asked, Acting by, AgencyService agencies) =>
             Answers.Done(await agencies.Change(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/agencies/{id}/services",
             async (string id, SetAgencyService asked, Acting by, AgencyService agencies) =>
                 Answers.Done(await agencies.SetService(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/agencies/{id}/contacts",
             async (string id, SetAgencyContact asked, Acting by, AgencyService agencies) =>
                 Answers.Done(await agencies.SetContact(by, id, asked))
         );
-        api.MapPost("/agencies/{id}/links", async (string id, LinkContact asked, Acting by, AgencyService agencies) =>
-            Answers.Done(
-                CaseCodes.SecretOf(asked.Code) is var secret && secret is null && asked.Code is not null
-                    ? Rulebook.Invalid
-                    : await agencies.Link(by, id, asked.RequestId, asked.Contact, secret)
-            )
+        api.MapLazyPost(
+            "/agencies/{id}/links",
+            async (string id, LinkContact asked, Acting by, AgencyService agencies) =>
+                Answers.Done(
+                    CaseCodes.SecretOf(asked.Code) is var secret && secret is null && asked.Code is not null
+                        ? Rulebook.Invalid
+                        : await agencies.Link(by, id, asked.RequestId, asked.Contact, secret)
+                )
         );
-        api.MapPost(
+        api.MapLazyPost(
                 "/agency-link/replace",
                 (ReplaceCode asked, HttpContext context, AgencyDoor door, AgencyLinks links) =>
                     door.Act(context, asked.Code, async contact =>

@@ -1,8 +1,8 @@
-using Grains.Cases;
-using Grains.Organisation;
-using Storage;
+using Modules.Cases;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>A new entry, at the end of the node's directory.</summary>
 public sealed record AddAgency(string? RequestId, string? Node, AgencyKind? Kind, [Text(40)] string? Name);

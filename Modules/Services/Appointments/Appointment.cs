@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Dapper;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>The names are stored; never rename one.</summary>
 public enum AppointmentState

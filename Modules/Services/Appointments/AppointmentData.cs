@@ -1,4 +1,4 @@
-namespace Grains.Services;
+namespace Modules.Services;
 
 public sealed class AppointmentData : IFeature, IPersonalData
 {

@@ -1,10 +1,8 @@
-using Grains.Services;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Services;
+namespace Modules.Services;
 
 /// <summary>预约, for the person who books.</summary>
 [Tags("Appointments")]
@@ -14,33 +12,39 @@ public sealed class AppointmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/appointments", async (Acting by, AppointmentQueries appointments) =>
+        api.MapLazyGet("/appointments", async (Acting by, AppointmentQueries appointments) =>
                 Answers.Ok(await appointments.List(by))
             )
             .Shows(Shown.SignUp);
-        api.MapGet("/duty-days/{id}", async (string id, Acting by, AppointmentQueries appointments) =>
+        api.MapLazyGet("/duty-days/{id}", async (string id, Acting by, AppointmentQueries appointments) =>
                 Answers.Found(await appointments.Day(by, id))
             )
             .Shows(Shown.SignUp);
-        api.MapPost("/duty-days/{id}/book", async (string id, BookSlot asked, Acting by, AppointmentService slots) =>
-                ActivityRoutes.Made(await slots.Book(by, id, asked))
+        api.MapLazyPost(
+                "/duty-days/{id}/book",
+                async (string id, BookSlot asked, Acting by, AppointmentService slots) =>
+                    ActivityRoutes.Made(await slots.Book(by, id, asked))
             )
             .Creates();
-        api.MapPost("/duty-days/{id}/wait", async (string id, WaitForSlot asked, Acting by, AppointmentService slots) =>
-            Answers.Done(await slots.Wait(by, id, asked))
+        api.MapLazyPost(
+            "/duty-days/{id}/wait",
+            async (string id, WaitForSlot asked, Acting by, AppointmentService slots) =>
+                Answers.Done(await slots.Wait(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/appointments/{id}/cancel",
             async (string id, ActivityRequest asked, Acting by, AppointmentService slots) =>
                 Answers.Done(await slots.Cancel(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/appointments/{id}/papers",
             async (string id, TickPapers asked, Acting by, AppointmentService slots) =>
                 Answers.Done(await slots.Tick(by, id, asked))
         );
-        api.MapPost("/appointments/{id}/dispute", async (string id, DisputeNoShow asked, Acting by, NoShows noShows) =>
-            Answers.Done(await noShows.Dispute(by, id, asked))
+        api.MapLazyPost(
+            "/appointments/{id}/dispute",
+            async (string id, DisputeNoShow asked, Acting by, NoShows noShows) =>
+                Answers.Done(await noShows.Dispute(by, id, asked))
         );
     }
 }

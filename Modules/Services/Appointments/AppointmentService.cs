@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <param name="At">When the slot begins.</param>
 /// <param name="Service">One of the agency's; without it, the person comes with a question.</param>

@@ -1,10 +1,9 @@
-using Grains.Services;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Services;
+namespace Modules.Services;
 
 /// <param name="Code">Of the contact's personal link.</param>
 public sealed record ReadDuty(string? Code, [Optional] string? Id);
@@ -20,52 +19,58 @@ public sealed class DutyDayRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/rotas", async (Acting by, RotaQueries duties) => Answers.Ok(await duties.Boards(by)))
+        api.MapLazyGet("/rotas", async (Acting by, RotaQueries duties) => Answers.Ok(await duties.Boards(by)))
             .Shows(Shown.Office);
-        api.MapPost("/nodes/{id}/rota", async (string id, SetRota asked, Acting by, DutyRota rota) =>
+        api.MapLazyPost("/nodes/{id}/rota", async (string id, SetRota asked, Acting by, DutyRota rota) =>
             Answers.Done(await rota.Set(by, id, asked))
         );
-        api.MapPost("/duty-days", async (AddDutyDay asked, Acting by, DutyDays days) =>
+        api.MapLazyPost("/duty-days", async (AddDutyDay asked, Acting by, DutyDays days) =>
             Answers.Done(await days.Add(DutyCaller.Of(by), asked))
         );
-        api.MapPost("/duty-days/{id}/cancel", async (string id, ReasonedRequest asked, Acting by, DutyDays days) =>
+        api.MapLazyPost("/duty-days/{id}/cancel", async (string id, ReasonedRequest asked, Acting by, DutyDays days) =>
             Answers.Done(await days.Cancel(DutyCaller.Of(by), id, asked))
         );
-        api.MapPost("/duty-days/{id}/swap", async (string id, SwapDuty asked, Acting by, DutyDays days) =>
+        api.MapLazyPost("/duty-days/{id}/swap", async (string id, SwapDuty asked, Acting by, DutyDays days) =>
             Answers.Done(await days.Swap(DutyCaller.Of(by), id, asked))
         );
-        api.MapGet("/duty-days/{id}/visitors", async (string id, Acting by, NoShows noShows, Looks looks) =>
+        api.MapLazyGet("/duty-days/{id}/visitors", async (string id, Acting by, NoShows noShows, Looks looks) =>
                 Answers.Found(await Visitors(DutyCaller.Of(by), id, noShows, looks))
             )
             .Shows(Shown.SignUp);
-        api.MapPost("/appointments/{id}/no-show", async (string id, EnterNoShow asked, Acting by, NoShows noShows) =>
-            Answers.Done(await noShows.Enter(DutyCaller.Of(by), id, asked))
+        api.MapLazyPost(
+            "/appointments/{id}/no-show",
+            async (string id, EnterNoShow asked, Acting by, NoShows noShows) =>
+                Answers.Done(await noShows.Enter(DutyCaller.Of(by), id, asked))
         );
 
         var linked = api.MapGroup("/agency-duty").AllowAnonymous();
         linked
-            .MapPost("/read", (ReadDuty asked, AgencyDoor door, RotaQueries duties, HttpContext context) =>
+            .MapLazyPost("/read", (ReadDuty asked, AgencyDoor door, RotaQueries duties, HttpContext context) =>
                 door.Read<DutyBoard>(context, asked.Code, async contact => await duties.Board(contact))
             )
             .Shows(Shown.Office);
-        linked.MapPost(
+        linked.MapLazyPost(
             "/visitors",
             (ReadDuty asked, AgencyDoor door, NoShows noShows, Looks looks, HttpContext context) =>
                 door.Read(context, asked.Code, contact =>
                     Visitors(DutyCaller.Of(contact), asked.Id ?? "", noShows, looks)
                 )
         );
-        linked.MapPost("/add", (ByLink<AddDutyDay> sent, AgencyDoor door, DutyDays days, HttpContext context) =>
+        linked.MapLazyPost("/add", (ByLink<AddDutyDay> sent, AgencyDoor door, DutyDays days, HttpContext context) =>
             Act(sent, door, context, (by, _, asked) => days.Add(by, asked))
         );
-        linked.MapPost("/cancel", (ByLink<ReasonedRequest> sent, AgencyDoor door, DutyDays days, HttpContext context) =>
-            Act(sent, door, context, days.Cancel)
+        linked.MapLazyPost(
+            "/cancel",
+            (ByLink<ReasonedRequest> sent, AgencyDoor door, DutyDays days, HttpContext context) =>
+                Act(sent, door, context, days.Cancel)
         );
-        linked.MapPost("/swap", (ByLink<SwapDuty> sent, AgencyDoor door, DutyDays days, HttpContext context) =>
+        linked.MapLazyPost("/swap", (ByLink<SwapDuty> sent, AgencyDoor door, DutyDays days, HttpContext context) =>
             Act(sent, door, context, days.Swap)
         );
-        linked.MapPost("/no-show", (ByLink<EnterNoShow> sent, AgencyDoor door, NoShows noShows, HttpContext context) =>
-            Act(sent, door, context, noShows.Enter)
+        linked.MapLazyPost(
+            "/no-show",
+            (ByLink<EnterNoShow> sent, AgencyDoor door, NoShows noShows, HttpContext context) =>
+                Act(sent, door, context, noShows.Enter)
         );
     }
 

@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
-using Grains.Cases;
-using Storage;
+using Modules.Cases;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <param name="Name">Left out if the officer who issued the link may not know who booked. Such a booking is always shown as open.</param>
 /// <param name="Ready">How many of the <paramref name="Papers"/> the person has ticked.</param>

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>Corrects what a project says. One with wrong steps is withdrawn and offered anew.</summary>
 public sealed record CorrectProject(

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>
 /// Asks for progress, and frees what has none. Each step is a change of the project's version, so it happens once.

@@ -1,9 +1,9 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 public sealed record ProjectBrief(
     string Id,

@@ -1,14 +1,12 @@
-using Grains.Organisation;
-using Grains.Services;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Web.Services;
+namespace Modules.Services;
 
 /// <summary>Projects that units claim, and their progress.</summary>
 [Tags("Projects")]
@@ -20,47 +18,47 @@ public sealed class ProjectRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/projects", async (Acting by, ProjectQueries projects) => Answers.Ok(await projects.List(by)));
-        api.MapPost("/projects", async (OfferProject asked, Acting by, ProjectService projects) =>
+        api.MapLazyGet("/projects", async (Acting by, ProjectQueries projects) => Answers.Ok(await projects.List(by)));
+        api.MapLazyPost("/projects", async (OfferProject asked, Acting by, ProjectService projects) =>
                 ActivityRoutes.Made(await projects.Offer(by, asked))
             )
             .Creates();
-        api.MapGet("/projects/{id}", async (string id, Acting by, ProjectQueries projects) =>
+        api.MapLazyGet("/projects/{id}", async (string id, Acting by, ProjectQueries projects) =>
                 Answers.Found(await projects.View(by, id))
             )
             .Shows(Shown.SignUp);
 
         var one = api.MapGroup("/projects/{id}");
-        one.MapPost("/claim", async (string id, UnitRequest asked, Acting by, ProjectService projects) =>
+        one.MapLazyPost("/claim", async (string id, UnitRequest asked, Acting by, ProjectService projects) =>
             Answers.Done(await projects.Claim(by, id, asked))
         );
-        one.MapPost("/report", async (string id, ReportProgress asked, Acting by, ProjectService projects) =>
+        one.MapLazyPost("/report", async (string id, ReportProgress asked, Acting by, ProjectService projects) =>
             Answers.Done(await projects.Report(by, id, asked))
         );
-        one.MapPost("/return", async (string id, ReasonedRequest asked, Acting by, ProjectService projects) =>
+        one.MapLazyPost("/return", async (string id, ReasonedRequest asked, Acting by, ProjectService projects) =>
             Answers.Done(await projects.Return(by, id, asked))
         );
-        one.MapPost("/decide", async (string id, DecideProject asked, Acting by, ProjectService projects) =>
+        one.MapLazyPost("/decide", async (string id, DecideProject asked, Acting by, ProjectService projects) =>
             Answers.Done(await projects.Decide(by, id, asked))
         );
-        one.MapPost("/withdraw", async (string id, ReasonedRequest asked, Acting by, ProjectService projects) =>
+        one.MapLazyPost("/withdraw", async (string id, ReasonedRequest asked, Acting by, ProjectService projects) =>
             Answers.Done(await projects.Withdraw(by, id, asked))
         );
-        one.MapPost("/join", async (string id, JoinProject asked, Acting by, ProjectService projects) =>
+        one.MapLazyPost("/join", async (string id, JoinProject asked, Acting by, ProjectService projects) =>
             Answers.Done(await projects.Join(by, id, asked))
         );
-        one.MapGet("/roster", async (string id, Acting by, ProjectQueries projects, Showing showing) =>
+        one.MapLazyGet("/roster", async (string id, Acting by, ProjectQueries projects, Showing showing) =>
                 ActivityRoutes.Looked(await projects.Roster(by, id), id, showing)
             )
             .Shows(Shown.SignUp, ProjectActions.Look);
-        one.MapPost("/pictures", Upload).Takes<Stream>(Bytes).Creates();
-        one.MapGet("/pictures/{picture}", Download).Produces<Stream>(contentType: Bytes);
-        api.MapPost(
+        one.MapLazyPost("/pictures", Upload).Takes<Stream>(Bytes).Creates();
+        one.MapLazyGet("/pictures/{picture}", Download).Produces<Stream>(contentType: Bytes);
+        api.MapLazyPost(
             "/projects/{id}/correct",
             async (string id, CorrectProject asked, Acting by, ProjectAmendments amendments) =>
                 Answers.Done(await amendments.Correct(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/projects/{id}/reopen",
             async (string id, TakeStepBack asked, Acting by, ProjectAmendments amendments) =>
                 Answers.Done(await amendments.Reopen(by, id, asked))

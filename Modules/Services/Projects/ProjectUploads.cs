@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>The pictures of a project's entries.</summary>
 public sealed class ProjectUploads : IFeature, IUploadUse

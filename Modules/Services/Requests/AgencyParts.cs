@@ -1,8 +1,8 @@
-using Grains.Cases;
-using Storage;
-using Storage.Queries;
+using Modules.Cases;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>What a contact sends about a part: an answer, or without one a message to the broker.</summary>
 public sealed record AnswerPart(

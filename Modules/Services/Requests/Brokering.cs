@@ -1,7 +1,7 @@
-using Grains.Cases;
-using Storage;
+using Modules.Cases;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <param name="Text">All that these agencies read of the request.</param>
 public sealed record SendParts(string? RequestId, string?[]? Agencies, [Text(4_000, Lines = true)] string? Text);

@@ -1,8 +1,8 @@
 using System.Linq.Expressions;
-using Grains.Cases;
-using Storage;
+using Modules.Cases;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>How an agency answers its part.</summary>
 public enum PartAnswer

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>So many people have asked for the same service that its agency might come and explain it once. It has no names.</summary>
 [method: ExplicitConstructor]

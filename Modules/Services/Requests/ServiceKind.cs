@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
-using Grains.Cases;
-using Storage;
+using Modules.Cases;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>办事 as a kind of case: agencies answer its parts, and the one answer follows from theirs.</summary>
 public sealed partial class ServiceKind(HubDatabase database) : IFeature, ICaseKind

@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
-using Grains.Cases;
-using Storage;
+using Modules.Cases;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>A request to the service desk.</summary>
 /// <param name="Service">One of the directory. Without it the request needs a <paramref name="Subject"/>.</param>

@@ -1,12 +1,10 @@
-using Grains.Cases;
-using Grains.Services;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Cases;
-using Web.Core;
+using Modules.Cases;
+using Platform.Http;
 
-namespace Web.Services;
+namespace Modules.Services;
 
 /// <summary>
 /// 办事: filing a request, brokering its parts, and an agency's answers. Its other steps are those of every case.
@@ -18,7 +16,7 @@ public sealed class ServiceRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/service-requests", async (FileServiceRequest asked, Acting by, ServiceRequests requests) =>
+        api.MapLazyPost("/service-requests", async (FileServiceRequest asked, Acting by, ServiceRequests requests) =>
             CaseRoutes.Filed(
                 await requests.File(
                     by,
@@ -34,34 +32,40 @@ public sealed class ServiceRoutes : IRoutes
                 )
             )
         );
-        api.MapPost("/service-requests/preview", Preview);
-        api.MapGet(
+        api.MapLazyPost("/service-requests/preview", Preview);
+        api.MapLazyGet(
             "/service-requests/{id}",
             async (string id, Acting by, Brokering brokering, CancellationToken cancellation) =>
                 Answers.Found(await brokering.Read(CaseCaller.Of(by), id, cancellation))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/service-requests/{id}/parts",
             async (string id, SendParts asked, Acting by, Brokering brokering) =>
                 Answers.Done(await brokering.Send(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/service-requests/{id}/calls",
             async (string id, EnterPartAnswer asked, Acting by, Brokering brokering) =>
                 Answers.Done(await brokering.Enter(by, id, asked))
         );
-        api.MapPost("/service-requests/{id}/drop", async (string id, DropPart asked, Acting by, Brokering brokering) =>
-            Answers.Done(await brokering.Drop(by, id, asked))
+        api.MapLazyPost(
+            "/service-requests/{id}/drop",
+            async (string id, DropPart asked, Acting by, Brokering brokering) =>
+                Answers.Done(await brokering.Drop(by, id, asked))
         );
-        api.MapPost("/service-requests/{id}/name", async (string id, NameFiler asked, Acting by, Brokering brokering) =>
-            Answers.Done(await brokering.Name(CaseCaller.Of(by), id, asked))
+        api.MapLazyPost(
+            "/service-requests/{id}/name",
+            async (string id, NameFiler asked, Acting by, Brokering brokering) =>
+                Answers.Done(await brokering.Name(CaseCaller.Of(by), id, asked))
         );
 
-        api.MapPost("/case-code/service", (CaseCode asked, HttpContext context, CaseCodes codes, Brokering brokering) =>
-                codes.Read(context, asked.Code, (id, by) => brokering.Read(by, id, context.RequestAborted))
+        api.MapLazyPost(
+                "/case-code/service",
+                (CaseCode asked, HttpContext context, CaseCodes codes, Brokering brokering) =>
+                    codes.Read(context, asked.Code, (id, by) => brokering.Read(by, id, context.RequestAborted))
             )
             .AllowAnonymous();
-        api.MapPost(
+        api.MapLazyPost(
                 "/case-code/service/name",
                 (NameByCode asked, HttpContext context, CaseCodes codes, Brokering brokering) =>
                     codes.Act(context, asked.Code, (id, by) =>
@@ -70,14 +74,16 @@ public sealed class ServiceRoutes : IRoutes
             )
             .AllowAnonymous();
 
-        api.MapPost("/agency-link/parts", (CaseCode asked, HttpContext context, AgencyDoor door, AgencyParts parts) =>
-                door.Read<AgencyPartsView>(context, asked.Code, async contact =>
-                    await parts.Of(contact, context.RequestAborted)
-                )
+        api.MapLazyPost(
+                "/agency-link/parts",
+                (CaseCode asked, HttpContext context, AgencyDoor door, AgencyParts parts) =>
+                    door.Read<AgencyPartsView>(context, asked.Code, async contact =>
+                        await parts.Of(contact, context.RequestAborted)
+                    )
             )
             .Shows(Shown.Request)
             .AllowAnonymous();
-        api.MapPost(
+        api.MapLazyPost(
                 "/agency-link/answers",
                 (AnswerByLink asked, HttpContext context, AgencyDoor door, AgencyParts parts) =>
                     door.Act(context, asked.Code, async contact =>
@@ -86,10 +92,10 @@ public sealed class ServiceRoutes : IRoutes
             )
             .AllowAnonymous();
 
-        api.MapGet("/service-pools", async (Acting by, Pools pools, CancellationToken cancellation) =>
+        api.MapLazyGet("/service-pools", async (Acting by, Pools pools, CancellationToken cancellation) =>
             Answers.Ok(new PoolsView(await pools.Of(by, cancellation)))
         );
-        api.MapPost("/service-pools/{id}/settle", async (string id, SettlePool asked, Acting by, Pools pools) =>
+        api.MapLazyPost("/service-pools/{id}/settle", async (string id, SettlePool asked, Acting by, Pools pools) =>
             Answers.Done(await pools.Settle(by, id, asked.RequestId))
         );
     }

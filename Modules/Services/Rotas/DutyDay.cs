@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>When and where an agency is on duty on a day.</summary>
 /// <param name="Starts">In minutes of the day, as <paramref name="Ends"/>.</param>

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 public sealed record AddDutyDay(
     string? RequestId,

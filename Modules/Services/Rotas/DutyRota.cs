@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <param name="Version">The one that the officer has seen; 0 for none.</param>
 public sealed record SetRota(string? RequestId, long Version, RotaPlan? Plan);

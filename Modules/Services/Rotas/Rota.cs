@@ -1,4 +1,4 @@
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>An agency or a unit that takes turns.</summary>
 /// <param name="Since">When it joined the rota.</param>

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <param name="Weekdays">0 is Sunday. None: the rota rests.</param>
 public sealed record RotaPlan(int[] Weekdays, DutyHours Hours);

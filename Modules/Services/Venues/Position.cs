@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>GPS gives WGS-84. Maps of China give GCJ-02 (高德, 腾讯) or BD-09 (百度), which are hundreds of metres off.</summary>
 public enum CoordinateSystem

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>党群服务中心 of a region, or 活动站室 of an enterprise. The names are stored; never rename one.</summary>
 public enum VenueKind

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <param name="Times">More than one make a series, with <paramref name="EveryDays"/> from one to the next.</param>
 public sealed record BookVenue(

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>Coordinates and opening hours as lists of venues write them. The cells are tidied before.</summary>
 internal static class VenueCells

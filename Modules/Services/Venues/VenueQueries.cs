@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>Venues as columns, because the phone gets them all to sort them by a position that it never sends.</summary>
 /// <param name="Centres">Which of them are <see cref="VenueKind.Centre"/>, counted from 0.</param>

@@ -1,4 +1,4 @@
-namespace Grains.Services;
+namespace Modules.Services;
 
 public static class VenueRefusals
 {

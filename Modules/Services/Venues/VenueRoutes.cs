@@ -1,10 +1,8 @@
-using Grains.Services;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Services;
+namespace Modules.Services;
 
 /// <summary>Venues, their bookings, and the 15-minute circle. No route takes the position of a phone.</summary>
 [Tags("Venues")]
@@ -16,48 +14,48 @@ public sealed class VenueRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/venues", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.List(by)));
-        api.MapPost("/venues", async (AddVenue asked, Acting by, VenueService venues) =>
+        api.MapLazyGet("/venues", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.List(by)));
+        api.MapLazyPost("/venues", async (AddVenue asked, Acting by, VenueService venues) =>
                 ActivityRoutes.Made(await venues.Add(by, asked))
             )
             .Creates();
-        api.MapGet("/venues/{id}", async (string id, Acting by, VenueQueries venues) =>
+        api.MapLazyGet("/venues/{id}", async (string id, Acting by, VenueQueries venues) =>
             Answers.Found(await venues.View(by, id))
         );
-        api.MapPost("/venues/{id}", async (string id, ChangeVenue asked, Acting by, VenueService venues) =>
+        api.MapLazyPost("/venues/{id}", async (string id, ChangeVenue asked, Acting by, VenueService venues) =>
             Answers.Done(await venues.Change(by, id, asked))
         );
-        api.MapPost("/venues/{id}/close", async (string id, CloseVenue asked, Acting by, VenueService venues) =>
+        api.MapLazyPost("/venues/{id}/close", async (string id, CloseVenue asked, Acting by, VenueService venues) =>
             Answers.Done(await venues.Close(by, id, asked))
         );
-        api.MapPost("/venues/{id}/book", async (string id, BookVenue asked, Acting by, VenueBookings bookings) =>
+        api.MapLazyPost("/venues/{id}/book", async (string id, BookVenue asked, Acting by, VenueBookings bookings) =>
                 ActivityRoutes.Made(await bookings.Book(by, id, asked))
             )
             .Creates();
 
-        api.MapGet("/me/centre", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.CentreOf(by)));
-        api.MapGet("/venue-bookings", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.Own(by)));
-        api.MapPost(
+        api.MapLazyGet("/me/centre", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.CentreOf(by)));
+        api.MapLazyGet("/venue-bookings", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.Own(by)));
+        api.MapLazyPost(
             "/venue-bookings/{id}/decide",
             async (string id, DecideBooking asked, Acting by, VenueBookings bookings) =>
                 Answers.Done(await bookings.Decide(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/venue-bookings/{id}/cancel",
             async (string id, CancelBooking asked, Acting by, VenueBookings bookings) =>
                 Answers.Done(await bookings.Cancel(by, id, asked))
         );
 
-        api.MapPost("/nodes/{id}/venues", Import).TakesTable();
-        api.MapGet("/nodes/{id}/circle", async (string id, string? q, Acting by, Circle circle) =>
+        api.MapLazyPost("/nodes/{id}/venues", Import).TakesTable();
+        api.MapLazyGet("/nodes/{id}/circle", async (string id, string? q, Acting by, Circle circle) =>
             Answers.Found(await circle.View(by, id, q))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/registered-place",
             async (string id, SetRegisteredPlace asked, Acting by, Circle circle) =>
                 Answers.Done(await circle.Set(by, id, asked))
         );
-        api.MapPost("/circle-policy", async (SetCirclePolicy asked, Acting by, Circle circle) =>
+        api.MapLazyPost("/circle-policy", async (SetCirclePolicy asked, Acting by, Circle circle) =>
             Answers.Done(await circle.Set(by, asked))
         );
     }

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 public sealed record AddVenue(string? RequestId, string? Node, VenuePlan? Plan);
 

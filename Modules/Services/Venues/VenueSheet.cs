@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>What a table of venues adds and changes; after a check, what it would.</summary>
 public sealed record VenuesImported(int Added, int Changed, TablePreview Preview);

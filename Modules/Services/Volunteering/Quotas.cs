@@ -1,9 +1,9 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>一线 stints a year for the people of a node, and of those below it that have no quota of their own.</summary>
 /// <param name="Year">From which it applies.</param>

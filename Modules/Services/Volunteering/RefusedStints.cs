@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>
 /// A stint that its host refused or took back can be appealed for. Undone, it waits for the host again.

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 public sealed class StintAuditSource : IFeature, IAuditSource
 {

@@ -1,6 +1,6 @@
-using Grains.Registry;
+using Modules.Registry;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <summary>Disputes about a year's 一线 stints.</summary>
 public sealed class StintCorrections(StintQueries stints) : IFeature, ICorrectable

@@ -1,12 +1,12 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Registry;
-using Storage;
-using Storage.Queries;
+using Modules.Registry;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Services;
+namespace Modules.Services;
 
 /// <param name="Months">In branches with a quota.</param>
 /// <param name="Minutes">Of all confirmed work, whether it counts as a stint or not.</param>

@@ -1,4 +1,4 @@
-namespace Grains.Study;
+namespace Modules.Study;
 
 public sealed class ForumData : IFeature, IPersonalData
 {

@@ -1,10 +1,10 @@
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
-using Storage.Journal;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <param name="Node">The topic is for this node and everything below it.</param>
 public sealed record OpenTopic(

@@ -1,12 +1,10 @@
 using Grains.Gatherings;
-using Grains.Study;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// The forum. Replies are written, taken back and judged over the live connection, as in a gathering.
@@ -18,23 +16,27 @@ public sealed class TopicRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/topics", async (string? after, Acting by, Topics topics, CancellationToken cancellation) =>
+        api.MapLazyGet("/topics", async (string? after, Acting by, Topics topics, CancellationToken cancellation) =>
                 Answers.Ok(await topics.List(by, after, cancellation))
             )
             .Shows(Shown.Published);
-        api.MapPost("/topics", async (OpenTopic asked, Acting by, Topics topics) =>
+        api.MapLazyPost("/topics", async (OpenTopic asked, Acting by, Topics topics) =>
             await topics.Open(by, asked) is var (refusal, id) && refusal is null
                 ? Answers.Ok(new OpenedTopic(id))
                 : refusal
         );
-        api.MapGet("/topics/{id}", async (string id, Acting by, TopicTitles titles, CancellationToken cancellation) =>
-                Answers.Found(await titles.WithHistory(by, id, cancellation))
+        api.MapLazyGet(
+                "/topics/{id}",
+                async (string id, Acting by, TopicTitles titles, CancellationToken cancellation) =>
+                    Answers.Found(await titles.WithHistory(by, id, cancellation))
             )
             .Shows(Shown.Published);
-        api.MapPost("/topics/{id}/title", async (string id, CorrectTopicTitle request, Acting by, TopicTitles titles) =>
-            Answers.Done(await titles.Correct(by, id, request))
+        api.MapLazyPost(
+            "/topics/{id}/title",
+            async (string id, CorrectTopicTitle request, Acting by, TopicTitles titles) =>
+                Answers.Done(await titles.Correct(by, id, request))
         );
-        api.MapGet(
+        api.MapLazyGet(
                 "/topics/{id}/replies",
                 async (
                     string id,
@@ -47,7 +49,7 @@ public sealed class TopicRoutes : IRoutes
                 ) => Answers.Found(await threads.Page(by, id, before, root, after ?? 0, cancellation))
             )
             .Shows(Shown.Published);
-        api.MapGet(
+        api.MapLazyGet(
                 "/topics/{id}/flags",
                 async (
                     string id,

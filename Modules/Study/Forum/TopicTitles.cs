@@ -1,9 +1,8 @@
-using Grains.Cases;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Corrects the title of a topic.</summary>
 public sealed record CorrectTopicTitle(

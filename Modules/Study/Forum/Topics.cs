@@ -1,10 +1,10 @@
-using Grains.Cases;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Modules.Meetings;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Opens and lists the topics of the forum. Replies, flags and appeals are decided by <see cref="IReflectionsGrain"/>,

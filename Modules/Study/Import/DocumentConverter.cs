@@ -1,12 +1,10 @@
 using System.Text.Json;
 using Grains.Gatherings;
-using Grains.Study;
 using Microsoft.Extensions.Logging;
-using Storage;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Storage;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Converts any file that an item takes. DOC and RTF become DOCX in LibreOffice, and a child process reads a PDF; the rest is

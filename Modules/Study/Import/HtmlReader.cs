@@ -2,11 +2,10 @@ using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
-using Grains.Study;
 using Markdig;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>Reads HTML, and Markdown by way of HTML. The parser has no network and runs no script.</summary>
 internal sealed class HtmlReader(ProseWriter prose, CancellationToken cancellation)

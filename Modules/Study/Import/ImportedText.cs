@@ -1,4 +1,4 @@
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>A file converted to an item's text. Its pictures are stored; the editor decides where the text goes.</summary>
 /// <param name="Title">Empty if the file has none.</param>

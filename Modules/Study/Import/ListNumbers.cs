@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Spells out a list's number. Formats have the names that Word gives them; unknown ones become digits.

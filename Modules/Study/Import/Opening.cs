@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using Grains.Study;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>How a line is set, as far as that tells a title.</summary>
 /// <param name="IsTitle">The document itself calls it its title.</param>

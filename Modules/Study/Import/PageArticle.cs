@@ -1,6 +1,6 @@
 using AngleSharp.Dom;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// The article in a saved page of 微信公众号 or a web site, without the menus, buttons and small print around it.

@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using System.Text.Unicode;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Decodes a text or a page. What its bytes show goes before what it declares, because pages are saved anew with old labels.

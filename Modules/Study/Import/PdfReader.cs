@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Web.Gatherings;
+using Modules.Meetings;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Puts the printed lines of a PDF together again. A paragraph goes on where a line reaches the right margin and the next one

@@ -1,9 +1,8 @@
 using System.Text.Json;
 using Grains.Gatherings;
-using Grains.Study;
-using Web.Gatherings;
+using Modules.Meetings;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// The child process that takes the lines out of a PDF, so that no file can crash the hub or fill its memory. In its working

@@ -1,9 +1,8 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Grains.Study;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>How a run of words is shown.</summary>
 internal readonly record struct RunStyle(bool Strong = false, string? Link = null, bool Superscript = false);

@@ -1,4 +1,4 @@
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Fonts draw a character and the radical of its shape with one glyph, and PDFs that browsers print name the radical: ⽂ for 文.

@@ -1,9 +1,8 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Grains.Study;
 using MimeKit;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Reads MHTML (RFC 2557): a page and its pictures in one file, as browsers and Word save it and web systems export it as .doc.

@@ -1,8 +1,7 @@
 using System.Xml;
-using Grains.Study;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>Converts a DOCX, Markdown, HTML or MHTML file, or a single picture, to an item's text.</summary>
 internal static class TextImport

@@ -1,12 +1,10 @@
-using Grains.Study;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>Takes a file, a picture or pasted HTML for an item.</summary>
 [Tags("Study.Import")]
@@ -15,7 +13,7 @@ namespace Web.Study;
 public sealed class TextImportRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapPost("/study/items/{id}/import", Import).Takes<Stream>("application/octet-stream");
+        api.MapLazyPost("/study/items/{id}/import", Import).Takes<Stream>("application/octet-stream");
 
     private static async Task<Answer<ImportedText>> Import(
         string id,

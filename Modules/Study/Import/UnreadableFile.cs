@@ -1,6 +1,4 @@
-using Grains.Study;
-
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary><see cref="StudyRefusals.ImportType"/> in the words of its cause.</summary>
 internal static class UnreadableFile

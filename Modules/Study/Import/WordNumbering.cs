@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Counts numbered paragraphs as Word does. Lists that share a definition share its counters, so a list continues after a

@@ -1,9 +1,8 @@
 using System.IO.Compression;
 using System.Xml;
 using System.Xml.Linq;
-using Grains.Study;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>A link from one part of a Word file to another, or to an address outside.</summary>
 /// <param name="Type">The last segment of the type's URI, such as <c>numbering</c>.</param>

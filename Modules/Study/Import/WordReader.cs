@@ -1,9 +1,8 @@
 using System.IO.Compression;
 using System.Text;
 using System.Xml.Linq;
-using Grains.Study;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>Reads a DOCX file as it looks with all tracked changes accepted.</summary>
 internal sealed class WordReader

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Chooses each committee's 精品党课 when a month ends. A sharer counts in the month in which they first became one, so a

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>A lesson that was not released can be appealed for. Undone, it waits for review again.</summary>
 public sealed class DeclinedLessons(HubDatabase database) : IFeature, IAppealable

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Turns a finished upload into a lesson with the same id.</summary>
 /// <param name="Bytes">The size of the whole recording.</param>

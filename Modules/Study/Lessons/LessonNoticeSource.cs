@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>The member's lessons that won or were withdrawn.</summary>
 [PartOf(OptionalPart.Study)]

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Finds out from the heartbeats on this web node, by its own clock, when a member has played half of a lesson. Reading time

@@ -1,8 +1,9 @@
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Grains.Members;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// An award is committed with the event that earns it, and stays due until the speaker's ledger has it.

@@ -1,8 +1,9 @@
 using Grains.Gatherings;
-using Storage;
-using Storage.Queries;
+using Modules.Meetings;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Decides who sees which lesson. Nothing is cached, so a withdrawal takes effect with its commit.</summary>
 [PartOf(OptionalPart.Study)]

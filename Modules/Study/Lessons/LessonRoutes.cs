@@ -1,13 +1,11 @@
 using Grains.Gatherings;
-using Grains.Study;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>Lessons that members record. The recording arrives first, through <see cref="UploadRoutes"/>.</summary>
 [Tags("Lessons")]
@@ -17,19 +15,19 @@ public sealed class LessonRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
                 "/lessons",
                 async (string? after, Acting by, LessonQueries lessons, CancellationToken cancellation) =>
                     Answers.Ok(await lessons.ForMember(by, after, cancellation))
             )
             .Shows(Shown.Published);
-        api.MapGet(
+        api.MapLazyGet(
                 "/me/lessons",
                 async (string? after, Acting by, LessonQueries lessons, CancellationToken cancellation) =>
                     Answers.Ok(await lessons.Own(by.Actor.Member, after, cancellation))
             )
             .Shows(Shown.Published);
-        api.MapGet(
+        api.MapLazyGet(
                 "/lessons/desk",
                 async (
                     bool? waiting,
@@ -40,7 +38,7 @@ public sealed class LessonRoutes : IRoutes
                 ) => Answers.Ok(await lessons.ForOfficer(by, waiting ?? false, after, cancellation))
             )
             .Shows(Shown.Published);
-        api.MapGet(
+        api.MapLazyGet(
                 "/lessons/overview",
                 async (
                     Acting by,
@@ -58,23 +56,25 @@ public sealed class LessonRoutes : IRoutes
                     )
             )
             .Shows(Shown.Published);
-        api.MapPost("/lessons", Send);
+        api.MapLazyPost("/lessons", Send);
 
-        api.MapGet("/lessons/{id}", Read).Shows(Shown.Published);
-        api.MapGet("/lessons/{id}/pages/{page}", ReadSlide);
-        api.MapGet("/lessons/{id}/recording", Play).Produces<Stream>(contentType: "application/octet-stream");
-        api.MapPost("/lessons/{id}/share", async (string id, ShareLesson asked, Acting by, LessonShares shares) =>
+        api.MapLazyGet("/lessons/{id}", Read).Shows(Shown.Published);
+        api.MapLazyGet("/lessons/{id}/pages/{page}", ReadSlide);
+        api.MapLazyGet("/lessons/{id}/recording", Play).Produces<Stream>(contentType: "application/octet-stream");
+        api.MapLazyPost("/lessons/{id}/share", async (string id, ShareLesson asked, Acting by, LessonShares shares) =>
             Answers.Done(await shares.Share(by, id, asked))
         );
-        api.MapPost("/lessons/{id}/review", async (string id, ReviewLesson asked, Acting by, LessonService lessons) =>
-            Answers.Done(await lessons.Review(by, id, asked))
+        api.MapLazyPost(
+            "/lessons/{id}/review",
+            async (string id, ReviewLesson asked, Acting by, LessonService lessons) =>
+                Answers.Done(await lessons.Review(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/lessons/{id}/withdraw",
             async (string id, WithdrawLesson asked, Acting by, LessonService lessons) =>
                 Answers.Done(await lessons.Withdraw(by, id, asked))
         );
-        api.MapGet(
+        api.MapLazyGet(
                 "/chats/{id}/lessons",
                 async Task<Answer<SharedLesson[]>> (
                     string id,
@@ -85,17 +85,17 @@ public sealed class LessonRoutes : IRoutes
             )
             .Shows(Shown.Speech);
 
-        api.MapGet("/lesson-calls", async (Acting by, LessonCalls calls, CancellationToken cancellation) =>
+        api.MapLazyGet("/lesson-calls", async (Acting by, LessonCalls calls, CancellationToken cancellation) =>
             Answers.Ok(await calls.ForOfficer(by, cancellation))
         );
-        api.MapPost("/lesson-calls", async (CallForLessons asked, Acting by, LessonCalls calls) =>
+        api.MapLazyPost("/lesson-calls", async (CallForLessons asked, Acting by, LessonCalls calls) =>
             Answers.Done(await calls.Open(by, asked))
         );
-        api.MapDelete("/lesson-calls/{id}", async (string id, Acting by, LessonCalls calls) =>
+        api.MapLazyDelete("/lesson-calls/{id}", async (string id, Acting by, LessonCalls calls) =>
             Answers.Done(await calls.Cancel(by, id))
         );
 
-        api.MapGet(
+        api.MapLazyGet(
                 "/study/items/{id}/script",
                 async Task<Answer<LessonScript>> (
                     string id,
@@ -105,8 +105,10 @@ public sealed class LessonRoutes : IRoutes
                 ) => await scripts.Find(by, id, cancellation) is { } script ? script : Rulebook.NotFound
             )
             .Shows(Shown.Published);
-        api.MapPost("/study/items/{id}/script", async (string id, MarkScript asked, Acting by, LessonScripts scripts) =>
-            Answers.Done(await scripts.Mark(by, id, asked))
+        api.MapLazyPost(
+            "/study/items/{id}/script",
+            async (string id, MarkScript asked, Acting by, LessonScripts scripts) =>
+                Answers.Done(await scripts.Mark(by, id, asked))
         );
     }
 

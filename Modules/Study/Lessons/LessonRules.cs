@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>How many sharers a lesson gained in a month, and when it reached that number.</summary>
 [method: ExplicitConstructor]

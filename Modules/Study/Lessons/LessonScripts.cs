@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 public sealed record MarkScript(string? RequestId, [property: JsonRequired] bool Voiceable);
 

@@ -1,8 +1,8 @@
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Sending, releasing and withdrawing lessons.</summary>
 public sealed class LessonService(

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>A sharer has played at least half of somebody else's lesson and passed it on, in either order.</summary>
 public sealed class LessonShares(

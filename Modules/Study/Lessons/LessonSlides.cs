@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Dapper;
 using Grains.Gatherings;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>What a lesson shows from a position of its sound on. The names are stored.</summary>
 /// <param name="Position">In milliseconds.</param>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>The recordings and slides of lessons.</summary>
 public sealed class LessonUploads : IFeature, IUploadUse

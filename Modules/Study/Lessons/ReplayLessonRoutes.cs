@@ -1,12 +1,10 @@
 using Grains.Gatherings;
-using Grains.Study;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <param name="Id">The lesson's id, chosen by the caller.</param>
 /// <param name="From">The position in the replay at which it begins, in milliseconds.</param>
@@ -18,7 +16,7 @@ public sealed record ReplayLesson(string? Id, [Text(StudyRules.TitleCodePoints)]
 [OpenToUnconfirmed]
 public sealed class ReplayLessonRoutes : IRoutes
 {
-    public void Map(IEndpointRouteBuilder api) => api.MapPost("/gatherings/{id}/replay/lesson", Publish);
+    public void Map(IEndpointRouteBuilder api) => api.MapLazyPost("/gatherings/{id}/replay/lesson", Publish);
 
     private static async Task<Answer> Publish(
         ReplayLesson request,

@@ -1,12 +1,10 @@
-using Grains.Study;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// The resumable upload of a lesson's recording. It has the lesson's id, and only its sender can see it.
@@ -18,7 +16,7 @@ public sealed class UploadRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
             "/uploads/{id}",
             async Task<Answer<UploadProgress>> (
                 string id,
@@ -30,7 +28,7 @@ public sealed class UploadRoutes : IRoutes
                     ? new UploadProgress(await uploads.Received(context.User.Member(), id, cancellation))
                     : Rulebook.Invalid
         );
-        api.MapPost("/uploads/{id}", Append).Takes<Stream>("application/octet-stream");
+        api.MapLazyPost("/uploads/{id}", Append).Takes<Stream>("application/octet-stream");
     }
 
     private static async Task<Answer<UploadProgress>> Append(

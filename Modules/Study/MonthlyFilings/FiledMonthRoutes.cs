@@ -1,11 +1,8 @@
-using Grains.Registry;
-using Grains.Study;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>A filed month as a workbook, with the sums and the words of its page.</summary>
 [Tags("Months")]
@@ -31,7 +28,7 @@ public sealed class FiledMonthRoutes : IRoutes
     ];
 
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapGet("/filings.xlsx", Export).Produces<Stream>(contentType: File.ContentType);
+        api.MapLazyGet("/filings.xlsx", Export).Produces<Stream>(contentType: File.ContentType);
 
     private static async Task<IResult> Export(
         string? month,

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Dapper;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// What is counted of a Party member in a month, in the order in which it is shown. Never minutes, titles, quiz results or

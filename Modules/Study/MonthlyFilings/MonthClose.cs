@@ -1,10 +1,10 @@
 using System.Runtime.CompilerServices;
 using Dapper;
-using Grains.Registry;
 using Microsoft.Extensions.Options;
-using Storage;
+using Modules.Registry;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Closes each month at 00:00 on the 2nd: freezes a line for each Party member, and files it with the centre and with a

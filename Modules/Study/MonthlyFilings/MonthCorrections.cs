@@ -1,7 +1,7 @@
 using System.Globalization;
-using Grains.Registry;
+using Modules.Registry;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Disputes about a month's figures.</summary>
 public sealed class MonthCorrections(MonthLines months) : IFeature, ICorrectable

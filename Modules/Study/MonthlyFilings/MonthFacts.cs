@@ -1,9 +1,9 @@
 using Dapper;
-using Grains.Organisation;
-using Grains.Registry;
-using Storage;
+using Modules.Registry;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>A member's figures as the database adds them up, in the order of <see cref="MonthFigure"/>.</summary>
 [method: ExplicitConstructor]
@@ -284,7 +284,7 @@ internal sealed record MonthDispute(
     public static int Maximum(string about)
     {
         var parts = about.Split(Sign);
-        var days = Study.Month.Parse(parts[0])!.Value.Last.Day;
+        var days = Modules.Study.Month.Parse(parts[0])!.Value.Last.Day;
         return Enum.Parse<MonthFigure>(parts[1]) switch
         {
             MonthFigure.Days => days,

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Dapper;
-using Grains.Registry;
-using Storage;
+using Modules.Registry;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>A row of <c>month_line</c>.</summary>
 [method: ExplicitConstructor]

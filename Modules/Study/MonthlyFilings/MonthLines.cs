@@ -1,7 +1,7 @@
-using Grains.Gatherings;
-using Storage;
+using Modules.Meetings;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>What is, or will be, filed about one member.</summary>
 public sealed class MonthLines(

@@ -1,7 +1,7 @@
 using Dapper;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>A membership at home or by an activity card, with the times between which it ran.</summary>
 [method: ExplicitConstructor]

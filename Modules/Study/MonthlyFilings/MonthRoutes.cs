@@ -1,12 +1,10 @@
-using Grains.Registry;
-using Grains.Study;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Modules.Registry;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// A member's own month; what organisations received of all, as sums; and one line for who decides a dispute about it.
@@ -17,7 +15,7 @@ public sealed class MonthRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
             "/me/month",
             async Task<Answer<MonthLine>> (
                 string? month,
@@ -29,7 +27,7 @@ public sealed class MonthRoutes : IRoutes
                     ? await lines.Of(context.User.Member(), shown, cancellation)
                     : Rulebook.Invalid
         );
-        api.MapGet(
+        api.MapLazyGet(
             "/me/month/{figure}",
             async Task<Answer<MonthEvents>> (
                 string figure,
@@ -42,7 +40,7 @@ public sealed class MonthRoutes : IRoutes
                     ? new MonthEvents(await lines.Events(context.User.Member(), shown, of, cancellation))
                     : Rulebook.Invalid
         );
-        api.MapGet(
+        api.MapLazyGet(
             "/filings",
             async Task<Answer<ReceivedFilings>> (
                 Acting by,
@@ -58,7 +56,7 @@ public sealed class MonthRoutes : IRoutes
                     )
                     : RightRefusals.DataFilings
         );
-        api.MapGet(
+        api.MapLazyGet(
                 "/corrections/{id}/line",
                 async Task<Answer<MonthLine>> (
                     string id,

@@ -1,11 +1,11 @@
 using System.Text.Json;
 using Dapper;
-using Grains.Organisation;
-using Grains.Registry;
-using Storage;
-using Storage.Queries;
+using Modules.Registry;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>A month that an organisation received, as sums.</summary>
 /// <param name="Addressee">The organisation's name.</param>

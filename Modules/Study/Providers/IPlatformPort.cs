@@ -1,7 +1,7 @@
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Where an open item can also appear. The names are stored; never rename one.</summary>
-public enum Platform
+public enum ContentPlatform
 {
     /// <summary>微信公众号</summary>
     WeChat,
@@ -61,8 +61,8 @@ public interface IPlatformPort
     bool IsOn { get; }
 
     /// <summary>Creates the post, or updates it if it shows an older version.</summary>
-    Task<PlatformAnswer> Publish(Platform platform, string id, PlatformText text);
+    Task<PlatformAnswer> Publish(ContentPlatform platform, string id, PlatformText text);
 
     /// <summary>Also done if there is no such post.</summary>
-    Task<PlatformAnswer> Remove(Platform platform, string id);
+    Task<PlatformAnswer> Remove(ContentPlatform platform, string id);
 }

@@ -4,7 +4,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.Extensions.Options;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// The gateway that holds the organisation's accounts on other platforms. Without it, none are offered.
@@ -44,12 +44,18 @@ public sealed class PlatformGateway(IOptions<PlatformOptions> options) : IFeatur
 
     public bool IsOn => options.Value.Gateway is not null;
 
-    public Task<PlatformAnswer> Publish(Platform platform, string id, PlatformText text) =>
+    public Task<PlatformAnswer> Publish(ContentPlatform platform, string id, PlatformText text) =>
         Call(HttpMethod.Put, platform, id, JsonContent.Create(text));
 
-    public Task<PlatformAnswer> Remove(Platform platform, string id) => Call(HttpMethod.Delete, platform, id, null);
+    public Task<PlatformAnswer> Remove(ContentPlatform platform, string id) =>
+        Call(HttpMethod.Delete, platform, id, null);
 
-    private async Task<PlatformAnswer> Call(HttpMethod method, Platform platform, string id, HttpContent? content)
+    private async Task<PlatformAnswer> Call(
+        HttpMethod method,
+        ContentPlatform platform,
+        string id,
+        HttpContent? content
+    )
     {
         if (options.Value.Gateway is not { } gateway)
         {

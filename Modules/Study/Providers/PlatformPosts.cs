@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Where an item stands on another platform. The names are stored; never rename one.</summary>
 public enum PostState
@@ -22,13 +22,13 @@ public enum PostState
 /// <summary>An item's copy on another platform.</summary>
 /// <param name="Note">What the platform said about the last call.</param>
 [method: ExplicitConstructor]
-public sealed record PlatformPost(Platform Platform, PostState State, string? Url, string? Note);
+public sealed record PlatformPost(ContentPlatform Platform, PostState State, string? Url, string? Note);
 
 /// <param name="MayPost">The caller may send the item to other platforms now.</param>
 public sealed record PlatformsView(bool MayPost, IReadOnlyList<PlatformPost> Posts);
 
 /// <summary>Names the platform that a command is about.</summary>
-public sealed record OnPlatform(string? RequestId, Platform? Platform);
+public sealed record OnPlatform(string? RequestId, ContentPlatform? Platform);
 
 /// <summary>What officers decide about other platforms. <see cref="PlatformSync"/> carries it out.</summary>
 [PartOf(OptionalPart.Study)]
@@ -121,7 +121,7 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
         string id,
         OnPlatform asked,
         string action,
-        Func<WorkingItem, Platform, DateTimeOffset, Task<Changes>> decide
+        Func<WorkingItem, ContentPlatform, DateTimeOffset, Task<Changes>> decide
     ) => commands.Run(by.Member, asked.RequestId, $"{action} {id} {asked.Platform}", async now => await study.Open(
                 by,
                 id

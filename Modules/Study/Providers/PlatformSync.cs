@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Brings each post in line with its item: the current text while that is open to everyone, otherwise nothing. It keeps no
@@ -134,7 +134,7 @@ public sealed class PlatformSync(
     [method: ExplicitConstructor]
     private sealed record DuePost(
         string Item,
-        Platform Platform,
+        ContentPlatform Platform,
         string Id,
         long Posted,
         long Version,

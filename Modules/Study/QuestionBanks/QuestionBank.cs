@@ -1,4 +1,4 @@
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>The questions of a table, to be put into an item, an exam or a test. Reading it stores nothing.</summary>
 /// <param name="Questions">Those of the lines that have no problem.</param>

@@ -1,10 +1,8 @@
-using Grains.Study;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>Reads questions from a table. It belongs to no optional part, because three of them have questions.</summary>
 [Tags("Study.Import")]
@@ -13,7 +11,7 @@ public sealed class QuestionBankRoutes : IRoutes
 {
     private const long FileMost = 4L << 20;
 
-    public void Map(IEndpointRouteBuilder api) => api.MapPost("/question-banks/read", Read).TakesTable();
+    public void Map(IEndpointRouteBuilder api) => api.MapLazyPost("/question-banks/read", Read).TakesTable();
 
     private static async Task<Answer<QuestionBank>> Read(HttpContext context, Acting by) =>
         by.Actor.Offices.All(static it => OutsideTree.IsOutside(it.Path))

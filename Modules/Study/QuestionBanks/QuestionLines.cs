@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Reads the lines of a question bank, and adds what is wrong with any of them to the problems.</summary>
 internal sealed class QuestionLines(TableReading reading)

@@ -1,4 +1,4 @@
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>What keeps a line of a question bank from becoming a question.</summary>
 internal static class QuestionProblem

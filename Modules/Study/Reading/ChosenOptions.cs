@@ -1,4 +1,4 @@
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>An answer as one number, for quizzes, exams and tests. One option is its place; several are 10 plus a bit for each.</summary>
 public static class ChosenOptions

@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Bulletins, which are shown with the week's reading.</summary>
 public interface IBulletins

@@ -1,4 +1,4 @@
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>What a member reads right now, on however many devices and web nodes. Key: the member id.</summary>
 [Alias("reading")]

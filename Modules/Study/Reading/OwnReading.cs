@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>How long somebody read and listened on a day, in seconds.</summary>
 [method: ExplicitConstructor]

@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>What a member has chosen and opened.</summary>
 internal sealed record OwnStudy(

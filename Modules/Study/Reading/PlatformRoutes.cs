@@ -1,10 +1,8 @@
-using Grains.Study;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>An item's copies on other platforms.</summary>
 [Tags("Study")]
@@ -15,7 +13,7 @@ public sealed class PlatformRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         const string Platforms = "/study/items/{id}/platforms";
-        api.MapGet(
+        api.MapLazyGet(
             Platforms,
             async Task<Answer<PlatformsView>> (
                 string id,
@@ -24,10 +22,10 @@ public sealed class PlatformRoutes : IRoutes
                 CancellationToken cancellation
             ) => await posts.Of(by, id, cancellation) is { } view ? view : Rulebook.NotFound
         );
-        api.MapPost(Platforms, async (string id, OnPlatform asked, Acting by, PlatformPosts posts) =>
+        api.MapLazyPost(Platforms, async (string id, OnPlatform asked, Acting by, PlatformPosts posts) =>
             Answers.Done(await posts.Post(by, id, asked))
         );
-        api.MapPost(Platforms + "/removed", async (string id, OnPlatform asked, Acting by, PlatformPosts posts) =>
+        api.MapLazyPost(Platforms + "/removed", async (string id, OnPlatform asked, Acting by, PlatformPosts posts) =>
             Answers.Done(await posts.ConfirmRemoved(by, id, asked))
         );
     }

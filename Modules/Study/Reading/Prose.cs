@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>A picture as its line names it. The size is there so that a page can keep its place free.</summary>
 public sealed record ProsePicture(string Id, int Width, int Height);

@@ -1,11 +1,12 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Grains.Members;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>The member wants the questions of today. <paramref name="Again"/>: five more, once all are answered.</summary>
 public sealed record OpenQuiz(bool Again);

@@ -1,10 +1,8 @@
-using Grains.Study;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>Five questions a day. Nobody else is shown how a member answers.</summary>
 [Tags("Study")]
@@ -14,12 +12,12 @@ public sealed class QuizRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
             "/study/quiz/mistakes",
             async Task<Answer<QuizMistakes>> (Acting by, Quiz quiz, CancellationToken cancellation) =>
                 new QuizMistakes(await quiz.Mistakes(by, cancellation))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/study/quiz",
             async Task<Answer<QuizView>> (
                 OpenQuiz asked,
@@ -32,7 +30,7 @@ public sealed class QuizRoutes : IRoutes
                     ? Rulebook.NotFound
                     : Shown(await quiz.Open(by, asked, cancellation))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/study/quiz/answer",
             async Task<Answer<QuizView>> (
                 AnswerQuiz asked,

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>A question about an item, with what belongs to its answer.</summary>
 /// <param name="Id">Chosen by the writer's device: a corrected question remains the same one.</param>

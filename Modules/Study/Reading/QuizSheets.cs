@@ -1,9 +1,9 @@
 using Dapper;
-using Storage;
-using Storage.Journal;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Journal;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <param name="Body">Null: the question was withdrawn with its item.</param>
 /// <param name="Step">Of the mistake that it repeats, if that is due.</param>

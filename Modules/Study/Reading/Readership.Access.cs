@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
-using Grains.Organisation;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Who may read an item, and whom it concerns.</summary>
 public sealed partial class Readership

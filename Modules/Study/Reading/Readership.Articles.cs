@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Articles that members send in.</summary>
 public sealed partial class Readership

@@ -1,9 +1,10 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Modules.Meetings;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Which nodes a member reads, the nearest first.</summary>
 /// <param name="Open">Followed nodes of which only what is open to all is shown.</param>

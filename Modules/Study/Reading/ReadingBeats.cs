@@ -1,4 +1,4 @@
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// What one web node hears from its readers. A page sends a beat every 15 s while it is looked at or listened to; beats of

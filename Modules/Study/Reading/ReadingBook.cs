@@ -1,4 +1,4 @@
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>For so long a device had an item before its reader, by the hub's clock.</summary>
 /// <param name="OpenedAt">While two items are open, the time is the one's that was opened last.</param>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>What members have read and answered.</summary>
 public sealed class ReadingExpiry(HubDatabase database) : IFeature, IExpiring

@@ -1,7 +1,8 @@
-using Grains.Organisation;
-using Storage;
+using Grains.Members;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Holds a member's reading progress as persistent state, and counts what several web nodes report only once.

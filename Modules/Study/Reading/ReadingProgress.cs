@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Orleans.Storage;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>What a member has read since their last pause.</summary>
 /// <param name="Totals">

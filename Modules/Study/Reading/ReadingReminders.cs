@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <param name="Minute">The minute of the day, from 0 to 1439. Absent: no reminder.</param>
 public sealed record SetReminder([Optional] int? Minute);

@@ -1,9 +1,9 @@
 using Dapper;
-using Storage;
-using Storage.Journal;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Journal;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 [method: ExplicitConstructor]
 internal sealed record ReadingRow(string Member, DateOnly Day, int Nth, string Item, long ReadMs, long HeardMs);

@@ -1,9 +1,9 @@
 using Dapper;
 using Grains.Gatherings;
-using Storage;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Why nobody is shown a 心得. The names are stored; never rename one.</summary>
 public enum Gone

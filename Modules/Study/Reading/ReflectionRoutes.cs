@@ -1,12 +1,10 @@
 using Grains.Gatherings;
-using Grains.Study;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Reads what stands below an item. It is written, taken back and judged over the live connection, as in a gathering.
@@ -18,7 +16,7 @@ public sealed class ReflectionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
                 "/study/items/{id}/reflections",
                 async Task<Answer<ReflectionPage>> (
                     string id,
@@ -36,7 +34,7 @@ public sealed class ReflectionRoutes : IRoutes
                         : Rulebook.NotFound
             )
             .Shows(Shown.Published);
-        api.MapGet(
+        api.MapLazyGet(
                 "/study/items/{id}/flags",
                 async (
                     string id,

@@ -1,8 +1,8 @@
-using Grains.Cases;
 using Grains.Gatherings;
-using Grains.Organisation;
+using Modules.Cases;
+using Platform.Organisation;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>What a member has written below all items: how many, and the latest to compare with.</summary>
 internal sealed class OwnTexts(long count, IEnumerable<PairSet> texts)

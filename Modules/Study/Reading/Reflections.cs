@@ -2,10 +2,11 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using Dapper;
 using Grains.Gatherings;
-using Storage;
-using Storage.Queries;
+using Modules.Meetings;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Reads the threads below items and those of the forum, for who may read them.</summary>
 [PartOf(OptionalPart.Study)]
@@ -242,7 +243,7 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
                     Gone is null ? body.Text : null,
                     Gone is null ? body.Clip : null,
                     Gone,
-                    Gone == Study.Gone.Hidden ? EntryBody.Read(HiddenBody!).Text : null,
+                    Gone == Modules.Study.Gone.Hidden ? EntryBody.Read(HiddenBody!).Text : null,
                     Answers
                 );
             }

@@ -1,12 +1,14 @@
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
+using Grains.Members;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Storage;
-using Storage.Journal;
+using Modules.Meetings;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Sequences a <see cref="ReflectionThread"/>: of two equal texts the first stored wins, whichever web nodes they came through.

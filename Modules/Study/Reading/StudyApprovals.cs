@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>The items that are waiting for a review, or for the second signature on an emergency release.</summary>
 [PartOf(OptionalPart.Study)]

@@ -1,7 +1,7 @@
-using Grains.Notifications;
-using Storage;
+using Platform.Notifications;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Whom an emergency of a node is for: the same people as <see cref="Readership"/> finds one by one, in one statement.

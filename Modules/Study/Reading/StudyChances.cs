@@ -1,8 +1,7 @@
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>The points that recent items, the day's quiz and the lessons still offer.</summary>
 public sealed class StudyChances(

@@ -1,11 +1,9 @@
-using Grains.Organisation;
-using Grains.Study;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// What officers write and release: a node's week, and one item from the first word to its withdrawal.
@@ -17,8 +15,8 @@ public sealed class StudyDeskRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/study", Week);
-        api.MapPost(
+        api.MapLazyGet("/nodes/{id}/study", Week);
+        api.MapLazyPost(
             "/nodes/{id}/study/reviewers",
             async Task<Answer> (
                 string id,
@@ -32,7 +30,7 @@ public sealed class StudyDeskRoutes : IRoutes
                     ? Answers.Done(await study.Policy(by, node, asked))
                     : Rulebook.NotFound
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/study/studios",
             async Task<Answer> (
                 string id,
@@ -46,7 +44,7 @@ public sealed class StudyDeskRoutes : IRoutes
                     ? Answers.Done(await study.Found(by, id, asked))
                     : Rulebook.NotFound
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/study/pick",
             async Task<Answer> (
                 string id,
@@ -62,7 +60,7 @@ public sealed class StudyDeskRoutes : IRoutes
                     ? Answers.Done(await study.Pick(by, id, asked))
                     : Rulebook.NotFound
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/study/take",
             async Task<Answer> (
                 string id,
@@ -80,9 +78,9 @@ public sealed class StudyDeskRoutes : IRoutes
         );
 
         const string Item = "/study/items/{id}";
-        api.MapGet(Item + "/work", Read).Shows(Shown.Published);
-        api.MapPost(Item + "/work", Save);
-        api.MapGet(
+        api.MapLazyGet(Item + "/work", Read).Shows(Shown.Published);
+        api.MapLazyPost(Item + "/work", Save);
+        api.MapLazyGet(
             Item + "/audience",
             async Task<Answer<AudienceView>> (
                 string id,
@@ -94,35 +92,35 @@ public sealed class StudyDeskRoutes : IRoutes
                     ? new AudienceView(await study.Audience(item.Node, item.Path, cancellation))
                     : Rulebook.NotFound
         );
-        api.MapPost(Item + "/submit", async (string id, StepItem asked, Acting by, StudyService study) =>
+        api.MapLazyPost(Item + "/submit", async (string id, StepItem asked, Acting by, StudyService study) =>
             Answers.Done(await study.Submit(by, id, asked))
         );
-        api.MapPost(Item + "/release", async (string id, StepItem asked, Acting by, StudyService study) =>
+        api.MapLazyPost(Item + "/release", async (string id, StepItem asked, Acting by, StudyService study) =>
             Answers.Done(await study.Release(by, id, asked))
         );
-        api.MapPost(Item + "/return", async (string id, StepWhy asked, Acting by, StudyService study) =>
+        api.MapLazyPost(Item + "/return", async (string id, StepWhy asked, Acting by, StudyService study) =>
             Answers.Done(await study.Return(by, id, asked))
         );
-        api.MapPost(Item + "/withdraw", async (string id, StepWhy asked, Acting by, StudyService study) =>
+        api.MapLazyPost(Item + "/withdraw", async (string id, StepWhy asked, Acting by, StudyService study) =>
             Answers.Done(await study.Withdraw(by, id, asked))
         );
-        api.MapPost(Item + "/urgent", async (string id, StepWhy asked, Acting by, StudyService study) =>
+        api.MapLazyPost(Item + "/urgent", async (string id, StepWhy asked, Acting by, StudyService study) =>
             Answers.Done(await study.Urgent(by, id, asked))
         );
-        api.MapPost(Item + "/sign", async (string id, StepItem asked, Acting by, StudyService study) =>
+        api.MapLazyPost(Item + "/sign", async (string id, StepItem asked, Acting by, StudyService study) =>
             Answers.Done(await study.Sign(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/study/studios/{id}/correct",
             async (string id, CorrectStudio asked, Acting by, StudyAmendments amendments) =>
                 Answers.Done(await amendments.Correct(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/study/studios/{id}/remove",
             async (string id, RemoveStudio asked, Acting by, StudyAmendments amendments) =>
                 Answers.Done(await amendments.Remove(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/study/give-back",
             async Task<Answer> (
                 string id,

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Something that readers see differently from now on.</summary>
 /// <param name="IsGone">It was withdrawn.</param>

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>The seven columns of a week in their order, and what belongs to none. The names are stored; never rename one.</summary>
 public enum StudyColumn

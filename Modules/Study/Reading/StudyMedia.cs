@@ -1,8 +1,7 @@
-using Grains.Organisation;
-using Grains.Study;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>The pictures of study items, and the voice messages below them.</summary>
 public sealed class StudyMedia(IOrganisationStore organisation, Reflections reflections, StudyPictures illustrations)

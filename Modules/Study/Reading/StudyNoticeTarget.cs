@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Study items, replies below them, and the reminder to read.</summary>
 [PartOf(OptionalPart.Study)]

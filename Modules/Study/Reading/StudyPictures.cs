@@ -1,4 +1,4 @@
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// The pictures in an item's text. They have no rights of their own: the released text decides who sees them.

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 public sealed class StudyPointOrigin : IFeature, IPointOrigin
 {

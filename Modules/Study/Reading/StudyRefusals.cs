@@ -1,4 +1,4 @@
-namespace Grains.Study;
+namespace Modules.Study;
 
 public static class StudyRefusals
 {

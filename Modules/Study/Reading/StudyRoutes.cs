@@ -1,10 +1,8 @@
-using Grains.Study;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// What members read. Thousands open it in the same minutes, so their standing is believed for as long as on the live
@@ -17,7 +15,7 @@ public sealed class StudyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
                 "/study",
                 async Task<Answer<StudyWeek>> (
                     HttpContext context,
@@ -31,7 +29,7 @@ public sealed class StudyRoutes : IRoutes
                     : Rulebook.NotFound
             )
             .Shows(Shown.Published);
-        api.MapGet(
+        api.MapLazyGet(
                 "/study/items/{id}",
                 async Task<Answer<StudyPage>> (
                     string id,
@@ -46,7 +44,7 @@ public sealed class StudyRoutes : IRoutes
                         : Rulebook.NotFound
             )
             .Shows(Shown.Published);
-        api.MapPost(
+        api.MapLazyPost(
             "/study/items/{id}/read",
             async Task<Answer> (
                 string id,
@@ -59,7 +57,7 @@ public sealed class StudyRoutes : IRoutes
                     ? Answers.Done(await readers.Read(by, id, asked))
                     : Rulebook.NotFound
         );
-        api.MapGet(
+        api.MapLazyGet(
             "/study/studios/{id}",
             async Task<Answer<StudioPage>> (
                 string id,
@@ -72,30 +70,32 @@ public sealed class StudyRoutes : IRoutes
                     ? page
                     : Rulebook.NotFound
         );
-        api.MapGet("/me/reading", async (HttpContext context, OwnReading reading, CancellationToken cancellation) =>
+        api.MapLazyGet("/me/reading", async (HttpContext context, OwnReading reading, CancellationToken cancellation) =>
             Answers.Ok(await reading.Of(context.User.Member(), cancellation))
         );
-        api.MapPost("/me/reading/goal", async (SetGoal asked, HttpContext context, OwnReading reading) =>
+        api.MapLazyPost("/me/reading/goal", async (SetGoal asked, HttpContext context, OwnReading reading) =>
             Answers.Done(await reading.Aim(context.User.Member(), asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/me/reading/reminder",
             async (SetReminder asked, HttpContext context, ReadingReminders reminders) =>
                 Answers.Done(await reminders.Set(context.User.Member(), asked))
         );
-        api.MapPost("/me/reading/clear", async (HttpContext context, IGrainFactory grains) =>
+        api.MapLazyPost("/me/reading/clear", async (HttpContext context, IGrainFactory grains) =>
             Answers.Done(await grains.GetGrain<IReadingGrain>(context.User.Member()).Clear())
         );
-        api.MapGet("/study/choices", async (Acting by, Readership readers, CancellationToken cancellation) =>
+        api.MapLazyGet("/study/choices", async (Acting by, Readership readers, CancellationToken cancellation) =>
             Answers.Ok(await readers.Choices(by, cancellation))
         );
-        api.MapPost("/study/choices", async (ChooseStudy asked, Acting by, Readership readers) =>
+        api.MapLazyPost("/study/choices", async (ChooseStudy asked, Acting by, Readership readers) =>
             Answers.Done(await readers.Choose(by, asked))
         );
-        api.MapGet("/study/articles", async (HttpContext context, Readership readers, CancellationToken cancellation) =>
-            Answers.Ok(await readers.Articles(context.User.Member(), cancellation))
+        api.MapLazyGet(
+            "/study/articles",
+            async (HttpContext context, Readership readers, CancellationToken cancellation) =>
+                Answers.Ok(await readers.Articles(context.User.Member(), cancellation))
         );
-        api.MapPost("/study/articles", async (SendArticle asked, Acting by, Readership readers) =>
+        api.MapLazyPost("/study/articles", async (SendArticle asked, Acting by, Readership readers) =>
             Answers.Done(await readers.Send(by, asked))
         );
     }

@@ -1,4 +1,4 @@
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>What may be published, by whom and how much. Pure.</summary>
 public static class StudyRules

@@ -1,7 +1,7 @@
-using Grains.Gatherings;
-using Storage;
+using Modules.Meetings;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Offers study items to search.</summary>
 public sealed class StudySearch(HubDatabase database, Readership readers, PartSwitches parts) : IFeature, ISearchSource

@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Keeps the working text. An item that is not there yet is begun on <paramref name="Node"/>.</summary>
 /// <param name="Revision">The one that was on the screen; 0 for a new item. Where another one is stored by now nothing is written.</param>

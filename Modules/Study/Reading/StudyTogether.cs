@@ -1,9 +1,10 @@
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Modules.Meetings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Opens a gathering about an item in one of the member's groups.</summary>
 public sealed record StartTogether(string? RequestId, string? Node);

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>The pictures in any version of a study item's text.</summary>
 public sealed class StudyUploads : IFeature, IUploadUse

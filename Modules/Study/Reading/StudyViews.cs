@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>An item in a list, as one member sees it.</summary>
 /// <param name="Level">The lower, the higher the organisation that published it.</param>

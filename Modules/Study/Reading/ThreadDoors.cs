@@ -1,4 +1,4 @@
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>How somebody comes to a thread.</summary>
 /// <param name="Officer">They judge what is said there.</param>

@@ -1,7 +1,7 @@
-using Grains.Gatherings;
-using Storage;
+using Modules.Meetings;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 public sealed class ThreadSource : IFeature, IThreadSource
 {

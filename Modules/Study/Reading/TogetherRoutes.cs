@@ -1,11 +1,9 @@
-using Grains.Study;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>Studying an item together.</summary>
 [Tags("Study")]
@@ -15,11 +13,11 @@ public sealed class TogetherRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/study/groups", async (Acting by, StudyTogether together, CancellationToken cancellation) =>
+        api.MapLazyGet("/study/groups", async (Acting by, StudyTogether together, CancellationToken cancellation) =>
             Answers.Ok(await together.Groups(by, cancellation))
         );
-        api.MapPost("/study/items/{id}/together", Start);
-        api.MapGet(
+        api.MapLazyPost("/study/items/{id}/together", Start);
+        api.MapLazyGet(
                 "/gatherings/{id}/item",
                 async Task<Answer<StudiedItem>> (
                     Entrance? entrance,

@@ -1,8 +1,9 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage.Journal;
+using Modules.Meetings;
+using Platform.Organisation;
+using Platform.Storage.Journal;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>A reflection that was written at a time that is told.</summary>
 /// <param name="Nth">The how-manieth of its author's.</param>

@@ -1,9 +1,9 @@
 using Dapper;
-using Grains.Organisation;
-using Grains.Registry;
-using Storage;
+using Modules.Registry;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>A gathering of the month, with the branch's own attendance.</summary>
 [method: ExplicitConstructor]

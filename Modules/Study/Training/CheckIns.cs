@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>A participant enters the code on the hall's screen.</summary>
 public sealed record CheckInByCode(string? RequestId, string? Code);

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Takes back the cancelling of a class or the closing of a course. Places and the waiting list are as they were.</summary>
 public sealed class ClassRestoring(

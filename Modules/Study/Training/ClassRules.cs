@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>The pure rules of classes, exams and certificates.</summary>
 public static class ClassRules

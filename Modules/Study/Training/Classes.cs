@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Creates or changes a class or an online course.</summary>
 /// <param name="Version">The version being edited; 0 for a new class.</param>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>The organiser takes someone off the list.</summary>
 public sealed record RemoveParticipant(string? RequestId, string? Member);

@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>One answer, sent as soon as it is tapped. Both numbers count from 0.</summary>
 /// <param name="Choices">Of a 多选题: all chosen options. They count instead of the one choice; none takes the answer back.</param>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Exemptions from training hours because of illness.</summary>
 public sealed class HealthExemptions : IFeature, ISensitiveData

@@ -1,7 +1,7 @@
 using System.Globalization;
-using Grains.Registry;
+using Modules.Registry;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Disputes about a year's 学时.</summary>
 public sealed class HourCorrections(Hours hours) : IFeature, ICorrectable

@@ -1,4 +1,4 @@
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Where 学时 come from. The names are stored; never rename one.</summary>
 public enum HourKind

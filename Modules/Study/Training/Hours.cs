@@ -1,11 +1,12 @@
 using System.Globalization;
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Registry;
-using Storage;
+using Modules.Meetings;
+using Modules.Registry;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Why a member has no target (Art. 23). The names are stored; never rename one.</summary>
 public enum ExemptionGround

@@ -1,4 +1,4 @@
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>The member's 学时, year by year.</summary>
 public sealed class HoursData(Hours hours) : IFeature, IComputedData

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>
 /// Removal from a class can be appealed against. Undone, the member has a free place again, or else is first on the

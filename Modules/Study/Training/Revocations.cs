@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>The revocation of a certificate can be appealed against. Undone, the certificate is valid again.</summary>
 public sealed class Revocations(HubDatabase database) : IFeature, IAppealable

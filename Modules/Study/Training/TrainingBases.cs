@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>Creates or changes a training base. <paramref name="Hosts"/> are the names of the people who receive visitors.</summary>
 public sealed record SaveBase(

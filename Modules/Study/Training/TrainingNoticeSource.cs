@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>News of classes, certificates and visits.</summary>
 [PartOf(OptionalPart.Training)]

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>News of a class, a certificate or a visit.</summary>
 [PartOf(OptionalPart.Training)]

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Study;
+namespace Modules.Study;
 
 /// <summary>The training figures that the root's secretary may change.</summary>
 /// <param name="Version">0 for the defaults.</param>

@@ -1,14 +1,12 @@
-using Grains.Organisation;
-using Grains.Registry;
-using Grains.Study;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Modules.Registry;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Study;
+namespace Modules.Study;
 
 /// <summary>Hours, classes, online courses, certificates and training bases.</summary>
 [Tags("Training")]
@@ -26,7 +24,7 @@ public sealed class TrainingRoutes : IRoutes
         MapParticipants(api);
         MapOrganisers(api);
         MapBases(api);
-        api.MapPost(
+        api.MapLazyPost(
             "/training/bases/{id}/remove",
             async (string id, TrainingRequest asked, Acting by, TrainingBases bases) =>
                 Answers.Done(await bases.Remove(by, id, asked))
@@ -35,7 +33,7 @@ public sealed class TrainingRoutes : IRoutes
 
     private static void MapHours(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
                 "/me/hours",
                 async Task<Answer<OwnTraining>> (int? year, Acting by, Hours hours, Certificates certificates) =>
                     year is { } asked && !hours.IsYear(asked)
@@ -46,7 +44,7 @@ public sealed class TrainingRoutes : IRoutes
                         )
             )
             .Shows(Shown.SignUp);
-        api.MapGet(
+        api.MapLazyGet(
                 "/corrections/{id}/hours",
                 async Task<Answer<HourFigure>> (
                     string id,
@@ -61,7 +59,7 @@ public sealed class TrainingRoutes : IRoutes
                         : Rulebook.NotFound
             )
             .Shows(Shown.Request, TrainingActions.Look);
-        api.MapGet(
+        api.MapLazyGet(
                 "/nodes/{id}/training/month",
                 async Task<Answer<BranchMonth>> (
                     string id,
@@ -75,61 +73,65 @@ public sealed class TrainingRoutes : IRoutes
                     : Rulebook.NotFound
             )
             .Shows(Shown.Attendance, TrainingActions.Look);
-        api.MapPost("/nodes/{id}/training/offers", async (string id, OfferClass asked, Acting by, BranchHours branch) =>
-                Answers.Done(await branch.Offer(by, id, asked))
+        api.MapLazyPost(
+                "/nodes/{id}/training/offers",
+                async (string id, OfferClass asked, Acting by, BranchHours branch) =>
+                    Answers.Done(await branch.Offer(by, id, asked))
             )
             .PartOf(OptionalPart.Training);
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/training/exemptions",
             async (string id, ExemptMember asked, Acting by, BranchHours branch) =>
                 Answers.Done(await branch.Exempt(by, id, asked))
         );
-        api.MapGet("/training/policy", async (Acting by, TrainingPolicies policies) =>
+        api.MapLazyGet("/training/policy", async (Acting by, TrainingPolicies policies) =>
             Answers.Ok(new TrainingPolicyView(await policies.Latest(), Rights.AskPolicy(by) is null))
         );
-        api.MapPost("/training/policy", async (SetTrainingPolicy asked, Acting by, TrainingPolicies policies) =>
+        api.MapLazyPost("/training/policy", async (SetTrainingPolicy asked, Acting by, TrainingPolicies policies) =>
             Answers.Done(await policies.Set(by, asked))
         );
     }
 
     private static void MapParticipants(IEndpointRouteBuilder api)
     {
-        api.MapGet("/training", async (Acting by, ClassQueries classes, TrainingBases bases) =>
+        api.MapLazyGet("/training", async (Acting by, ClassQueries classes, TrainingBases bases) =>
             Answers.Ok(new TrainingCatalogue(await classes.Catalogue(by), await bases.For(by)))
         );
-        api.MapGet("/training/classes/{id}", async (string id, Acting by, ClassQueries classes) =>
+        api.MapLazyGet("/training/classes/{id}", async (string id, Acting by, ClassQueries classes) =>
                 Found(await classes.View(by, id))
             )
             .Shows(Shown.SignUp);
-        api.MapPost(
+        api.MapLazyPost(
             "/training/classes/{id}/enrol",
             async (string id, TrainingRequest asked, Acting by, Enrolments enrolments) =>
                 Answers.Done(await enrolments.Enrol(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/training/classes/{id}/leave",
             async (string id, TrainingRequest asked, Acting by, Enrolments enrolments) =>
                 Answers.Done(await enrolments.Leave(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/training/classes/{id}/check-in",
             async (string id, CheckInByCode asked, Acting by, CheckIns checkIns) =>
                 Answers.Done(await checkIns.ByCode(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/training/classes/{id}/exam/start",
             async (string id, TrainingRequest asked, Acting by, Exams exams) =>
                 Answers.Done(await exams.Start(by, id, asked))
         );
-        api.MapPost("/training/classes/{id}/exam/answer", async (string id, AnswerExam asked, Acting by, Exams exams) =>
-            Answers.Done(await exams.Answer(by, id, asked))
+        api.MapLazyPost(
+            "/training/classes/{id}/exam/answer",
+            async (string id, AnswerExam asked, Acting by, Exams exams) =>
+                Answers.Done(await exams.Answer(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/training/classes/{id}/exam/hand-in",
             async (string id, TrainingRequest asked, Acting by, Exams exams) =>
                 Answers.Done(await exams.HandIn(by, id, asked))
         );
-        api.MapGet("/training/certificates/{id}", async (string id, Certificates certificates) =>
+        api.MapLazyGet("/training/certificates/{id}", async (string id, Certificates certificates) =>
                 Found(await certificates.Verify(id))
             )
             .AlwaysOn()
@@ -138,63 +140,67 @@ public sealed class TrainingRoutes : IRoutes
 
     private static void MapOrganisers(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
             "/nodes/{id}/training/classes",
             async Task<Answer<ClassList>> (string id, int? offset, Acting by, ClassQueries classes) =>
                 offset < 0 ? Rulebook.Invalid : Found(await classes.List(by, id, offset ?? 0))
         );
-        api.MapPost("/nodes/{id}/training/classes", async (string id, SaveClass asked, Acting by, Classes classes) =>
-                Created(await classes.Create(by, id, asked))
+        api.MapLazyPost(
+                "/nodes/{id}/training/classes",
+                async (string id, SaveClass asked, Acting by, Classes classes) =>
+                    Created(await classes.Create(by, id, asked))
             )
             .WithMetadata(PlanSize)
             .Creates();
-        api.MapGet(
+        api.MapLazyGet(
                 "/training/classes/{id}/desk",
                 async Task<Answer<ClassDesk>> (string id, Acting by, ClassQueries classes, Showing showing) =>
                     await classes.Desk(by, id) is { } desk ? showing.Look(desk, desk.Node) : Rulebook.NotFound
             )
             .Shows(Shown.SignUp, TrainingActions.Look);
-        api.MapGet("/training/classes/{id}/code", async (string id, Acting by, CheckIns checkIns) =>
+        api.MapLazyGet("/training/classes/{id}/code", async (string id, Acting by, CheckIns checkIns) =>
             Found(await checkIns.Hall(by, id))
         );
-        api.MapPost("/training/classes/{id}", async (string id, SaveClass asked, Acting by, Classes classes) =>
+        api.MapLazyPost("/training/classes/{id}", async (string id, SaveClass asked, Acting by, Classes classes) =>
                 Answers.Done(await classes.Save(by, id, asked))
             )
             .WithMetadata(PlanSize);
-        api.MapPost(
+        api.MapLazyPost(
             "/training/classes/{id}/show-key",
             async (string id, TrainingRequest asked, Acting by, Classes classes) =>
                 Answers.Done(await classes.ShowKey(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/training/classes/{id}/open",
             async (string id, TrainingRequest asked, Acting by, Classes classes) =>
                 Answers.Done(await classes.Open(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/training/classes/{id}/restore",
             async (string id, TakeStepBack request, Acting by, ClassRestoring classes) =>
                 Answers.Done(await classes.Restore(by, id, request))
         );
-        api.MapPost("/training/classes/{id}/cancel", async (string id, CancelClass asked, Acting by, Classes classes) =>
-            Answers.Done(await classes.Cancel(by, id, asked))
+        api.MapLazyPost(
+            "/training/classes/{id}/cancel",
+            async (string id, CancelClass asked, Acting by, Classes classes) =>
+                Answers.Done(await classes.Cancel(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/training/classes/{id}/places",
             async (string id, SetClassPlaces asked, Acting by, Enrolments enrolments) =>
                 Answers.Done(await enrolments.SetPlaces(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/training/classes/{id}/remove",
             async (string id, RemoveParticipant asked, Acting by, Enrolments enrolments) =>
                 Answers.Done(await enrolments.Remove(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/training/classes/{id}/attendance",
             async (string id, CheckInByName asked, Acting by, CheckIns checkIns) =>
                 Answers.Done(await checkIns.ByName(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/training/classes/{id}/revoke",
             async (string id, RevokeCertificate asked, Acting by, Certificates certificates) =>
                 Answers.Done(await certificates.Revoke(by, id, asked))
@@ -203,30 +209,36 @@ public sealed class TrainingRoutes : IRoutes
 
     private static void MapBases(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/training/bases", async (string id, Acting by, TrainingBases bases) =>
+        api.MapLazyGet("/nodes/{id}/training/bases", async (string id, Acting by, TrainingBases bases) =>
             Found(await bases.OfNode(by, id) is { } found ? new BaseList(found) : null)
         );
-        api.MapPost("/nodes/{id}/training/bases", async (string id, SaveBase asked, Acting by, TrainingBases bases) =>
-                Created(await bases.Create(by, id, asked))
+        api.MapLazyPost(
+                "/nodes/{id}/training/bases",
+                async (string id, SaveBase asked, Acting by, TrainingBases bases) =>
+                    Created(await bases.Create(by, id, asked))
             )
             .Creates();
-        api.MapGet("/training/bases/{id}", async (string id, Acting by, TrainingBases bases, Showing showing) =>
+        api.MapLazyGet("/training/bases/{id}", async (string id, Acting by, TrainingBases bases, Showing showing) =>
                 await bases.View(by, id) is { } view
                     ? Answers.Ok(showing.Look(view, view.CanManage ? view.Node : null))
                     : Rulebook.NotFound
             )
             .Shows(Shown.SignUp, TrainingActions.Look);
-        api.MapPost("/training/bases/{id}", async (string id, SaveBase asked, Acting by, TrainingBases bases) =>
+        api.MapLazyPost("/training/bases/{id}", async (string id, SaveBase asked, Acting by, TrainingBases bases) =>
             Answers.Done(await bases.Save(by, id, asked))
         );
-        api.MapPost("/training/bases/{id}/visits", async (string id, AddVisit asked, Acting by, TrainingBases bases) =>
-                Created(await bases.AddVisit(by, id, asked))
+        api.MapLazyPost(
+                "/training/bases/{id}/visits",
+                async (string id, AddVisit asked, Acting by, TrainingBases bases) =>
+                    Created(await bases.AddVisit(by, id, asked))
             )
             .Creates();
-        api.MapPost("/training/visits/{id}/book", async (string id, BookVisit asked, Acting by, TrainingBases bases) =>
-            Answers.Done(await bases.Book(by, id, asked))
+        api.MapLazyPost(
+            "/training/visits/{id}/book",
+            async (string id, BookVisit asked, Acting by, TrainingBases bases) =>
+                Answers.Done(await bases.Book(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/training/visits/{id}/cancel",
             async (string id, TrainingRequest asked, Acting by, TrainingBases bases) =>
                 Answers.Done(await bases.CancelVisit(by, id, asked))

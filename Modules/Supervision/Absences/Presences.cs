@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The evidence of being seen, as SQL. It is gatherings only: never sign-ins, reading or messages.</summary>
 public static class Presences

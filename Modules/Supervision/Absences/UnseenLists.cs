@@ -1,10 +1,7 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Storage.Queries;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A branch's list of members who were not seen.</summary>
 public sealed class UnseenLists(DutyBooks books, UnseenQueries queries, UnseenService service, TimeProvider clock)

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Tells a member that they are listed as absent for a long time.</summary>
 public sealed class UnseenNoticeSource(UnseenQueries unseen) : IFeature, INoticeSource

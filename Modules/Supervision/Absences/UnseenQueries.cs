@@ -1,11 +1,11 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>What was said about a member who was not seen. The names are stored; never rename one.</summary>
 public enum UnseenAnswer

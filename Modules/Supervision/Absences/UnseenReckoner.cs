@@ -1,8 +1,8 @@
 using Dapper;
 using Grains.Gatherings;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// Keeps, for each member who has missed a gathering since they were last seen, the days on which that becomes a line and a case.

@@ -1,14 +1,11 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Registry;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Modules.Registry;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Members who were not seen: the branch's list, and the member's own page.</summary>
 [Tags("Absences")]
@@ -19,27 +16,29 @@ public sealed class UnseenRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/unseen", List).Shows(Shown.Attendance, UnseenActions.Look, "list");
-        api.MapGet("/nodes/{id}/unseen.xlsx", Export).Shows(Shown.Attendance, UnseenActions.Look, Workbook.Ending);
-        api.MapPost(
+        api.MapLazyGet("/nodes/{id}/unseen", List).Shows(Shown.Attendance, UnseenActions.Look, "list");
+        api.MapLazyGet("/nodes/{id}/unseen.xlsx", Export).Shows(Shown.Attendance, UnseenActions.Look, Workbook.Ending);
+        api.MapLazyPost(
             "/nodes/{id}/seen-policy",
             async ([AsParameters] YearCall on, SetSeenPolicy asked, UnseenService unseen) =>
                 Answers.Done(await on.Do(node => unseen.Set(on.By, node, asked)))
         );
-        api.MapGet("/unseen/{id}/name", Name).Shows(Shown.Attendance, UnseenActions.Look, "desk");
-        api.MapPost("/unseen/{id}/answer", async (string id, AnswerUnseen asked, Acting by, UnseenService unseen) =>
+        api.MapLazyGet("/unseen/{id}/name", Name).Shows(Shown.Attendance, UnseenActions.Look, "desk");
+        api.MapLazyPost("/unseen/{id}/answer", async (string id, AnswerUnseen asked, Acting by, UnseenService unseen) =>
             Answers.Done(await unseen.Answer(by, id, asked))
         );
-        api.MapPost("/unseen/{id}/transfer", async (string id, BeginTransfer asked, Acting by, UnseenService unseen) =>
-            Answers.Done(await unseen.Move(by, id, asked))
+        api.MapLazyPost(
+            "/unseen/{id}/transfer",
+            async (string id, BeginTransfer asked, Acting by, UnseenService unseen) =>
+                Answers.Done(await unseen.Move(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/unseen/{id}/withdraw-leave",
             async (string id, TakeStepBack asked, Acting by, UnseenService unseen) =>
                 Answers.Done(await unseen.WithdrawLeave(by, id, asked))
         );
-        api.MapGet("/me/life", Own).Shows(Shown.TalkNote | Shown.Office).GuardsPrivateTexts();
-        api.MapPost("/me/life/contact", async (AskContact asked, Acting by, UnseenService unseen) =>
+        api.MapLazyGet("/me/life", Own).Shows(Shown.TalkNote | Shown.Office).GuardsPrivateTexts();
+        api.MapLazyPost("/me/life/contact", async (AskContact asked, Acting by, UnseenService unseen) =>
             Answers.Done(await unseen.AskContact(by, asked))
         );
     }

@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Grains.Registry;
-using Storage;
+using Modules.Registry;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <param name="Until">The last day of a leave.</param>
 public sealed record AnswerUnseen(string? RequestId, UnseenAnswer? Answer, [Optional] DateOnly? Until);

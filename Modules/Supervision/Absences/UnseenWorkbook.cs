@@ -1,7 +1,7 @@
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The lists of the page 久未参加, one sheet each.</summary>
 internal static class UnseenWorkbook

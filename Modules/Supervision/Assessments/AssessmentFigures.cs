@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The two figures that only assessments need: posts filled, and flags decided in time.</summary>
 public sealed class AssessmentFigures(

@@ -1,10 +1,10 @@
 using System.Text.Json;
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>An organisation's assessment in one half-year: frozen once it is confirmed, until then as the facts stand.</summary>
 /// <param name="Stars">What it holds now; 0 before its first assessment.</param>

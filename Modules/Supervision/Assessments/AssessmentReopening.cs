@@ -1,8 +1,8 @@
 using System.Globalization;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Takes back the confirmation of one organisation's last half-year, with the stars that it gave.</summary>
 public sealed record ReopenAssessment(

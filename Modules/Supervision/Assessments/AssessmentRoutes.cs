@@ -1,11 +1,9 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// Scores for an organisation's officers and the level above, and stars for everybody. No route takes an order.
@@ -17,7 +15,7 @@ public sealed class AssessmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
             "/nodes/{id}/stars",
             async Task<Answer<StarsView>> (
                 string id,
@@ -35,7 +33,7 @@ public sealed class AssessmentRoutes : IRoutes
                     )
                     : Rulebook.NotFound
         );
-        api.MapGet(
+        api.MapLazyGet(
                 "/nodes/{id}/assessment",
                 async (
                     string id,
@@ -51,22 +49,22 @@ public sealed class AssessmentRoutes : IRoutes
                         : Rulebook.Invalid
             )
             .Shows(Shown.Office);
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/assessment/judgements",
             async (string id, JudgeCriterion asked, Acting by, AssessmentService scores) =>
                 Answers.Done(await scores.Judge(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/assessment/confirm",
             async (string id, ConfirmAssessments asked, Acting by, AssessmentService scores) =>
                 Answers.Done(await scores.Confirm(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/assessment/decline-audit",
             async (string id, DeclineAudit asked, Acting by, AssessmentService scores) =>
                 Answers.Done(await scores.Decline(by, id, asked))
         );
-        api.MapGet(
+        api.MapLazyGet(
                 "/nodes/{id}/sector-scores",
                 async (
                     string id,
@@ -82,13 +80,13 @@ public sealed class AssessmentRoutes : IRoutes
                         : Rulebook.Invalid
             )
             .Shows(Shown.Office);
-        api.MapGet("/assessment/criteria", async (string? sector, Acting by, Schemes schemes) =>
+        api.MapLazyGet("/assessment/criteria", async (string? sector, Acting by, Schemes schemes) =>
             Answers.Found(await schemes.Read(by, sector ?? Schemes.Territorial))
         );
-        api.MapPost("/assessment/criteria", async (string? sector, SetScheme asked, Acting by, Schemes schemes) =>
+        api.MapLazyPost("/assessment/criteria", async (string? sector, SetScheme asked, Acting by, Schemes schemes) =>
             Answers.Done(await schemes.Set(by, sector ?? Schemes.Territorial, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/assessment/reopen",
             async (string id, ReopenAssessment asked, Acting by, AssessmentReopening amendments) =>
                 Answers.Done(await amendments.Reopen(by, id, asked))

@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Scores a criterion that cannot be measured, and names the fact behind the score.</summary>
 /// <param name="Version">Of the judgement that the officer has seen; 0 for none.</param>

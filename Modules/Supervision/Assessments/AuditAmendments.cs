@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Takes back what was done in an audit. Each side takes back only its own steps.</summary>
 public sealed class AuditAmendments(

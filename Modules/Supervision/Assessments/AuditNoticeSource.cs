@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Audits that were announced to the officer.</summary>
 [PartOf(OptionalPart.Assessment)]

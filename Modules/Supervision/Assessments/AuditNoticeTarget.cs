@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>An audit that was announced.</summary>
 [PartOf(OptionalPart.Assessment)]

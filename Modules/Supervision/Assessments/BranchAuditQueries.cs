@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>An audit of an organisation. It was held once it is reported.</summary>
 [method: ExplicitConstructor]

@@ -1,11 +1,9 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Audits of organisations and their findings.</summary>
 [Tags("Assessments")]
@@ -15,63 +13,63 @@ public sealed class BranchAuditRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
                 "/branch-audits",
                 async (string? node, int? from, Acting by, BranchAuditQueries audits, CancellationToken cancellation) =>
                     Answers.Found(await audits.List(by, node, Math.Max(0, from ?? 0), cancellation))
             )
             .Shows(Shown.Office);
-        api.MapGet("/nodes/{id}/auditors", Auditors).Shows(Shown.Office, BranchAuditActions.Look, "auditors");
-        api.MapPost(
+        api.MapLazyGet("/nodes/{id}/auditors", Auditors).Shows(Shown.Office, BranchAuditActions.Look, "auditors");
+        api.MapLazyPost(
             "/nodes/{id}/branch-audits",
             async (string id, AnnounceAudit asked, Acting by, BranchAuditService audits) =>
                 Begun.Of(await audits.Announce(by, id, asked))
         );
-        api.MapGet("/branch-audits/{id}", async (string id, Acting by, BranchAuditQueries audits) =>
+        api.MapLazyGet("/branch-audits/{id}", async (string id, Acting by, BranchAuditQueries audits) =>
                 Answers.Found(await audits.Read(by, id))
             )
             .Shows(Shown.Office);
-        api.MapPost(
+        api.MapLazyPost(
             "/branch-audits/{id}/auditor",
             async (string id, ReplaceAuditor asked, Acting by, BranchAuditService audits) =>
                 Answers.Done(await audits.Replace(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/branch-audits/{id}/cancel",
             async (string id, EndAudit asked, Acting by, BranchAuditService audits) =>
                 Answers.Done(await audits.Cancel(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/branch-audits/{id}/report",
             async (string id, EndAudit asked, Acting by, BranchAuditService audits) =>
                 Answers.Done(await audits.Report(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/branch-audits/{id}/findings",
             async (string id, RaiseFinding asked, Acting by, BranchAuditService audits) =>
                 Answers.Done(await audits.Raise(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/findings/{id}/steps",
             async (string id, StepFinding asked, Acting by, BranchAuditService audits) =>
                 Answers.Done(await audits.Step(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/branch-audits/{id}/reopen",
             async (string id, TakeStepBack asked, Acting by, AuditAmendments amendments) =>
                 Answers.Done(await amendments.ReopenReport(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/findings/{id}/withdraw",
             async (string id, TakeStepBack asked, Acting by, AuditAmendments amendments) =>
                 Answers.Done(await amendments.Withdraw(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/findings/{id}/reopen",
             async (string id, TakeStepBack asked, Acting by, AuditAmendments amendments) =>
                 Answers.Done(await amendments.Reopen(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/findings/{id}/return-star",
             async (string id, TakeStepBack asked, Acting by, AuditAmendments amendments) =>
                 Answers.Done(await amendments.ReturnStar(by, id, asked))

@@ -1,8 +1,8 @@
 using System.Linq.Expressions;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 public sealed record AnnounceAudit(string? RequestId, string? Auditor, DateOnly? Day);
 

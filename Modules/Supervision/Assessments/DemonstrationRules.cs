@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>What an organisation needs to become, or stay, a demonstration unit.</summary>
 public sealed class DemonstrationRules(HubDatabase database) : IFeature

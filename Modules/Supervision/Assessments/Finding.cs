@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>What a finding waits for. The names are stored; never rename one.</summary>
 public enum FindingState

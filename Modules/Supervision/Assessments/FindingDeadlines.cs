@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The deadlines of an audit's findings.</summary>
 public sealed class FindingDeadlines(HubDatabase database) : IFeature, IDeskDeadlines

@@ -1,4 +1,4 @@
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Something that an organisation is assessed by.</summary>
 /// <param name="Name">Also tells it apart within its scheme.</param>

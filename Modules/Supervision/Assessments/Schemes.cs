@@ -1,10 +1,10 @@
 using System.Text.Json;
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 [method: ExplicitConstructor]
 public sealed record NamedNode(string Id, string Name);

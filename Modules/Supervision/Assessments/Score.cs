@@ -1,7 +1,7 @@
 using Dapper;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A ratio as it is stored and sent: its definition is named by its id.</summary>
 public sealed record Counted(string Definition, long Numerator, long Denominator)

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Scores organisations from the figures that other features count. Branches submit nothing.</summary>
 public sealed class Scoring(HubDatabase database, FigureShares figures) : IFeature

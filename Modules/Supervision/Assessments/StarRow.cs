@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>One change of an organisation's stars.</summary>
 [method: ExplicitConstructor]

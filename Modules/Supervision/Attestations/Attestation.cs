@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Asks for an attestation for one bank and one purpose. Asking is the sender's consent.</summary>
 /// <param name="Link">The contact's; a secretary names the <paramref name="Enterprise"/> instead.</param>

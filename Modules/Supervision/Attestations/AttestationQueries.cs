@@ -1,10 +1,10 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Grains.Registry;
-using Storage;
-using Storage.Queries;
+using Modules.Registry;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// What banks and the parties read of attestations. Nothing is cached, so a revocation holds from its commit on.

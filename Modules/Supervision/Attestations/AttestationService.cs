@@ -1,9 +1,9 @@
 using System.Text.Json;
-using Grains.Organisation;
-using Grains.Registry;
-using Storage;
+using Modules.Registry;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// Attestations for banks. The contact and the secretary consent to each, and either of them can revoke it.

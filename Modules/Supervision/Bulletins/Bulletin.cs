@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Grains.Study;
+using Modules.Study;
+using Platform.Organisation;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Starts the draft of a period, such as 2026-Q4, or finds the one that is there.</summary>
 public sealed record DraftBulletin(string? RequestId, string? Period);

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Bulletins that would like to name the member.</summary>
 [PartOf(OptionalPart.Records)]

@@ -1,10 +1,10 @@
 using System.Text.Json;
-using Grains.Organisation;
-using Grains.Study;
-using Storage;
-using Storage.Queries;
+using Modules.Study;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Bulletins as people read them, and the facts from which they are drafted.</summary>
 public sealed class BulletinQueries(

@@ -1,12 +1,11 @@
-using Grains.Organisation;
-using Grains.Supervision;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>党务公开: written by officers, read by the members of the organisation.</summary>
 [Tags("Bulletins")]
@@ -19,32 +18,36 @@ public sealed class BulletinRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/bulletins", OfNode);
-        api.MapPost(
+        api.MapLazyGet("/nodes/{id}/bulletins", OfNode);
+        api.MapLazyPost(
             "/nodes/{id}/bulletins",
             async (string id, DraftBulletin asked, Acting by, BulletinService bulletins) =>
                 RecordId.Of(await bulletins.Draft(by, id, asked))
         );
-        api.MapGet("/bulletins", async Task<Answer<BulletinList>> (int? offset, Acting by, BulletinQueries bulletins) =>
-            offset < 0 ? Rulebook.Invalid : await bulletins.OfMember(by, offset ?? 0)
+        api.MapLazyGet(
+            "/bulletins",
+            async Task<Answer<BulletinList>> (int? offset, Acting by, BulletinQueries bulletins) =>
+                offset < 0 ? Rulebook.Invalid : await bulletins.OfMember(by, offset ?? 0)
         );
-        api.MapGet("/me/namings", async (Acting by, BulletinQueries bulletins) =>
+        api.MapLazyGet("/me/namings", async (Acting by, BulletinQueries bulletins) =>
             Answers.Ok(await bulletins.Namings(by.Actor.Member))
         );
-        api.MapGet("/bulletins/{id}", async (string id, Acting by, BulletinQueries bulletins) =>
+        api.MapLazyGet("/bulletins/{id}", async (string id, Acting by, BulletinQueries bulletins) =>
                 Answers.Found(await bulletins.Read(by, id))
             )
             .Shows(Shown.Published);
-        api.MapPost("/bulletins/{id}", async (string id, WriteBulletin asked, Acting by, BulletinService bulletins) =>
-                Answers.Done(await bulletins.Write(by, id, asked))
+        api.MapLazyPost(
+                "/bulletins/{id}",
+                async (string id, WriteBulletin asked, Acting by, BulletinService bulletins) =>
+                    Answers.Done(await bulletins.Write(by, id, asked))
             )
             .WithMetadata(WordsSize);
-        api.MapPost(
+        api.MapLazyPost(
             "/bulletins/{id}/withdraw",
             async (string id, WithdrawBulletin asked, Acting by, BulletinService bulletins) =>
                 Answers.Done(await bulletins.Withdraw(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/bulletins/{id}/name",
             async (string id, AgreeToName asked, Acting by, BulletinService bulletins) =>
                 Answers.Done(await bulletins.Agree(by, id, asked))

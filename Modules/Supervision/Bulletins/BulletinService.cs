@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// 党务公开: drafted from facts, with an officer's words. Nobody waits for a consent: until it is given, the name is left

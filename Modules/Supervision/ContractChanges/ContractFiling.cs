@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>变更, 解除 and 终止. The names are stored; never rename one.</summary>
 public enum ContractKind

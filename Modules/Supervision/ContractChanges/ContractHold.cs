@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// While a filing is unanswered, the hub does not end the secretary's post or declaration because of it. The deadline does not

@@ -1,8 +1,8 @@
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// Changes to a secretary's contract are filed before they take effect, and the level above acknowledges or objects.

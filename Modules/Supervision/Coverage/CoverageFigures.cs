@@ -1,6 +1,6 @@
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>What the figures of coverage and instructors mean.</summary>
 public static class CoverageFigures

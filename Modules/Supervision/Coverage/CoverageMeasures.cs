@@ -1,7 +1,7 @@
 using Dapper;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// A target that a node set itself, or that was set for it from above: a ratio to reach in a period (S3-02).

@@ -1,9 +1,9 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>One version of what the organisation asks of instructors and counts as work. Version 0 is the default.</summary>
 /// <param name="TiesMost">More enterprises for one person give a warning.</param>

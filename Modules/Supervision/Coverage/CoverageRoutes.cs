@@ -1,12 +1,9 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// Targets of coverage and demonstration units: read by who reads the node's figures, decided by its office or the one
@@ -19,31 +16,33 @@ public sealed class CoverageRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/coverage/policy", Policy);
-        api.MapPost("/coverage/policy", async (SetCoveragePolicy asked, Acting by, CoveragePolicies policies) =>
+        api.MapLazyGet("/coverage/policy", Policy);
+        api.MapLazyPost("/coverage/policy", async (SetCoveragePolicy asked, Acting by, CoveragePolicies policies) =>
             Answers.Done(await policies.Set(by, asked))
         );
-        api.MapGet("/nodes/{id}/targets", Targets);
-        api.MapPost("/nodes/{id}/targets", async (string id, SetTarget asked, Acting by, CoverageService coverage) =>
-            Answers.Done(await coverage.Set(by, id, asked))
+        api.MapLazyGet("/nodes/{id}/targets", Targets);
+        api.MapLazyPost(
+            "/nodes/{id}/targets",
+            async (string id, SetTarget asked, Acting by, CoverageService coverage) =>
+                Answers.Done(await coverage.Set(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/targets/drop",
             async (string id, DropTarget asked, Acting by, CoverageService coverage) =>
                 Answers.Done(await coverage.Drop(by, id, asked))
         );
-        api.MapGet("/nodes/{id}/demonstrations", Demonstrations);
-        api.MapPost(
+        api.MapLazyGet("/nodes/{id}/demonstrations", Demonstrations);
+        api.MapLazyPost(
             "/nodes/{id}/demonstrations",
             async (string id, AwardUnit asked, Acting by, CoverageService coverage) =>
                 Answers.Done(await coverage.Award(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/demonstrations/review",
             async (string id, ReviewUnit asked, Acting by, CoverageService coverage) =>
                 Answers.Done(await coverage.Review(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/demonstrations/revoke",
             async (string id, RevokeUnit asked, Acting by, CoverageService coverage) =>
                 Answers.Done(await coverage.Revoke(by, id, asked))

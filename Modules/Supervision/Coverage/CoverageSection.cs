@@ -1,9 +1,7 @@
 using System.Globalization;
-using Grains.Organisation;
-using Grains.Supervision;
-using Web.Organisation;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Coverage targets and demonstration units in the export of figures.</summary>
 public sealed class CoverageSection(CoverageService coverage, HubCalendar calendar) : IWebFeature, IStatisticsSection

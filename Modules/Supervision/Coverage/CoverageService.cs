@@ -1,11 +1,11 @@
 using System.Linq.Expressions;
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Sets a target. By who keeps the files of the node or of one above it.</summary>
 public sealed record SetTarget(

@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Running enterprises of one kind and size.</summary>
 /// <param name="Worked">Not on list B; <paramref name="Gaps"/>: on list A or B, each once.</param>

@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The gap lists A (no organisation) and B (no work), and the enterprises behind the other figures.</summary>
 public enum UnitList

@@ -1,8 +1,8 @@
-using Grains.Organisation;
 using Microsoft.Extensions.Options;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>What some part of the tree has of enterprises, of branches on list B and of members on list C.</summary>
 public sealed record GapTally(IReadOnlyList<CoverageCell> Cells, long Branches, long Members);

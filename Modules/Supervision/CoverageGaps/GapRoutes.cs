@@ -1,12 +1,9 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Effective coverage, and the lists of what it lacks.</summary>
 [Tags("Gaps")]
@@ -16,9 +13,9 @@ public sealed class GapRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/coverage", Figures);
-        api.MapGet("/gaps/enterprises", Units).Shows(Shown.Office, GapActions.Look);
-        api.MapGet(
+        api.MapLazyGet("/coverage", Figures);
+        api.MapLazyGet("/gaps/enterprises", Units).Shows(Shown.Office, GapActions.Look);
+        api.MapLazyGet(
                 "/gaps/branches",
                 (
                     Acting by,
@@ -43,7 +40,7 @@ public sealed class GapRoutes : IRoutes
                     )
             )
             .Shows(Shown.Office, GapActions.Look);
-        api.MapGet("/gaps/members", Members).Shows(Shown.Roster, GapActions.MembersLook);
+        api.MapLazyGet("/gaps/members", Members).Shows(Shown.Roster, GapActions.MembersLook);
     }
 
     private static async Task<Answer<EffectiveCoverageView>> Figures(

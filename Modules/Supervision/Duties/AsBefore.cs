@@ -1,6 +1,6 @@
-using Grains.Gatherings;
+using Modules.Meetings;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// 按上次安排: the same weekday of the month and the same hour, on a day that is still to come in the period.

@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Somebody on the roster of a branch or of one of its groups, as they were at some moment.</summary>
 [method: ExplicitConstructor]

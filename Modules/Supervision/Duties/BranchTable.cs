@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A branch as the level above sees it: counts, and no names of people.</summary>
 /// <param name="Duties">Done ÷ owed in the year.</param>

@@ -1,9 +1,9 @@
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Something that lasted: a post, a group, or a node as one kind.</summary>
 [method: ExplicitConstructor]

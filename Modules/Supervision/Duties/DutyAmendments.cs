@@ -1,8 +1,8 @@
 using System.Globalization;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Takes back a talk that the caller recorded.</summary>
 public sealed record WithdrawTalk(

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// Keeps duties in step with their facts. It goes to the organisations that were touched and to those whose period has ended, and

@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The names are stored; never rename one.</summary>
 public enum DutyState

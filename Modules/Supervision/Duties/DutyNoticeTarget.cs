@@ -1,6 +1,6 @@
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A missed duty concerns an officer only while they hold a post.</summary>
 [PartOf(OptionalPart.Records)]

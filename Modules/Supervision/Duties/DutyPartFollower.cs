@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Switching a part changes which duties apply to every branch.</summary>
 public sealed class DutyPartFollower : IFeature, IPartFollower

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Gatherings that are planned or open, with the duties that they are going to serve.</summary>
 public sealed class DutyPlans(HubDatabase database, HubCalendar calendar) : IFeature

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Ids of the duties that the hub knows how to prove. They are stored; never rename one.</summary>
 public static class DutyIds

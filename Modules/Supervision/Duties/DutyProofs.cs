@@ -1,9 +1,10 @@
 using Grains.Gatherings;
-using Grains.Study;
-using Storage;
-using static Grains.Core.GatheringType;
+using Modules.Meetings;
+using Modules.Study;
+using Platform.Storage;
+using static Platform.Core.GatheringType;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// Proposes the duties of a gathering, and checks those that its signer confirms. Only a duty that the record names can

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// Reads duties and valid gatherings, which <see cref="DutyBooks"/> keeps within seconds of their facts. A gathering belongs to the

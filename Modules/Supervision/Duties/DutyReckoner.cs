@@ -1,8 +1,8 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// Compares the duties that follow from the facts with those that are stored, and says what to write and whom to tell.

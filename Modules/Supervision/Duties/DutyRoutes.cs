@@ -1,12 +1,9 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A branch's duties. No route marks one as done.</summary>
 [Tags("Duties")]
@@ -16,13 +13,13 @@ public sealed class DutyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/duty-policy", async (Acting by, DutyPolicies policies, CancellationToken cancellation) =>
+        api.MapLazyGet("/duty-policy", async (Acting by, DutyPolicies policies, CancellationToken cancellation) =>
             Answers.Ok(new DutyPolicyView((await policies.Versions(cancellation)).All, Rights.AskPolicy(by) is null))
         );
-        api.MapPost("/duty-policy", async (SetDutyPolicy asked, Acting by, DutyPolicies policies) =>
+        api.MapLazyPost("/duty-policy", async (SetDutyPolicy asked, Acting by, DutyPolicies policies) =>
             Answers.Done(await policies.Set(by, asked))
         );
-        api.MapGet(
+        api.MapLazyGet(
             "/nodes/{id}/this-month",
             async Task<Answer<BranchThisMonth>> (
                 string id,
@@ -35,15 +32,15 @@ public sealed class DutyRoutes : IRoutes
                     ? await month.Of(place.Node)
                     : Rulebook.NotFound
         );
-        api.MapGet("/nodes/{id}/duties", Year).Shows(Shown.Office);
-        api.MapGet("/nodes/{id}/duties/proposal", ([AsParameters] YearCall on, DutyYears years, string? duty) =>
+        api.MapLazyGet("/nodes/{id}/duties", Year).Shows(Shown.Office);
+        api.MapLazyGet("/nodes/{id}/duties/proposal", ([AsParameters] YearCall on, DutyYears years, string? duty) =>
             on.Read<DutyProposal>(async node =>
                 await years.Propose(node, duty ?? DutyIds.ThemeDay) is { } proposal
                     ? proposal
                     : DutyRefusals.NoGathering
             )
         );
-        api.MapGet(
+        api.MapLazyGet(
             "/nodes/{id}/duties/branches",
             (
                 [AsParameters] YearCall on,
@@ -59,35 +56,37 @@ public sealed class DutyRoutes : IRoutes
                         : await table.Below(node, help, after, period, cancellation)
                 )
         );
-        api.MapGet("/nodes/{id}/duties/people", People).Shows(Shown.Attendance, DutyActions.Look);
-        api.MapPost(
+        api.MapLazyGet("/nodes/{id}/duties/people", People).Shows(Shown.Attendance, DutyActions.Look);
+        api.MapLazyPost(
             "/nodes/{id}/duties/reason",
             async ([AsParameters] YearCall on, ExplainMissed asked, DutyYears years) =>
                 Answers.Done(await on.Do(node => years.Explain(on.By, node, asked)))
         );
-        api.MapPost("/nodes/{id}/talks", async ([AsParameters] YearCall on, RecordTalk asked, PersonalDuties duties) =>
-            Answers.Done(await on.Do(node => duties.Talk(on.By, node, asked)))
+        api.MapLazyPost(
+            "/nodes/{id}/talks",
+            async ([AsParameters] YearCall on, RecordTalk asked, PersonalDuties duties) =>
+                Answers.Done(await on.Do(node => duties.Talk(on.By, node, asked)))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/activist-reviews",
             async ([AsParameters] YearCall on, ReviewActivist asked, PersonalDuties duties) =>
                 Answers.Done(await on.Do(node => duties.Review(on.By, node, asked)))
         );
-        api.MapPost("/me/talks/{id}/deny", async (string id, DenyTalk asked, Acting by, PersonalDuties duties) =>
+        api.MapLazyPost("/me/talks/{id}/deny", async (string id, DenyTalk asked, Acting by, PersonalDuties duties) =>
                 Answers.Done(await duties.Deny(by, id, asked))
             )
             .AlwaysOn();
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/talks/withdraw",
             async ([AsParameters] YearCall on, WithdrawTalk asked, DutyAmendments amendments) =>
                 Answers.Done(await on.Do(node => amendments.Withdraw(on.By, node, asked)))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/activist-reviews/withdraw",
             async ([AsParameters] YearCall on, WithdrawReview asked, DutyAmendments amendments) =>
                 Answers.Done(await on.Do(node => amendments.Withdraw(on.By, node, asked)))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/duties/reason/withdraw",
             async ([AsParameters] YearCall on, WithdrawMissedReason asked, DutyAmendments amendments) =>
                 Answers.Done(await on.Do(node => amendments.Withdraw(on.By, node, asked)))

@@ -1,8 +1,9 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Modules.Meetings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Why a duty was missed. The names are stored; never rename one.</summary>
 public enum MissedReason

@@ -1,9 +1,10 @@
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Modules.Meetings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A gathering, as far as duties depend on it.</summary>
 /// <param name="Confirmed">The duties that its signer confirmed, with spaces between.</param>

@@ -1,8 +1,8 @@
-using Grains.Notifications;
-using Grains.Organisation;
-using Storage;
+using Platform.Notifications;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// Tells whoever has to act, and one level up, that duties were missed. An officer gets one line a month, however many branches and

@@ -1,8 +1,8 @@
 using Dapper;
 using Grains.Gatherings;
-using static Grains.Core.GatheringType;
+using static Platform.Core.GatheringType;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>应到 and 实到, of all Party members and of the registered ones. Excused members stay expected.</summary>
 [method: ExplicitConstructor]

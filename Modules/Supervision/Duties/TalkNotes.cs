@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Replaces the note of a talk that the caller recorded. An empty one removes it.</summary>
 public sealed record CorrectTalkNote(

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Talks with the member that an officer has recorded.</summary>
 [PartOf(OptionalPart.Records)]

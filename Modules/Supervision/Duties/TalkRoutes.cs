@@ -1,13 +1,10 @@
 using System.Text.Json.Serialization;
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A year's 谈心谈话, and their notes.</summary>
 [Tags("Duties")]
@@ -17,10 +14,10 @@ public sealed class TalkRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/talks", Read)
+        api.MapLazyGet("/nodes/{id}/talks", Read)
             .Shows(Shown.YearEnd | Shown.TalkNote, DutyActions.Look, DutyIds.Talks)
             .GuardsPrivateTexts();
-        api.MapPost("/me/talks/{id}/note", async (string id, CorrectTalkNote request, Acting by, TalkNotes notes) =>
+        api.MapLazyPost("/me/talks/{id}/note", async (string id, CorrectTalkNote request, Acting by, TalkNotes notes) =>
                 Answers.Done(await notes.Correct(by, id, request))
             )
             .Shows(Shown.TalkNote)

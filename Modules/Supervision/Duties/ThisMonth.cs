@@ -1,8 +1,8 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A gathering on the branch's page.</summary>
 /// <param name="Id">Absent, like the topic, where the gathering is not for all the branch's members.</param>

@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>That a talk took place. Its note is not part of this.</summary>
 /// <param name="ForYear">Only if it is for the year before that of its day.</param>

@@ -1,11 +1,10 @@
-using Grains.Organisation;
-using Grains.Supervision;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Attestations: for the secretary, for the contact, and for the bank that scans one.</summary>
 [Tags("EnterpriseContacts")]
@@ -15,7 +14,7 @@ public sealed class AttestationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost(
+        api.MapLazyPost(
                 "/attestations/check",
                 async Task<Answer<AttestationCheck>> (
                     ByLink asked,
@@ -29,7 +28,7 @@ public sealed class AttestationRoutes : IRoutes
             )
             .AllowAnonymous();
 
-        api.MapGet(
+        api.MapLazyGet(
             "/attestations",
             async Task<Answer<AttestationLine[]>> (
                 string? enterprise,
@@ -41,22 +40,22 @@ public sealed class AttestationRoutes : IRoutes
                     ? RightRefusals.PersonnelOnly
                     : await attestations.Of(by, enterprise, skip ?? 0)
         );
-        api.MapPost("/attestations", async (AskAttestation asked, Acting by, AttestationService attestations) =>
+        api.MapLazyPost("/attestations", async (AskAttestation asked, Acting by, AttestationService attestations) =>
             Answers.Done(await attestations.Ask(by, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/attestations/{id}/consent",
             async (string id, AttestationStep asked, Acting by, AttestationService attestations) =>
                 Answers.Done(await attestations.Consent(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/attestations/{id}/revoke",
             async (string id, AttestationStep asked, Acting by, AttestationService attestations) =>
                 Answers.Done(await attestations.Revoke(by, id, asked))
         );
 
         var contact = api.MapGroup("/enterprise-contact/attestations").AllowAnonymous();
-        contact.MapPost(
+        contact.MapLazyPost(
             "/preview",
             async Task<Answer<AttestedFacts>> (
                 ByLink asked,
@@ -67,13 +66,15 @@ public sealed class AttestationRoutes : IRoutes
                     ? await attestations.Facts(it.Enterprise)
                     : ContactRefusals.LinkInvalid
         );
-        contact.MapPost("/ask", async (AskAttestation asked, AttestationService attestations) =>
+        contact.MapLazyPost("/ask", async (AskAttestation asked, AttestationService attestations) =>
             Answers.Done(await attestations.Ask(asked))
         );
-        contact.MapPost("/{id}/consent", async (string id, AttestationStep asked, AttestationService attestations) =>
-            Answers.Done(await attestations.Consent(null, id, asked))
+        contact.MapLazyPost(
+            "/{id}/consent",
+            async (string id, AttestationStep asked, AttestationService attestations) =>
+                Answers.Done(await attestations.Consent(null, id, asked))
         );
-        contact.MapPost("/{id}/revoke", async (string id, AttestationStep asked, AttestationService attestations) =>
+        contact.MapLazyPost("/{id}/revoke", async (string id, AttestationStep asked, AttestationService attestations) =>
             Answers.Done(await attestations.Revoke(null, id, asked))
         );
     }

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>News of contract changes, selections and attestations.</summary>
 [PartOf(OptionalPart.Enterprises)]

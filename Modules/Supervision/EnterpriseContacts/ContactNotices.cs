@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 [method: ExplicitConstructor]
 public sealed record ContactNotice(ContactNews News, string Id, string Title, DateTimeOffset At);

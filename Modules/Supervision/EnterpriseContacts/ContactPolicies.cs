@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The figures of selections and contract changes that the root's secretary may change.</summary>
 /// <param name="Version">0 for the defaults.</param>

@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Names the enterprise's contact and gives them a link, which the officer's device has made.</summary>
 /// <param name="LastDay">Within a year.</param>

@@ -1,12 +1,10 @@
-using Grains.Organisation;
-using Grains.Supervision;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Filings of changes to a secretary's contract.</summary>
 [Tags("EnterpriseContacts")]
@@ -16,20 +14,20 @@ public sealed class ContractRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/contract-filings", List).Shows(Shown.Office, ContractActions.Look);
-        api.MapPost("/contract-filings", async (FileOwnContract asked, Acting by, ContractService contracts) =>
+        api.MapLazyGet("/contract-filings", List).Shows(Shown.Office, ContractActions.Look);
+        api.MapLazyPost("/contract-filings", async (FileOwnContract asked, Acting by, ContractService contracts) =>
             Answers.Done(await contracts.File(by, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/contract-filings/{id}/answer",
             async (string id, AnswerContract asked, Acting by, ContractService contracts) =>
                 Answers.Done(await contracts.Answer(by, id, asked))
         );
-        api.MapPost("/enterprise-contact/filings", async (FileContract asked, ContractService contracts) =>
+        api.MapLazyPost("/enterprise-contact/filings", async (FileContract asked, ContractService contracts) =>
                 Answers.Done(await contracts.File(asked))
             )
             .AllowAnonymous();
-        api.MapPost(
+        api.MapLazyPost(
             "/contract-filings/{id}/reopen",
             async (string id, TakeStepBack asked, Acting by, ContractService contracts) =>
                 Answers.Done(await contracts.Reopen(by, id, asked))

@@ -1,12 +1,10 @@
-using Grains.Organisation;
-using Grains.Supervision;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>An enterprise's contact: officers give and revoke the link, and its holder reads one page by it.</summary>
 [Tags("EnterpriseContacts")]
@@ -16,19 +14,19 @@ public sealed class EnterpriseContactRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/enterprises/{id}/contact", Read).Shows(Shown.Office, ContactActions.Look);
-        api.MapPost(
+        api.MapLazyGet("/enterprises/{id}/contact", Read).Shows(Shown.Office, ContactActions.Look);
+        api.MapLazyPost(
             "/enterprises/{id}/contact",
             async (string id, GiveContactLink asked, Acting by, ContactService contacts) =>
                 Answers.Done(await contacts.Give(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/enterprises/{id}/contact/revoke",
             async (string id, RevokeContactLink asked, Acting by, ContactService contacts) =>
                 Answers.Done(await contacts.Revoke(by, id, asked))
         );
-        api.MapPost("/enterprise-contact", Page).AllowAnonymous();
-        api.MapGet("/enterprise-contact/policy", async (Acting by, ContactPolicies policies, TimeProvider clock) =>
+        api.MapLazyPost("/enterprise-contact", Page).AllowAnonymous();
+        api.MapLazyGet("/enterprise-contact/policy", async (Acting by, ContactPolicies policies, TimeProvider clock) =>
             Answers.Ok(
                 new ContactPolicyView(
                     await policies.At(clock.Now()),
@@ -37,8 +35,10 @@ public sealed class EnterpriseContactRoutes : IRoutes
                 )
             )
         );
-        api.MapPost("/enterprise-contact/policy", async (SetContactPolicy asked, Acting by, ContactPolicies policies) =>
-            Answers.Done(await policies.Set(by, asked))
+        api.MapLazyPost(
+            "/enterprise-contact/policy",
+            async (SetContactPolicy asked, Acting by, ContactPolicies policies) =>
+                Answers.Done(await policies.Set(by, asked))
         );
     }
 

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The officers on the other side of an enterprise's contact.</summary>
 public sealed class Parties(OfficeService offices, Responsible responsible) : IFeature

@@ -2,7 +2,7 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// A request of somebody without an account. The link stands after the # of their page and travels only in bodies, so it

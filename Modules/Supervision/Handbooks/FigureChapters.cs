@@ -1,11 +1,9 @@
 using System.Globalization;
-using Grains.Elections;
-using Grains.Study;
-using Grains.Supervision;
-using Web.Core;
-using Web.Elections;
+using Modules.Elections;
+using Modules.Study;
+using Platform.Http;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The last chapters of a handbook. People stand in the order of the roster, never of a figure.</summary>
 internal sealed class FigureChapters(WordWriter word, Handbook book)

@@ -1,11 +1,10 @@
-using Grains.Dues;
-using Grains.Elections;
-using Grains.Organisation;
-using Grains.Study;
-using Grains.Supervision;
-using Web.Gatherings;
+using Modules.Dues;
+using Modules.Elections;
+using Modules.Meetings;
+using Modules.Study;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>支部工作手册, as one person may read it. A name that is withheld from them is empty.</summary>
 /// <param name="RosterDay">The day of <paramref name="Roster"/>.</param>

@@ -1,9 +1,6 @@
-using Grains.Elections;
-using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Supervision;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>What a branch's handbook would hold and lack, or for a level above how many branches its zip would hold.</summary>
 /// <param name="Records">Signed records that are printed.</param>

@@ -1,7 +1,7 @@
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>支部工作手册 as a Word file: the cover, the contents, the people, the records by kind, and the year's figures.</summary>
 internal static class HandbookFile

@@ -1,8 +1,7 @@
-using Grains.Supervision;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A handbook's cover, and its last page, which is for the inspector.</summary>
 internal sealed class HandbookFrame(WordWriter word, Handbook book, HubCalendar calendar)

@@ -1,6 +1,7 @@
 using Grains.Gatherings;
+using Modules.Meetings;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 public enum HandbookGapKind
 {

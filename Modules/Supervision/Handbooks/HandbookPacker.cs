@@ -1,13 +1,12 @@
 using System.IO.Compression;
 using System.Text;
-using Grains.Organisation;
-using Grains.Supervision;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// Makes the zips of committees in the background, one at a time and a branch at a time, so that memory holds one text.

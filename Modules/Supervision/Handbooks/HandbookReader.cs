@@ -1,13 +1,10 @@
-using Grains.Dues;
-using Grains.Elections;
-using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Study;
-using Grains.Supervision;
-using Web.Gatherings;
-using Web.Organisation;
+using Modules.Dues;
+using Modules.Elections;
+using Modules.Meetings;
+using Modules.Study;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// Gathers a handbook through the same doors and rules as the pages, so that it holds nothing that its reader could not see there.

@@ -1,12 +1,10 @@
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The caller's zip for an organisation; absent if they have none.</summary>
 public sealed record HandbookPackView(HandbookJob? Job);
@@ -19,14 +17,14 @@ public sealed class HandbookRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/handbook", Check).Shows(Shown.YearEnd);
-        api.MapGet("/nodes/{id}/handbook.docx", Export)
+        api.MapLazyGet("/nodes/{id}/handbook", Check).Shows(Shown.YearEnd);
+        api.MapLazyGet("/nodes/{id}/handbook.docx", Export)
             .Shows(Shown.YearEnd | Shown.Minutes, HandbookActions.Export)
             .Produces<Stream>(contentType: WordWriter.ContentType);
-        api.MapGet("/nodes/{id}/handbooks", Progress);
-        api.MapPost("/nodes/{id}/handbooks", Pack);
-        api.MapDelete("/nodes/{id}/handbooks", Cancel);
-        api.MapGet("/nodes/{id}/handbooks.zip", Zip)
+        api.MapLazyGet("/nodes/{id}/handbooks", Progress);
+        api.MapLazyPost("/nodes/{id}/handbooks", Pack);
+        api.MapLazyDelete("/nodes/{id}/handbooks", Cancel);
+        api.MapLazyGet("/nodes/{id}/handbooks.zip", Zip)
             .Shows(Shown.YearEnd | Shown.Minutes)
             .Produces<Stream>(contentType: "application/zip");
     }

@@ -1,4 +1,4 @@
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The days that a handbook covers, both included.</summary>
 public readonly record struct HandbookSpan(DateOnly From, DateOnly To)

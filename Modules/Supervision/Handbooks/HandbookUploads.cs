@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The zips of handbooks. A finished job does not keep its zip, which so goes after a day like an unused upload.</summary>
 public sealed class HandbookUploads : IFeature, IUploadUse

@@ -1,8 +1,8 @@
 using System.IO.Compression;
 using Microsoft.AspNetCore.Http;
-using Storage;
+using Platform.Storage;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Sends the entries of several stored zips as one zip, without storing that.</summary>
 internal sealed class JoinedZip(IEnumerable<string> parts, MediaStore media, Spool spool) : IResult

@@ -1,9 +1,7 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The first chapters of a handbook: the committee, the groups, the roster and its changes.</summary>
 internal sealed class PeopleChapters(WordWriter word, Handbook book, HubCalendar calendar)

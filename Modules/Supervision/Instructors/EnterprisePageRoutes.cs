@@ -1,13 +1,10 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Options;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>An enterprise's page, for its officers and instructors.</summary>
 [Tags("Enterprises")]
@@ -16,7 +13,7 @@ namespace Web.Supervision;
 public sealed class EnterprisePageRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapGet("/enterprises/{id}", Read).Shows(Shown.Roster | Shown.Office, EnterpriseActions.Look);
+        api.MapLazyGet("/enterprises/{id}", Read).Shows(Shown.Roster | Shown.Office, EnterpriseActions.Look);
 
     private static async Task<Answer<EnterprisePageView>> Read(
         string id,

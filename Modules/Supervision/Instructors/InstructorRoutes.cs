@@ -1,12 +1,9 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Full-time workers, and the instructors and committee members who look after enterprises.</summary>
 [Tags("Instructors")]
@@ -16,8 +13,8 @@ public sealed class InstructorRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/instructors", Figures);
-        api.MapGet(
+        api.MapLazyGet("/instructors", Figures);
+        api.MapLazyGet(
                 "/instructors/people",
                 (
                     Acting by,
@@ -48,7 +45,7 @@ public sealed class InstructorRoutes : IRoutes
                     )
             )
             .Shows(Shown.Office, InstructorActions.Look);
-        api.MapGet(
+        api.MapLazyGet(
                 "/instructors/workers",
                 (
                     Acting by,
@@ -73,13 +70,13 @@ public sealed class InstructorRoutes : IRoutes
                     )
             )
             .Shows(Shown.Office, InstructorActions.Look);
-        api.MapGet(
+        api.MapLazyGet(
                 "/instructors/handovers",
                 (Acting by, CoverageDoor door, TieQueries ties, string? node, CancellationToken cancellation) =>
                     door.List(by, node, top => ties.Handovers(top.Path, cancellation), cancellation)
             )
             .Shows(Shown.Office, InstructorActions.Look);
-        api.MapGet(
+        api.MapLazyGet(
                 "/instructors/ties",
                 (
                     Acting by,
@@ -101,16 +98,16 @@ public sealed class InstructorRoutes : IRoutes
                     )
             )
             .Shows(Shown.Office, InstructorActions.Look);
-        api.MapPost("/nodes/{id}/workers", async (string id, SetWorker asked, Acting by, Staffing staffing) =>
+        api.MapLazyPost("/nodes/{id}/workers", async (string id, SetWorker asked, Acting by, Staffing staffing) =>
             Answers.Done(await staffing.Set(by, id, asked))
         );
-        api.MapGet("/me/enterprises", Own).Shows(Shown.Office);
-        api.MapGet("/enterprises/{id}/holders", Near).Shows(Shown.Office, InstructorActions.Look);
-        api.MapPost("/enterprises/{id}/ties", Tie);
-        api.MapPost("/enterprises/{id}/visits", async (string id, RecordVisit asked, Acting by, TieService ties) =>
+        api.MapLazyGet("/me/enterprises", Own).Shows(Shown.Office);
+        api.MapLazyGet("/enterprises/{id}/holders", Near).Shows(Shown.Office, InstructorActions.Look);
+        api.MapLazyPost("/enterprises/{id}/ties", Tie);
+        api.MapLazyPost("/enterprises/{id}/visits", async (string id, RecordVisit asked, Acting by, TieService ties) =>
             Answers.Done(await ties.Visit(by, id, asked))
         );
-        api.MapPost("/ties/{id}/end", async (string id, EndTie asked, Acting by, TieService ties) =>
+        api.MapLazyPost("/ties/{id}/end", async (string id, EndTie asked, Acting by, TieService ties) =>
             Answers.Done(await ties.End(by, id, asked))
         );
     }

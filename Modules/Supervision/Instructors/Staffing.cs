@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Records that a Party member works full time for the node, or with <paramref name="Ended"/> that they no longer do.</summary>
 public sealed record SetWorker(string? RequestId, string? Member, [Optional] bool? Ended);

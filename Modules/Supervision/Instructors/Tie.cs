@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>By virtue of which post somebody looks after an enterprise. The names are stored; never rename one.</summary>
 public enum TieKind

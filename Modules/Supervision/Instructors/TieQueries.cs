@@ -1,9 +1,9 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The people of one kind who have enterprises, and those enterprises.</summary>
 public sealed record TieCount(TieKind Kind, int People, int Enterprises);

@@ -1,9 +1,10 @@
-using Grains.Dues;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Modules.Dues;
+using Modules.Meetings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// Reads the ledger. It keeps nothing of its own, so it cannot disagree with the duties or the reports.

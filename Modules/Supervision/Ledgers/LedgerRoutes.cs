@@ -1,12 +1,9 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>台账, to read and as a workbook.</summary>
 [Tags("Ledgers")]
@@ -18,11 +15,11 @@ public sealed class LedgerRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/ledger", async (string id, string? year, Acting by, LedgerReader reader) =>
+        api.MapLazyGet("/nodes/{id}/ledger", async (string id, string? year, Acting by, LedgerReader reader) =>
                 Answers.Either(await reader.Read(by, id, year))
             )
             .Shows(Shown.YearEnd | Shown.Office, LedgerActions.Look);
-        api.MapGet("/nodes/{id}/ledger.xlsx", Export).Shows(Shown.YearEnd | Shown.Office, LedgerActions.Export);
+        api.MapLazyGet("/nodes/{id}/ledger.xlsx", Export).Shows(Shown.YearEnd | Shown.Office, LedgerActions.Export);
     }
 
     private static async Task<IResult> Export(

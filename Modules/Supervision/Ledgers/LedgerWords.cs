@@ -1,7 +1,6 @@
-using Grains.Registry;
-using Grains.Supervision;
+using Modules.Registry;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The words that the ledger's workbook and the handbook share with the ledger's page.</summary>
 internal static class LedgerWords

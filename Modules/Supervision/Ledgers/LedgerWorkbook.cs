@@ -1,9 +1,8 @@
 using System.Globalization;
-using Grains.Supervision;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The ledger as XLSX, a sheet for each part.</summary>
 internal sealed class LedgerWorkbook(YearLedger ledger, HubCalendar calendar)

@@ -1,12 +1,9 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>成果: entered by members and units, confirmed by the secretary.</summary>
 [Tags("Ledgers")]
@@ -16,21 +13,23 @@ public sealed class ResultRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/results", async Task<Answer<ResultList>> (int? offset, Acting by, ResultService results) =>
+        api.MapLazyGet("/results", async Task<Answer<ResultList>> (int? offset, Acting by, ResultService results) =>
                 offset < 0 ? Rulebook.Invalid : await results.OfMember(by.Actor.Member, offset ?? 0)
             )
             .Shows(Shown.YearEnd | Shown.Office);
-        api.MapPost("/results", async (EnterResult asked, Acting by, ResultService results) =>
+        api.MapLazyPost("/results", async (EnterResult asked, Acting by, ResultService results) =>
             RecordId.Of(await results.Enter(by, asked))
         );
-        api.MapGet("/results/people", People).Shows(Shown.Roster, ResultActions.Look);
-        api.MapPost("/results/{id}/decide", async (string id, DecideResult asked, Acting by, ResultService results) =>
-            Answers.Done(await results.Decide(by, id, asked))
+        api.MapLazyGet("/results/people", People).Shows(Shown.Roster, ResultActions.Look);
+        api.MapLazyPost(
+            "/results/{id}/decide",
+            async (string id, DecideResult asked, Acting by, ResultService results) =>
+                Answers.Done(await results.Decide(by, id, asked))
         );
-        api.MapPost("/results/{id}/leave", async (string id, Acting by, ResultService results) =>
+        api.MapLazyPost("/results/{id}/leave", async (string id, Acting by, ResultService results) =>
             Answers.Done(await results.Leave(by, id))
         );
-        api.MapGet("/nodes/{id}/results", OfNode).Shows(Shown.YearEnd | Shown.Office, ResultActions.Look);
+        api.MapLazyGet("/nodes/{id}/results", OfNode).Shows(Shown.YearEnd | Shown.Office, ResultActions.Look);
     }
 
     private static async Task<Answer<ResultList>> OfNode(

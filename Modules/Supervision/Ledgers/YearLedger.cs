@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Gatherings;
-using Grains.Registry;
+using Modules.Meetings;
+using Modules.Registry;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>台账: one organisation's year, read from its facts. Nothing in it is entered for its sake.</summary>
 /// <param name="ResultCounts">Of the organisation and those below it, in tree order.</param>

@@ -1,8 +1,7 @@
 using System.Globalization;
-using Grains.Supervision;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The answers to a form, a row for each branch, and what they come to.</summary>
 internal static class AnswersWorkbook

@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// Shows a form when its time has come. At its deadline, it sends the reports that ask nothing and opens the next period's form.

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// Recognises a question for a figure of the catalogue: it names what the figure counts, asks how many, and says nothing more.

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Grains.Dues;
-using Grains.Organisation;
+using Modules.Dues;
+using Platform.Organisation;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// What a form may ask (为基层减负若干规定, 2024). A question is judged by its words, so this stops habit, not cunning.

@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 [method: ExplicitConstructor]
 internal sealed record QuestionRow(string Text, string Gist, QuestionKind Kind);

@@ -1,4 +1,4 @@
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 public static class ReportRefusals
 {

@@ -1,10 +1,8 @@
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Forms and the branches' reports, for those who keep the files.</summary>
 [Tags("Reports")]
@@ -16,7 +14,7 @@ public sealed class ReportRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
             "/nodes/{id}/forms",
             async Task<Answer<FormList>> (
                 string id,
@@ -26,10 +24,10 @@ public sealed class ReportRoutes : IRoutes
                 CancellationToken cancellation
             ) => offset < 0 ? Rulebook.Invalid : Answers.Found(await forms.List(by, id, offset ?? 0, cancellation))
         );
-        api.MapPost("/nodes/{id}/forms", async (string id, IssueForm asked, Acting by, FormService forms) =>
+        api.MapLazyPost("/nodes/{id}/forms", async (string id, IssueForm asked, Acting by, FormService forms) =>
             RecordId.Of(await forms.Issue(by, id, asked))
         );
-        api.MapGet(
+        api.MapLazyGet(
             "/forms/{id}",
             async Task<Answer<FormView>> (
                 string id,
@@ -39,20 +37,22 @@ public sealed class ReportRoutes : IRoutes
                 CancellationToken cancellation
             ) => offset < 0 ? Rulebook.Invalid : Answers.Found(await forms.Read(by, id, offset ?? 0, cancellation))
         );
-        api.MapGet("/forms/{id}/answers.xlsx", Export);
-        api.MapPost("/forms/{id}/withdraw", async (string id, WithdrawForm asked, Acting by, FormService forms) =>
+        api.MapLazyGet("/forms/{id}/answers.xlsx", Export);
+        api.MapLazyPost("/forms/{id}/withdraw", async (string id, WithdrawForm asked, Acting by, FormService forms) =>
             Answers.Done(await forms.Withdraw(by, id, asked))
         );
-        api.MapGet("/forms/{id}/reports/{branch}", async (string id, string branch, Acting by, ReportService reports) =>
-                Answers.Found(await reports.Read(by, id, branch))
+        api.MapLazyGet(
+                "/forms/{id}/reports/{branch}",
+                async (string id, string branch, Acting by, ReportService reports) =>
+                    Answers.Found(await reports.Read(by, id, branch))
             )
             .Shows(Shown.Office);
-        api.MapPost(
+        api.MapLazyPost(
             "/forms/{id}/reports/{branch}",
             async (string id, string branch, SendReport asked, Acting by, ReportService reports) =>
                 Answers.Done(await reports.Send(by, id, branch, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/forms/{id}/reports/{branch}/correct",
             async (string id, string branch, CorrectAnswer asked, Acting by, ReportService reports) =>
                 Answers.Done(await reports.Correct(by, id, branch, asked))

@@ -1,8 +1,8 @@
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A branch's reports: they fill themselves, and an officer says that they are true.</summary>
 [PartOf(OptionalPart.Records)]

@@ -1,11 +1,11 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Grains.Study;
-using Storage;
-using Storage.Queries;
+using Modules.Study;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The names are stored; never rename one.</summary>
 public enum ResultState

@@ -1,10 +1,9 @@
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Wordprocessing;
-using Grains.Supervision;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// The debrief 述职报告 as a Word document. It is protected, and only the secretary's own words are left open to editing.

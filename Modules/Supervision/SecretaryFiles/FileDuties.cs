@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A branch's gatherings and duties, divided among those who led it.</summary>
 public sealed class FileDuties(HubDatabase database, DutyQueries duties, HubCalendar calendar) : IFeature

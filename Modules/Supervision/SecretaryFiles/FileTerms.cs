@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A term as secretary or instructor.</summary>
 /// <param name="Until">When it ended or will end; absent where nothing says.</param>

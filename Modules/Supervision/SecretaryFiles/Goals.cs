@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The names are stored; never rename one.</summary>
 public enum GoalMark

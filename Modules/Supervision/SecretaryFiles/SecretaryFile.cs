@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The figures of a file that can be wrong. 学时 have their own way. The names are stored; never rename one.</summary>
 public enum FileFigure

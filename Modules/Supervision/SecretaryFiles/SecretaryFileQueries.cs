@@ -1,8 +1,8 @@
-using Grains.Elections;
-using Grains.Study;
-using Storage;
+using Modules.Elections;
+using Modules.Study;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// 一人一档. Nothing is copied into a file: it is read from the facts, and each goes to whoever held the post that day.

@@ -1,11 +1,9 @@
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// The files of secretaries and instructors. Every look at somebody else's is on record, where that person can see it.
@@ -17,30 +15,30 @@ public sealed class SecretaryFileRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/secretary-files", List).Shows(Shown.Office, SecretaryFileActions.Look, "names");
-        api.MapGet("/secretary-files/{id}", Read).Shows(Shown.Office, SecretaryFileActions.Look);
-        api.MapGet("/secretary-files/{id}/debrief.docx", Debrief)
+        api.MapLazyGet("/secretary-files", List).Shows(Shown.Office, SecretaryFileActions.Look, "names");
+        api.MapLazyGet("/secretary-files/{id}", Read).Shows(Shown.Office, SecretaryFileActions.Look);
+        api.MapLazyGet("/secretary-files/{id}/debrief.docx", Debrief)
             .Shows(Shown.Office, SecretaryFileActions.Export)
             .Produces<Stream>(contentType: DebriefDocument.ContentType);
-        api.MapPost(
+        api.MapLazyPost(
             "/secretary-files/{id}/debrief",
             async (string id, WriteDebrief asked, Acting by, SecretaryFileService files) =>
                 Answers.Done(await files.Write(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/secretary-files/{id}/objections",
             async (string id, ObjectToFile asked, Acting by, SecretaryFileService files) =>
                 Answers.Done(await files.Object(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/file-objections/{id}/answer",
             async (string id, AnswerObjection asked, Acting by, SecretaryFileService files) =>
                 Answers.Done(await files.Answer(by, id, asked))
         );
-        api.MapPost("/secretary-files/{id}/goals", async (string id, ProposeGoal asked, Acting by, Goals goals) =>
+        api.MapLazyPost("/secretary-files/{id}/goals", async (string id, ProposeGoal asked, Acting by, Goals goals) =>
             Answers.Done(await goals.Propose(by, id, asked))
         );
-        api.MapPost("/goals/{id}/steps", async (string id, StepGoal asked, Acting by, Goals goals) =>
+        api.MapLazyPost("/goals/{id}/steps", async (string id, StepGoal asked, Acting by, Goals goals) =>
             Answers.Done(await goals.Step(by, id, asked))
         );
     }

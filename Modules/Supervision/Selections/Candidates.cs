@@ -1,8 +1,8 @@
-using Grains.Organisation;
-using Grains.Study;
-using Storage;
+using Modules.Study;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>How people enter a selection, and what they do about their own application.</summary>
 public sealed class Candidates(

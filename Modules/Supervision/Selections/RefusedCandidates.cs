@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>
 /// A candidate can appeal against the committee's no, and against an end without them. Undone, the committee has to decide again.

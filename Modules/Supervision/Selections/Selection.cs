@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Dapper;
-using Grains.Study;
+using Modules.Study;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The names are stored; never rename one.</summary>
 public enum SelectionState

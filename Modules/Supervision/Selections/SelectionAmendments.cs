@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Corrects the score of a test on paper.</summary>
 public sealed record CorrectTestScore(

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Grains.Study;
+using Modules.Study;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Puts the post of an enterprise's secretary on the public page.</summary>
 /// <param name="LastDay">At least 10 days after today.</param>

@@ -1,9 +1,9 @@
-using Grains.Elections;
-using Grains.Organisation;
-using Storage;
-using Storage.Queries;
+using Modules.Elections;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>What each party reads of a selection.</summary>
 [PartOf(OptionalPart.Recruitment)]

@@ -1,8 +1,8 @@
-using Grains.Elections;
-using Grains.Organisation;
-using Storage;
+using Modules.Elections;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The committee takes back a selection's result, with the post or the candidacy that it gave. Scores stay.</summary>
 public sealed class SelectionReopening(

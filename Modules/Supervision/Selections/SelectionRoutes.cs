@@ -1,12 +1,10 @@
-using Grains.Organisation;
-using Grains.Supervision;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>双荐双考双选: the public page, the candidates, and those who choose among them.</summary>
 [Tags("Selections")]
@@ -17,13 +15,13 @@ public sealed class SelectionRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         var open = api.MapGroup("").AllowAnonymous();
-        open.MapGet("/vacancies", async (int? skip, SelectionQueries selections) =>
+        open.MapLazyGet("/vacancies", async (int? skip, SelectionQueries selections) =>
             Answers.Ok(await selections.Posts(skip ?? 0))
         );
-        open.MapGet("/vacancies/{id}", async (string id, SelectionQueries selections) =>
+        open.MapLazyGet("/vacancies/{id}", async (string id, SelectionQueries selections) =>
             Answers.Found(await selections.Post(id))
         );
-        open.MapPost(
+        open.MapLazyPost(
             "/vacancies/{id}/apply",
             async Task<Answer> (
                 string id,
@@ -36,75 +34,77 @@ public sealed class SelectionRoutes : IRoutes
                     ? Answers.Refused(Rulebook.TooMany, wait)
                     : Answers.Done(await candidates.Apply(null, id, asked))
         );
-        open.MapPost("/applicant", async Task<Answer<OwnApplication>> (ByLink asked, SelectionQueries selections) =>
+        open.MapLazyPost("/applicant", async Task<Answer<OwnApplication>> (ByLink asked, SelectionQueries selections) =>
                 await selections.Own(asked) is { } own ? own : ContactRefusals.LinkInvalid
             )
             .Shows(Shown.Request);
-        open.MapPost("/applicant/step", async (TakeCandidateStep asked, Candidates candidates) =>
+        open.MapLazyPost("/applicant/step", async (TakeCandidateStep asked, Candidates candidates) =>
             Answers.Done(await candidates.Take(null, asked))
         );
-        open.MapPost("/enterprise-contact/choice", async (ChooseCandidate asked, SelectionService selections) =>
+        open.MapLazyPost("/enterprise-contact/choice", async (ChooseCandidate asked, SelectionService selections) =>
             Answers.Done(await selections.Choose(asked))
         );
 
-        api.MapGet("/me/selections", async (Acting by, SelectionQueries selections) =>
+        api.MapLazyGet("/me/selections", async (Acting by, SelectionQueries selections) =>
                 Answers.Ok(await selections.Own(by.Actor.Member))
             )
             .Shows(Shown.Request);
-        api.MapPost("/me/selections/step", async (TakeCandidateStep asked, Acting by, Candidates candidates) =>
+        api.MapLazyPost("/me/selections/step", async (TakeCandidateStep asked, Acting by, Candidates candidates) =>
             Answers.Done(await candidates.Take(by, asked with { Link = null }))
         );
 
-        api.MapGet(
+        api.MapLazyGet(
             "/selections",
             async Task<Answer<SelectionPost[]>> (int? skip, Acting by, SelectionQueries selections) =>
                 DeskScope.PathsOf(by).Length == 0 ? RightRefusals.PersonnelOnly : await selections.Of(by, skip ?? 0)
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/selections",
             async Task<Answer<SelectionOpened>> (OpenSelection asked, Acting by, SelectionService selections) =>
                 await selections.Open(by, asked) is var opened && opened.Refusal is { } refusal
                     ? refusal
                     : new SelectionOpened(opened.Result)
         );
-        api.MapGet("/selections/{id}", Read).Shows(Shown.Request, SelectionActions.Look);
+        api.MapLazyGet("/selections/{id}", Read).Shows(Shown.Request, SelectionActions.Look);
         var one = api.MapGroup("/selections/{id}");
-        one.MapPost("/apply", async (string id, EnterSelection asked, Acting by, Candidates candidates) =>
+        one.MapLazyPost("/apply", async (string id, EnterSelection asked, Acting by, Candidates candidates) =>
             Answers.Done(await candidates.Apply(by, id, asked))
         );
-        one.MapPost("/recommend", async (string id, EnterSelection asked, Acting by, Candidates candidates) =>
+        one.MapLazyPost("/recommend", async (string id, EnterSelection asked, Acting by, Candidates candidates) =>
             Answers.Done(await candidates.Recommend(by, id, asked))
         );
-        one.MapPost("/examiner", async (string id, NameExaminer asked, Acting by, SelectionService selections) =>
+        one.MapLazyPost("/examiner", async (string id, NameExaminer asked, Acting by, SelectionService selections) =>
             Answers.Done(await selections.Name(by, id, asked))
         );
-        one.MapPost("/mark", async (string id, GiveScore asked, Acting by, SelectionService selections) =>
+        one.MapLazyPost("/mark", async (string id, GiveScore asked, Acting by, SelectionService selections) =>
             Answers.Done(await selections.Mark(by, id, asked))
         );
-        one.MapPost("/examine", async (string id, GiveScore asked, Acting by, SelectionService selections) =>
+        one.MapLazyPost("/examine", async (string id, GiveScore asked, Acting by, SelectionService selections) =>
             Answers.Done(await selections.Examine(by, id, asked))
         );
-        one.MapPost("/dispute", async (string id, AnswerScoreDispute asked, Acting by, SelectionService selections) =>
-            Answers.Done(await selections.Answer(by, id, asked))
+        one.MapLazyPost(
+            "/dispute",
+            async (string id, AnswerScoreDispute asked, Acting by, SelectionService selections) =>
+                Answers.Done(await selections.Answer(by, id, asked))
         );
-        one.MapPost("/decide", async (string id, DecideCandidate asked, Acting by, SelectionService selections) =>
+        one.MapLazyPost("/decide", async (string id, DecideCandidate asked, Acting by, SelectionService selections) =>
             Answers.Done(await selections.Decide(by, id, asked))
         );
-        one.MapPost("/end", async (string id, EndSelection asked, Acting by, SelectionService selections) =>
+        one.MapLazyPost("/end", async (string id, EndSelection asked, Acting by, SelectionService selections) =>
             Answers.Done(await selections.End(by, id, asked))
         );
-        one.MapPost("/reopen", async (string id, TakeStepBack request, Acting by, SelectionReopening reopening) =>
+        one.MapLazyPost("/reopen", async (string id, TakeStepBack request, Acting by, SelectionReopening reopening) =>
             Answers.Done(await reopening.Reopen(by, id, request))
         );
-        one.MapPost("/install", async (string id, InstallChosen asked, Acting by, SelectionService selections) =>
+        one.MapLazyPost("/install", async (string id, InstallChosen asked, Acting by, SelectionService selections) =>
             Answers.Done(await selections.Install(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/selections/{id}/correct-mark",
             async (string id, CorrectTestScore asked, Acting by, SelectionAmendments amendments) =>
                 Answers.Done(await amendments.CorrectScore(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/selections/{id}/undecide",
             async (string id, UndecideCandidate asked, Acting by, SelectionAmendments amendments) =>
                 Answers.Done(await amendments.Undecide(by, id, asked))

@@ -1,10 +1,10 @@
 using System.Text.Json;
-using Grains.Elections;
-using Grains.Organisation;
-using Grains.Study;
-using Storage;
+using Modules.Elections;
+using Modules.Study;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>双荐双考双选: what the committee, the examiners and the enterprise do to find a secretary.</summary>
 public sealed class SelectionService(

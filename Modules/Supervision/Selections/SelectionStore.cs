@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Reads selections and their candidates, and forgets those who were not chosen.</summary>
 public sealed class SelectionStore(HubDatabase database, Parties parties) : IFeature, IExpiring

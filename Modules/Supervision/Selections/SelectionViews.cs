@@ -1,6 +1,6 @@
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A post as everybody may read it.</summary>
 /// <param name="OnPaper">The ability test is not taken in the hub.</param>

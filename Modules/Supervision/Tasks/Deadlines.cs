@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The last day of what a list of tasks writes where it has no date: 6月底, 3月-6月, 全年.</summary>
 internal static class Deadlines

@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A role at a node, whoever holds it.</summary>
 public sealed record TaskPost(string Node, Role Role);

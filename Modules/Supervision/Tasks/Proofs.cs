@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>What proves a measure or a goal. The names are stored; never rename one.</summary>
 public enum ProofKind

@@ -1,6 +1,6 @@
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 public sealed record RenameTaskBook(string? RequestId, [Text(500)] string? Title, FieldValues? Was = null) : IEdit;
 

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Measures that are due soon or overdue.</summary>
 [PartOf(OptionalPart.Assessment)]

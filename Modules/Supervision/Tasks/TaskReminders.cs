@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A reminder that a person got.</summary>
 [method: ExplicitConstructor]

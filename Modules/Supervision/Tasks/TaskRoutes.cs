@@ -1,12 +1,9 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Task books, their measures, and their import from a workbook.</summary>
 [Tags("Tasks")]
@@ -19,38 +16,40 @@ public sealed class TaskRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/task-books", async (int? from, Acting by, TaskQueries tasks, CancellationToken cancellation) =>
+        api.MapLazyGet("/task-books", async (int? from, Acting by, TaskQueries tasks, CancellationToken cancellation) =>
             Answers.Ok(await tasks.List(by, Math.Max(0, from ?? 0), cancellation))
         );
-        api.MapGet("/task-books/template.xlsx", Template).Produces<Stream>(contentType: File.ContentType);
-        api.MapGet("/task-books/ratios", (Proofs proofs) => Answers.Ok<Definition[]>([.. proofs.Ratios]));
-        api.MapPost("/nodes/{id}/task-books", async (string id, OpenTaskBook asked, Acting by, TaskService tasks) =>
+        api.MapLazyGet("/task-books/template.xlsx", Template).Produces<Stream>(contentType: File.ContentType);
+        api.MapLazyGet("/task-books/ratios", (Proofs proofs) => Answers.Ok<Definition[]>([.. proofs.Ratios]));
+        api.MapLazyPost("/nodes/{id}/task-books", async (string id, OpenTaskBook asked, Acting by, TaskService tasks) =>
             Begun.Of(await tasks.Open(by, id, asked))
         );
-        api.MapGet("/task-books/{id}", Read).Shows(Shown.Office, TaskActions.Look);
-        api.MapGet(
+        api.MapLazyGet("/task-books/{id}", Read).Shows(Shown.Office, TaskActions.Look);
+        api.MapLazyGet(
             "/task-books/{id}/nodes",
             async (string id, string? name, Acting by, TaskQueries tasks, CancellationToken cancellation) =>
                 Answers.Found(await tasks.Nodes(by, id, name ?? "", cancellation))
         );
-        api.MapPost("/task-books/{id}/measures", async (string id, AddMeasures asked, Acting by, TaskService tasks) =>
-            Answers.Done((await tasks.Add(by, id, asked)).Refusal)
+        api.MapLazyPost(
+            "/task-books/{id}/measures",
+            async (string id, AddMeasures asked, Acting by, TaskService tasks) =>
+                Answers.Done((await tasks.Add(by, id, asked)).Refusal)
         );
-        api.MapPost("/task-books/{id}/import", Import).TakesTable();
-        api.MapPost("/measures/{id}/steps", async (string id, StepMeasure asked, Acting by, TaskService tasks) =>
+        api.MapLazyPost("/task-books/{id}/import", Import).TakesTable();
+        api.MapLazyPost("/measures/{id}/steps", async (string id, StepMeasure asked, Acting by, TaskService tasks) =>
             Answers.Done(await tasks.Step(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/task-books/{id}/rename",
             async (string id, RenameTaskBook asked, Acting by, TaskAmendments amendments) =>
                 Answers.Done(await amendments.Rename(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/measures/{id}/correct",
             async (string id, CorrectMeasure asked, Acting by, TaskAmendments amendments) =>
                 Answers.Done(await amendments.Correct(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/measures/{id}/reopen",
             async (string id, TakeStepBack asked, Acting by, TaskAmendments amendments) =>
                 Answers.Done(await amendments.Reopen(by, id, asked))

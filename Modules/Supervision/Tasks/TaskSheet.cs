@@ -1,8 +1,8 @@
 using System.Globalization;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>What became of a file. With any problem, nothing was added.</summary>
 /// <param name="Known">Measures that the book had already.</param>

@@ -1,13 +1,10 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <param name="People">Who can be put in charge.</param>
 public sealed record RectificationsView(
@@ -28,32 +25,32 @@ public sealed class RectificationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/rectifications", List).Shows(Shown.YearEnd, YearEndActions.Look);
-        api.MapPost(
+        api.MapLazyGet("/nodes/{id}/rectifications", List).Shows(Shown.YearEnd, YearEndActions.Look);
+        api.MapLazyPost(
             "/nodes/{id}/rectifications",
             async (string id, AddRectification asked, Acting by, RectificationService service) =>
                 RecordId.Of(await service.Add(by, id, asked))
         );
-        api.MapGet("/me/rectifications", async (Acting by, RectificationQueries queries) =>
+        api.MapLazyGet("/me/rectifications", async (Acting by, RectificationQueries queries) =>
                 Answers.Ok(new OwnRectificationsView(await queries.Of(by.Actor)))
             )
             .Shows(Shown.YearEnd);
-        api.MapPost(
+        api.MapLazyPost(
             "/rectifications/{id}/correct",
             async (string id, CorrectRectification asked, Acting by, RectificationService service) =>
                 Answers.Done(await service.Correct(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/rectifications/{id}/finish",
             async (string id, FinishRectification asked, Acting by, RectificationService service) =>
                 Answers.Done(await service.Finish(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/rectifications/{id}/reopen",
             async (string id, TakeStepBack asked, Acting by, RectificationService service) =>
                 Answers.Done(await service.Reopen(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/rectifications/{id}/withdraw",
             async (string id, TakeStepBack asked, Acting by, RectificationService service) =>
                 Answers.Done(await service.Withdraw(by, id, asked))

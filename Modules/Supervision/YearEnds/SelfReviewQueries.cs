@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>对照检查材料</summary>
 /// <param name="At">When it was last changed.</param>

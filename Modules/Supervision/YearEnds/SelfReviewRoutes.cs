@@ -1,14 +1,11 @@
 using System.Globalization;
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Gatherings;
-using Web.Organisation;
+using Modules.Meetings;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 public sealed record SelfReviewsView(string Node, string Name, int Year, SelfReviewLine[] Lines);
 
@@ -22,24 +19,24 @@ public sealed class SelfReviewRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/self-review", Own).Shows(Shown.SelfReview | Shown.Office).GuardsPrivateTexts();
-        api.MapPost("/me/self-review", async (SaveSelfReview asked, Acting by, SelfReviewService service) =>
+        api.MapLazyGet("/me/self-review", Own).Shows(Shown.SelfReview | Shown.Office).GuardsPrivateTexts();
+        api.MapLazyPost("/me/self-review", async (SaveSelfReview asked, Acting by, SelfReviewService service) =>
             Answers.Done(await service.Save(by, asked))
         );
-        api.MapPost("/me/self-review/file", Upload).Takes<Stream>("application/octet-stream");
-        api.MapPost(
+        api.MapLazyPost("/me/self-review/file", Upload).Takes<Stream>("application/octet-stream");
+        api.MapLazyPost(
             "/me/self-review/withdraw",
             async (WithdrawSelfReview asked, Acting by, SelfReviewService service) =>
                 Answers.Done(await service.Withdraw(by, asked))
         );
-        api.MapGet("/self-reviews/{id}/file", File)
+        api.MapLazyGet("/self-reviews/{id}/file", File)
             .Shows(Shown.SelfReview, YearEndActions.ReadReviews)
             .GuardsPrivateTexts()
             .Produces<Stream>(contentType: "application/octet-stream");
-        api.MapGet("/nodes/{id}/self-reviews", List)
+        api.MapLazyGet("/nodes/{id}/self-reviews", List)
             .Shows(Shown.YearEnd | Shown.SelfReview, YearEndActions.ReadReviews)
             .GuardsPrivateTexts();
-        api.MapPost("/nodes/{id}/self-reviews/remind", Remind);
+        api.MapLazyPost("/nodes/{id}/self-reviews/remind", Remind);
     }
 
     private static async Task<Answer<OwnSelfReview>> Own(

@@ -1,8 +1,8 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Hands in the caller's self-review as text, or changes it. The text may be empty if there is a file.</summary>
 public sealed record SaveSelfReview(

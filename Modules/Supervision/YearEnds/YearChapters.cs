@@ -1,8 +1,6 @@
-using Grains.Dues;
-using Grains.Supervision;
-using Web.Organisation;
+using Modules.Dues;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>What closing a year has added to its book. A list that the reader may not see is null.</summary>
 internal sealed record YearChapters(int Year, YearFact[] Facts, YearWriting Writing, YearPlan Plan, YearPlan NextPlan)

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 public sealed class YearEndData : IFeature, IPersonalData, IUploadUse
 {

@@ -1,8 +1,8 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>An organisation's year, opened for somebody who keeps its roster.</summary>
 public sealed record OpenYear(NodeOnRecord Place, int Year)

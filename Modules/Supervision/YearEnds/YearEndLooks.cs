@@ -1,9 +1,6 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Web.Core;
-using Web.Organisation;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>Opens a branch's year for reading, as a look at that year.</summary>
 public sealed class YearEndLooks(YearEndDoor door, Showing showing) : IWebFeature

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A self-review that the branch has asked for, and the member's open 整改. Each goes once it is done.</summary>
 [PartOf(OptionalPart.Records)]

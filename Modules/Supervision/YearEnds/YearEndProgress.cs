@@ -1,8 +1,7 @@
-using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>In the order of the page, which begins with <see cref="People"/>.</summary>
 public enum YearEndStep

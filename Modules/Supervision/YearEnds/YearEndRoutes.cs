@@ -1,11 +1,9 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A branch's steps, or above the branches those of each one below.</summary>
 /// <param name="Years">The year that is being closed comes first.</param>
@@ -39,7 +37,7 @@ public sealed record YearEndRow(string Id, string Name, string ParentName, YearE
 [OpenToUnconfirmed]
 public sealed class YearEndRoutes : IRoutes
 {
-    public void Map(IEndpointRouteBuilder api) => api.MapGet("/nodes/{id}/year-end", Read).Shows(Shown.Office);
+    public void Map(IEndpointRouteBuilder api) => api.MapLazyGet("/nodes/{id}/year-end", Read).Shows(Shown.Office);
 
     private static async Task<Answer<YearEndView>> Read(
         string id,

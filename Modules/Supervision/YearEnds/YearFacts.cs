@@ -1,10 +1,7 @@
-using Grains.Elections;
-using Grains.Gatherings;
-using Grains.Supervision;
-using Web.Core;
-using Web.Elections;
+using Modules.Elections;
+using Platform.Http;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <param name="To">The page on which it can be checked.</param>
 public sealed record YearFact(string Id, string Zh, string En, string To);

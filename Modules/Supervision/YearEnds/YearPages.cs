@@ -1,9 +1,6 @@
-using Grains.Gatherings;
-using Grains.Supervision;
-using Web.Core;
-using Web.Gatherings;
+using Platform.Http;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>The year's papers and lists in Word, without their titles. What nobody has entered is 未记录.</summary>
 internal sealed class YearPages(WordWriter word, Handbook book, YearChapters year, HubCalendar calendar)

@@ -1,8 +1,9 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Modules.Meetings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <param name="Confirmed">False takes a confirmation back.</param>
 public sealed record ConfirmYearPeople(string? RequestId, int Year, bool Confirmed = true);

@@ -1,13 +1,10 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>去年的人, with what its forms need.</summary>
 /// <param name="Entries">What was entered about the time before Hub, in any year.</param>
@@ -38,28 +35,28 @@ public sealed class YearPeopleRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/year-people", Read).Shows(Shown.Roster, NodeActions.PastRoster);
-        api.MapPost(
+        api.MapLazyGet("/nodes/{id}/year-people", Read).Shows(Shown.Roster, NodeActions.PastRoster);
+        api.MapLazyPost(
             "/nodes/{id}/year-people/confirm",
             static async (string id, ConfirmYearPeople request, Acting by, YearPeople people) =>
                 Answers.Done(await people.Confirm(by, id, request))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/past-stays",
             static async (string id, EnterPastStay request, Acting by, PastService past) =>
                 Answers.Done(await past.Enter(by, id, request))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/past-posts",
             static async (string id, EnterPastPost request, Acting by, PastService past) =>
                 Answers.Done(await past.Enter(by, id, request))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/past-entries/{id}/correct",
             static async (string id, CorrectPastEntry request, Acting by, PastCorrections past) =>
                 Answers.Done(await past.Correct(by, id, request))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/past-entries/{id}/withdraw",
             static async (string id, TakeStepBack request, Acting by, PastCorrections past) =>
                 Answers.Done(await past.Withdraw(by, id, request))

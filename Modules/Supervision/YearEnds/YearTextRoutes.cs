@@ -1,12 +1,9 @@
-using Grains.Organisation;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 public sealed record YearTextsView(string Node, string Name, int Year, YearFact[] Facts, YearWriting Writing);
 
@@ -18,11 +15,11 @@ public sealed class YearTextRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/year-texts", Read).Shows(Shown.YearEnd | Shown.Office, YearEndActions.Look);
-        api.MapPost("/nodes/{id}/year-texts", async (string id, SaveYearText asked, Acting by, YearTexts texts) =>
+        api.MapLazyGet("/nodes/{id}/year-texts", Read).Shows(Shown.YearEnd | Shown.Office, YearEndActions.Look);
+        api.MapLazyPost("/nodes/{id}/year-texts", async (string id, SaveYearText asked, Acting by, YearTexts texts) =>
             Answers.Done(await texts.Save(by, id, asked))
         );
-        api.MapGet("/nodes/{id}/year-texts.docx", Export)
+        api.MapLazyGet("/nodes/{id}/year-texts.docx", Export)
             .Shows(Shown.YearEnd | Shown.Office, YearEndActions.Look)
             .Produces<Stream>(contentType: WordWriter.ContentType);
     }

@@ -1,9 +1,9 @@
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A meeting that was planned ahead.</summary>
 /// <param name="Host">The name of the branch or group.</param>

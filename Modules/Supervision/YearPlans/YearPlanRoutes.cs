@@ -1,11 +1,9 @@
-using Grains.Gatherings;
-using Grains.Supervision;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Modules.Meetings;
+using Platform.Http;
 
-namespace Web.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A branch's meetings for a whole year.</summary>
 [Tags("Duties")]
@@ -15,13 +13,13 @@ public sealed class YearPlanRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/year-plan", Read);
-        api.MapPost(
+        api.MapLazyGet("/nodes/{id}/year-plan", Read);
+        api.MapLazyPost(
             "/nodes/{id}/year-plan",
             async ([AsParameters] YearCall on, AcceptYearPlan request, YearPlanService plans) =>
                 Answers.Done(await on.Do(node => plans.Accept(on.By, node, request)))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/year-plan/withdraw",
             async ([AsParameters] YearCall on, WithdrawYearPlan request, YearPlanService plans) =>
                 Answers.Done(await on.Do(node => plans.Withdraw(on.By, node, request)))

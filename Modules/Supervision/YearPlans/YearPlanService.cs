@@ -1,8 +1,9 @@
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage;
+using Modules.Meetings;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <param name="Node">The branch or one of its groups.</param>
 /// <param name="Duties">The ids of one to three duties. Its kind and agenda follow from them.</param>

@@ -1,7 +1,8 @@
 using Grains.Gatherings;
-using Grains.Organisation;
+using Modules.Meetings;
+using Platform.Organisation;
 
-namespace Grains.Supervision;
+namespace Modules.Supervision;
 
 /// <summary>A meeting that the duties need.</summary>
 /// <param name="First">With <paramref name="Last"/>, the days on which it does all its duties.</param>

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// A member has voted by name: one row per (poll, member). A second ballot takes the place of the first in an opinion poll.

@@ -3,10 +3,10 @@ using System.Data.Common;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using Storage;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Seals the counts of anonymous polls and of elections (there <c>gathering</c> is the node) while they run. A

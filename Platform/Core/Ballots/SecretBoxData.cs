@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 public sealed class SecretBoxData : IFeature, IPersonalData
 {

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Takes the ballots of one box in turn, because each replaces the one sealed tally (ADR 9). Key: the box's id.

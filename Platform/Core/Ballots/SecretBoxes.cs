@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A secret ballot outside a room. Each ballot answers the same questions, with one option for each.</summary>
 /// <param name="Result">The counts as JSON, once the box is closed and if they may be known.</param>

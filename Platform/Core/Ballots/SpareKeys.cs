@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// The keys of running secret votes that this process has in memory, for a PostgreSQL server that has forgotten them

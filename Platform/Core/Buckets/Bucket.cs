@@ -9,7 +9,7 @@ using Amazon.S3;
 using Amazon.S3.Model;
 using Microsoft.Extensions.Options;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// The S3 bucket, asked only in ways that 阿里云 OSS and 腾讯云 COS understand too (docs/operate/providers/s3.md). Names are

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// The bucket cannot be reached, refuses, or is not set up. The message is one plain line without a secret.

@@ -1,6 +1,6 @@
 using Amazon.Runtime;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Says why a call to a bucket failed, without any secret.</summary>
 internal static class BucketFaults

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>An S3-compatible bucket for media; from the configuration's section <c>S3</c>.</summary>
 [Section("S3", Applies.OnServer)]

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// A backup refers to the objects that were in use at its moment. Its pin keeps them in the bucket for a while after

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>An object, fetched from wherever somebody plays or loads it and no further.</summary>
 public sealed class BucketStream(Bucket bucket, string name, long length) : RemoteStream(length)

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>An upload whose object is not in the bucket, or has another size.</summary>
 /// <param name="Object">Its name, behind the prefix.</param>

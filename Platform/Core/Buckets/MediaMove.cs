@@ -1,8 +1,8 @@
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What became of the bytes of one or more equal uploads.</summary>
 /// <param name="Fault">Why they stay where they were; null: they were moved.</param>

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>For <c>hub check</c>: does with an object of its own all that the hub does with media.</summary>
 public sealed class S3Trial(Bucket bucket) : IFeature, ITriable

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Tells how far its reader has come, after each read and each seek. It leaves the inner stream open.</summary>
 internal sealed class WatchedStream(Stream inner, Action<long> moved) : Stream

@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// What a command comes to: a refusal, or everything that is committed together, and whom to tell afterwards. Built by

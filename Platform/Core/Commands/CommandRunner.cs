@@ -1,6 +1,6 @@
-using Storage.Journal;
+using Platform.Storage.Journal;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What became of a command: a refusal, or what it answers (<see cref="Changes.Answer"/>).</summary>
 [GenerateSerializer, Immutable, Alias("outcome")]
@@ -124,9 +124,9 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
         }
 
         var facts = (outside is null ? changes : changes.Then(outside)).Facts(actor, command, now);
-        if (await journal.AppendAsync(facts) is not Storage.Journal.Commit.Done and var outcome)
+        if (await journal.AppendAsync(facts) is not Platform.Storage.Journal.Commit.Done and var outcome)
         {
-            if (outcome != Storage.Journal.Commit.Fenced || facts.FaultId is not null)
+            if (outcome != Platform.Storage.Journal.Commit.Fenced || facts.FaultId is not null)
             {
                 JobTurn.CommitFailed(facts.FaultId);
             }

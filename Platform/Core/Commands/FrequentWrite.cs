@@ -1,6 +1,6 @@
-using Storage.Journal;
+using Platform.Storage.Journal;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>One row of <see cref="Changes.Row"/>. On PostgreSQL those that must change something are written first.</summary>
 internal sealed record FrequentWrite(RowStatement Statement, object?[] Values) : RelationWrite

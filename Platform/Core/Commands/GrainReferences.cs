@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// References to grains for the live path. By itself Orleans reads the attributes of the interface for each reference, which

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Explains a feature's audit entries. Each query is about the entry <c>a</c>, and finds nothing for others'.</summary>
 public interface IAuditSource

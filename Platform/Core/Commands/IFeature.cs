@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Marks a singleton service. Hub registers it under its own type and under each interface that it implements.</summary>
 public interface IFeature;

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// A silo waits a few seconds for an answer, because one that has died gives none. Calls that may rightly take longer

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Inserts many rows with few statements, in order with the rest of a command.</summary>
 public static class ManyRows

@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Changes of relations (standings, memberships, offices, nodes, cases …) and the facts that go with them. They are

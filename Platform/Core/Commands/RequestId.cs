@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>The id that a device gives a request or a message, so that a retry is recognised.</summary>
 public static class RequestId

@@ -2,7 +2,7 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>How a command compares with the one that was stored under its id.</summary>
 public enum Repeat
@@ -33,7 +33,7 @@ public sealed class SentContent : IDisposable
     public Repeat? Repeat { get; private set; }
 
     /// <summary>For a route that has begun its answer, and so has to refuse a changed repeat itself.</summary>
-    public static bool IsChangedRepeat => Current.Value?.Repeat == Core.Repeat.Changed;
+    public static bool IsChangedRepeat => Current.Value?.Repeat == Platform.Core.Repeat.Changed;
 
     /// <param name="content">The operation and its arguments. Only called where a command has an id.</param>
     public static SentContent Begin(Func<byte[]> content) => Current.Value = new SentContent(content);
@@ -62,11 +62,11 @@ public sealed class SentContent : IDisposable
     {
         if (stored is null || Fingerprint(id) is not { } own)
         {
-            Note(Core.Repeat.Unknown);
+            Note(Platform.Core.Repeat.Unknown);
             return;
         }
 
-        Note(own == stored ? Core.Repeat.Same : Core.Repeat.Changed);
+        Note(own == stored ? Platform.Core.Repeat.Same : Platform.Core.Repeat.Changed);
     }
 
     /// <summary>Keyed with the id, so that two commands with the same content do not look alike. Null outside a request.</summary>

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A request that writes back values which its sender has read before.</summary>
 public interface IEdit

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Some fields of a request, spelled as in the request. As <c>was</c> they are the values that an edit began from: a field

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// A kind of request that one person makes and another answers. <see cref="Flows"/> says who that is. The names are stored

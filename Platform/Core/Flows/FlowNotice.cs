@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What has happened to a request. The names are stored; never rename one.</summary>
 public enum FlowEvent

@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Reads what <see cref="FlowNotice"/> has stored.</summary>
 public sealed class FlowNoticeSource(HubDatabase database) : IFeature, INoticeSource, IPersonalData, IExpiring

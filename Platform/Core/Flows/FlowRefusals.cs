@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 public static class FlowRefusals
 {

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What the asker can do where nobody in Hub can decide. Words of the protocol.</summary>
 public enum WayOn

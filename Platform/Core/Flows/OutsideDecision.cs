@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// What the level above has decided on paper, as the current HTTP request states it. It flows with the request:

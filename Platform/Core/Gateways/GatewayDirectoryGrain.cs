@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Knows the web nodes that are up. All of it is live state: after a restart each node registers again within a second.

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// The web nodes that are up, so that a summons reaches every connected member with one message a node.

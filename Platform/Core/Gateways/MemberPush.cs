@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Something for all devices of a member; one of its parts is there.</summary>
 [GenerateSerializer, Immutable, Alias("member-push")]

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Something that a member sees has changed: read it again. It holds no content, so that what may be seen is decided

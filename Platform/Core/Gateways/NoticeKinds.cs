@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Kinds of <see cref="Notice"/> about people's rights and files: words of the protocol.</summary>
 public static class NoticeKinds

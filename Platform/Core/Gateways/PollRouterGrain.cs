@@ -1,6 +1,4 @@
-using Orleans.Concurrency;
-
-namespace Grains.Core;
+namespace Platform.Core;
 
 public enum PollAction
 {

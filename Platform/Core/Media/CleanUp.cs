@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What a round took away.</summary>
 /// <param name="Uploads">Pictures and recordings, with their thumbnails, that nothing refers to.</param>

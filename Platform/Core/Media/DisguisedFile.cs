@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// A file whose content is not what its name says. Companies' encryption software wraps documents so that they open as

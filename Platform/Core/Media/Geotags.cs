@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Where a camera says that a picture or video was taken, which is often the member's home.</summary>
 public static class Geotags

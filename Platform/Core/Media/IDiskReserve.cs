@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>The room that stays free on the data folder's disk for messages and whatever else has to be stored.</summary>
 public interface IDiskReserve

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Bytes under their SHA-256 (lower hex). Saving what is there already makes it young again, and mends it if it was damaged.

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Declares the uploads of a feature. <see cref="CleanUp"/> deletes only what some feature declares and none refers to,

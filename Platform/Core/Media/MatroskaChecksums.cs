@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.IO.Hashing;
 using System.Numerics;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// An EBML element may begin with a CRC-32 of the rest of its data, stored little-endian, and a player may ignore an

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Erases positions from MKV and WebM, into whose tags a converter copies them from the camera's file.</summary>
 internal static partial class MatroskaGeotags

@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A picture's particulars. <paramref name="Original"/>: the picture this one is the thumbnail of.</summary>
 /// <param name="Bytes">Size in bytes.</param>

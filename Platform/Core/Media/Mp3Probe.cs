@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Counts the frames of an MP3 file. The length in its tags is ignored, because anybody can write those.

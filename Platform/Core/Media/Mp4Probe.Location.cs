@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 internal sealed partial class Mp4Probe
 {

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Reads the codecs and the length of an MP4 file (ISO/IEC 14496-12). The length is the sum of the samples, not what the

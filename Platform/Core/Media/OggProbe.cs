@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>The length of one stream of mono or stereo Opus in Ogg, from its pages (RFC 3533, RFC 7845).</summary>
 internal static class OggProbe

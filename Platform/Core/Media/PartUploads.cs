@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>The pieces of an upload that was never finished.</summary>
 public sealed class PartUploads : IFeature, IUploadUse

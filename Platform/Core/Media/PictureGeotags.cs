@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.IO.Hashing;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Erases positions from a picture. Exif, XMP and video are found by their own signatures, whatever holds them: phones

@@ -1,8 +1,8 @@
 using System.Data.Common;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Bytes as rows, so that one backup holds everything and every node can serve every picture.</summary>
 public sealed class PostgresBlobs(HubDatabase database, BucketBlobs? bucket) : IMediaBlobs

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Sound or video that plays on both Android and iPhone: MP4 (H.264/AAC), M4A, MP3 or, in the client, Ogg Opus.</summary>
 public sealed record Recording(string ContentType, double Duration, bool IsHdr = false)

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Bytes that lie on another server. Seeking costs nothing, and reading is asynchronous only.</summary>
 public abstract class RemoteStream(long length) : Stream

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// A large file that arrives in parts, so that a lost connection costs one part at most. Parts are stored like any other

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Limits of recordings and of attached files.</summary>
 public static class UploadLimits

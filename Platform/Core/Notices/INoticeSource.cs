@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// A feature that adds to a member's notices. It reads them from its own rows, so they cannot differ from those.

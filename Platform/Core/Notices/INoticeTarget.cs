@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// A feature whose lines of the inbox reach phones: where they lead, and whether they are still needed.

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A place that is listed among a member's notices while it waits for them.</summary>
 public interface IWaitingPlace

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>The only way into the inbox. A member gets each event once.</summary>
 public static class InboxLines

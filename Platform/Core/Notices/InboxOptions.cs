@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Where links lead.</summary>
 public sealed class InboxOptions

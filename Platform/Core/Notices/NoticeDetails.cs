@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// How a hidden message of the reader's own stands: hidden, under appeal, restored, or hidden for good.

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Kinds of what is read back.</summary>
 public enum NoticeKind

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Something that ended or was decided.</summary>
 /// <param name="Id">Tells it apart in the list; of a message <c>g-…/17</c>.</param>

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>How soon a line leaves the hub. The names are stored.</summary>
 public enum Urgency

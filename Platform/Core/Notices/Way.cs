@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>The ways to people's pockets, in the order in which they are tried. The names are stored.</summary>
 public enum Way

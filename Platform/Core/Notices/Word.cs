@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Something about one member alone, such as a message of theirs that was hidden: a statement of whatever causes it. It

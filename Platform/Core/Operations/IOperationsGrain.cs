@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// What the web nodes tell of themselves, for the operators' page: the last minutes of each. All of it is live state;

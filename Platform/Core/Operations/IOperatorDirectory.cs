@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What other areas need to know about operators.</summary>
 public interface IOperatorDirectory

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Keeps the address at which the top officers open a hub without the setting Url, for all nodes and across restarts.</summary>
 public sealed class LinkAddressStore(HubDatabase database) : IFeature

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Keeps what nodes tell, bounded by nodes and by samples of each. One that is lost is missing in a chart and nowhere

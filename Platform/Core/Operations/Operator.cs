@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>The three duties of GB/T 22239. The names are stored.</summary>
 public enum Duty

@@ -1,10 +1,10 @@
 using System.Text.Json;
 using Dapper;
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>This database was restored from a backup.</summary>
 /// <param name="ConfirmedAt">Null: nothing leaves the hub yet.</param>

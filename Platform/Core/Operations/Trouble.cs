@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Something that an operator has to put right: what it is, and what to do.</summary>
 /// <param name="Key">The same for as long as it is the same trouble.</param>

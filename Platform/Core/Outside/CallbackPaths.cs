@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Where providers call the hub. They sign their calls instead of sending a session.</summary>
 public static class CallbackPaths

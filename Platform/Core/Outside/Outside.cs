@@ -3,7 +3,7 @@ using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using Microsoft.Extensions.Options;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Where the hub may call although the address lies within the own network.</summary>
 [Section("Outside", Applies.OnServer)]

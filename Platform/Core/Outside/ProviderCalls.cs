@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Calls to providers end after ten seconds. What never left the hub is told from what has no answer: only the latter may

@@ -1,6 +1,6 @@
 using System.Security.Authentication;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Whom a provider's error concerns, and whether it ends by itself. The names are stored.</summary>
 public enum ProviderErrorKind

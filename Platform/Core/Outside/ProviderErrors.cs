@@ -2,9 +2,9 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using Dapper;
 using Microsoft.Extensions.Logging;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>The latest error with one code, as operators read it.</summary>
 /// <param name="Use">What the provider was called for, such as <c>DingTalk/sign-in</c>.</param>

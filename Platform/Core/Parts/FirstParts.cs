@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A hub that is set up in the browser begins with what every branch needs.</summary>
 public static class FirstParts

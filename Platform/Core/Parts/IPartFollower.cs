@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A feature whose stored results depend on which parts are on.</summary>
 public interface IPartFollower

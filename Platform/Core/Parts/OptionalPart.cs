@@ -1,6 +1,6 @@
 using System.Reflection;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What an organisation can do without. The names are stored; never rename one.</summary>
 public enum OptionalPart

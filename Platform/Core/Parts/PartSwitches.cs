@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 public sealed record SwitchPart(string? RequestId, OptionalPart? Part, bool? On);
 

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A feature that holds data about members. Each member can export their own.</summary>
 public interface IPersonalData

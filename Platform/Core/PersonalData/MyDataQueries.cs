@@ -1,8 +1,8 @@
 using System.Runtime.CompilerServices;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Everything the hub holds about one member and nothing of others: officers' answers come without their names, an

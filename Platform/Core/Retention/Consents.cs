@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Sensitive things that the hub may hold about a member.</summary>
 public enum Sensitive

@@ -1,8 +1,8 @@
 using Dapper;
 using Microsoft.Extensions.Logging;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Something that the hub is about to delete by itself.</summary>
 /// <param name="Due">How much; 0 where it is not counted beforehand.</param>

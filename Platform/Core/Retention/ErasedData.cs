@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Removes from the data folder what features have deleted: the files of deleted uploads, and the old pages in SQLite's log.

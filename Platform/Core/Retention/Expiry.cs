@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Kinds of data that are not kept for ever, in the order in which they are shown. The names are stored; never rename one.</summary>
 public enum DataKind
@@ -66,14 +66,7 @@ public sealed record Expiry(DataKind Kind, Kept Kept, Sql Oldest, Sql Due, Func<
         $"{moment} < {before} and {ClockGuard.IsTrulyBefore(moment, before)}";
 
     /// <summary>The usual case: rows of one table go.</summary>
-    public static Expiry Rows(
-        HubDatabase database,
-        DataKind kind,
-        Kept kept,
-        string table,
-        string moment,
-        Sql expired
-    )
+    public static Expiry Rows(HubDatabase database, DataKind kind, Kept kept, string table, string moment, Sql expired)
     {
         Sql oldest = $"select min({Sql.Names(moment)}) from {Sql.Names(table)}";
         Sql due = $"select count(*) from {Sql.Names(table)} where {expired}";

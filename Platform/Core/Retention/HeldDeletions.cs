@@ -1,9 +1,9 @@
 using Dapper;
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Far more of one kind would have gone than usual, so all of it waits for a confirmation.</summary>
 [method: ExplicitConstructor]

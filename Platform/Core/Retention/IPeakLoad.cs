@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Tells housekeeping when to give way.</summary>
 public interface IPeakLoad

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Data that is older than its retention rule, and is kept until an operator confirms.</summary>
 public interface IRetentionHolds

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A feature that holds sensitive data about members.</summary>
 public interface ISensitiveData

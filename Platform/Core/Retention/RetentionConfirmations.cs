@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>The retention rules that may touch data from before their time.</summary>
 public static class RetentionConfirmations

@@ -1,10 +1,10 @@
 using System.Globalization;
 using Dapper;
 using Microsoft.Extensions.Logging;
-using Storage;
-using Storage.Audit;
+using Platform.Storage;
+using Platform.Storage.Audit;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>One kind of data as operators see it.</summary>
 /// <param name="Since">The day of the oldest that is kept; absent if there is none.</param>

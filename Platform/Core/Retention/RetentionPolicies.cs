@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Within which days an operator may set a kind's time.</summary>
 public sealed record DayRange(int Least, int Most);

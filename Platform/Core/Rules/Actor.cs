@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Who asks: everything the rights function needs to know of a person, read from the database, never from the client.

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// What people call somebody instead of the full name, such as 熊书记, 王主任 or 老张. It is folded, as are the texts that it

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Whom a request waits for. A feature describes this once, from its own row, and the command, the page's button and

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>How a person belongs to the organisation that a right is asked for.</summary>
 /// <param name="Kind">Home, or what runs beside it there.</param>

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What a person is to the Party (rules §1). The names are stored; never rename one.</summary>
 public enum Category

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Who may import, export and correct data about others, and who reads the audit. Asked by every such command.

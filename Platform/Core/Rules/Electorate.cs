@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Who may answer a poll, by category and relation. The names are stored; never rename one.</summary>
 public enum Electorate

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Kinds of meeting. The names are stored; never rename one.</summary>
 public enum GatheringType

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// The organisation that a roster belongs to. It is never a 党小组, which holds no relation and has no committee.

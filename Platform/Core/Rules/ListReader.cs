@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Who reads an answer with people in it, and whose list it is.</summary>
 /// <param name="Place">The path of the organisation that the answer is about, if there is one.</param>

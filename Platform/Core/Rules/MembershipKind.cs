@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>How a member belongs to a node. The names are stored; never rename one.</summary>
 public enum MembershipKind

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What becomes of a list's line whose name is withheld.</summary>
 public enum WithheldLine

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Kinds of node in the tree (features A4). The names are stored; never rename one.</summary>
 public enum NodeKind

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Paths of nodes, such as <c>/b-root/b-branch/</c>.</summary>
 public static class NodePaths

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// What stands outside the tree: virtual branches (<c>v-…</c>) and groups for organisational life (<c>l-…</c>).

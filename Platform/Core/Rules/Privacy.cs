@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Who may see that a person belongs to the branch. The names are stored; never rename one.</summary>
 public enum Audience

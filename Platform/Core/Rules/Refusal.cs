@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Why a command was refused: a stable rule id a client may branch on, and one plain sentence in each language

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// The lifelong number (features A1): 6-digit region, YYYYMM joined, 6-digit serial, check digit: 19 digits.

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What a person may want to do as a member (rules §1, the columns of the matrix).</summary>
 public enum Right

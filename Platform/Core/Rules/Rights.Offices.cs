@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// What follows from an office. It reaches its node and everything below; what is refused looks like what is not there

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Rights by category, relation and membership: one pure function, asked by every command. Rights follow the formal

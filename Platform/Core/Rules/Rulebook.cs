@@ -1,7 +1,6 @@
-using System.Reflection;
-using Storage.Journal;
+using Platform.Storage.Journal;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// The refusals that any feature may give. A feature keeps its own in a public class of its folder.

@@ -1,7 +1,7 @@
 using System.Data.Common;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Runs the background jobs, in one silo for the whole hub.</summary>
 internal sealed class ClockGrain(

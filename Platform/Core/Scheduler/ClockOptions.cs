@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>How far the hub trusts the machine's clock.</summary>
 [Section("Clock", Applies.OnServer)]

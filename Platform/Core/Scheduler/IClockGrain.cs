@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Starts work on time. A service in every silo calls it every two seconds, because reminders are too coarse. Key:

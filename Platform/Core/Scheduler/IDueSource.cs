@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// A background job. Process due items through <see cref="JobTurn"/>. Do not start untracked tasks or swallow

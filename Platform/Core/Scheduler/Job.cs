@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What a background job is called, and how it wants to be run.</summary>
 /// <param name="Id">Stored, logged and used in metrics: never rename one.</param>
@@ -12,7 +12,7 @@ public sealed record Job(string Id, string Zh, string En)
     /// <summary>Delays the first turn, because a hub that has just started has more urgent work.</summary>
     public TimeSpan StartsAfter { get; init; }
 
-    /// <summary>It may go through all members or all media in one turn, and so runs as <see cref="Storage.HeavyWork"/>.</summary>
+    /// <summary>It may go through all members or all media in one turn, and so runs as <see cref="Platform.Storage.HeavyWork"/>.</summary>
     public bool IsHeavy { get; init; }
 
     /// <summary>A turn that takes longer raises an alarm.</summary>

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A background job as operators see it.</summary>
 /// <param name="EverySeconds">How often it looks for work.</param>

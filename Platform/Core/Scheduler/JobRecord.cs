@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>How a background job is doing, from best to worst.</summary>
 public enum JobState

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Runs one job: one turn at a time, at its interval, with growing pauses while it throws.</summary>
 internal sealed partial class JobRunner(IDueSource source, RestoreHold hold, TimeProvider clock, ILogger log)

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// The turn that the calling job is in. A fault in one item fails the turn, and the other items still run. Outside a

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>The files from which <see cref="UnfinishedWork"/> starts again.</summary>
 public sealed class WorkUploads : IFeature, IUploadUse

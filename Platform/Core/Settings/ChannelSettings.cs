@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Options;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Settings of a channel, looked at when the hub starts: what is wrong with them must not wait for the first message.

@@ -2,7 +2,7 @@ using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What becomes of a value that an operator sets in the console.</summary>
 public enum Applies

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Where a value comes from. The first of these that has one wins.</summary>
 public enum SettingSource

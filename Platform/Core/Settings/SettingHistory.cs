@@ -1,8 +1,8 @@
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>One key of one save in the console.</summary>
 /// <param name="Value">Null: back to the default.</param>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A new value for a setting.</summary>
 /// <param name="Value">Empty: back to the default.</param>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Tells amounts from codes, ids and counters, which are whole numbers too.</summary>
 public static class MoneyCells

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A preview as lines of text, for a terminal.</summary>
 public sealed class PreviewText(TablePreview preview, bool chinese)

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>One line of a sheet, counted from 1, with its cells as they are shown.</summary>
 public readonly record struct TableRow(int Line, string[] Cells)

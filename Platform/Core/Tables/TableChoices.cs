@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What somebody has decided in the preview. It is sent with the file each time; the hub keeps nothing between two.</summary>
 public sealed record TableChoices

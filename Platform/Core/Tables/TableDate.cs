@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What a cell says about time: a day, or all days of a month, a quarter or a year.</summary>
 public readonly record struct TableDate(DateOnly First, DateOnly Last)

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Something in a file that speaks against what an import would store. It doesn't stop the other lines.</summary>
 /// <param name="Text">The beginning of the line.</param>

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A file, or the rest of one of its sheets, cannot be read. The message is the English sentence.</summary>
 public sealed class TableException(string kind, string zh, string en, int line = 1, Exception? inner = null)

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// A file of tables, recognised by its content and never by its name. XLSX and delimited text are read row by row; the

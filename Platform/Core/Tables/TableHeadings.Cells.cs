@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What decides about a column beside its heading: its cells, and somebody's choice.</summary>
 internal sealed partial class TableHeadings

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// The headings of a sheet, which may stand below titles and take up to three rows, and the field of each column.

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Something that an import takes from a column, and the headings by which offices name it.</summary>
 /// <param name="id">On the wire; never rename one.</param>

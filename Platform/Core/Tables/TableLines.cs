@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Tells records from the other lines below the headings: totals, signatures, notes, sections and unfilled lines.

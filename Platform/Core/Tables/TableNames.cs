@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>The names of the people whom a table may mention. Offices tell namesakes apart by a digit: 张伟1, 张伟（2）, 张伟②.</summary>
 public sealed class TableNames(IEnumerable<string> names)

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>How a file was read: every sheet, column and line with what it was taken for.</summary>
 /// <param name="Fields">What a column can be read as.</param>

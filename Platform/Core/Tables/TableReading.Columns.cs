@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>This part: columns that no known heading gives away, and that are found by their cells.</summary>
 public sealed partial class TableReading

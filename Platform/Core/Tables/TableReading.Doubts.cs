@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>This part: lines that the file itself speaks against. They are left out until somebody ticks them.</summary>
 public sealed partial class TableReading

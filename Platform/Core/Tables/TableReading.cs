@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// The one way in which an import reads a file. It finds the headings of every sheet, hands out the records, and accounts

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A line that an import takes, with its cells by field. 无, — and / are empty.</summary>
 public sealed class TableRecord(TableSheet sheet, TableRow row)

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>One sheet while it is read: its headings, its records, and all that its preview will say.</summary>
 public sealed class TableSheet

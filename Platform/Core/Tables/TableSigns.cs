@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// What speaks against a line of one kind of table, beyond the words that do so in every table. Each part is a pattern that

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Holds the counts and sums that a sheet states against its lines. A total may be that of the sheet or of its last part.</summary>
 /// <param name="summed">The columns that <see cref="TableField.AddsUp"/>.</param>

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Looks at what an import does not read of one sheet, for anything that could change a line's result.</summary>
 internal sealed class UnreadCells

@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using System.Text;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Texts as they are compared and searched: what reads the same is the same, whichever way it is written.

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// A text by its pairs of neighbouring characters, each once: what two texts have in common shows however they are cut

@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// How Chinese characters are typed in Latin letters, without tones: the 6,763 characters of GB 2312, from the readings of

@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Makes what people type safe to show as text: well-formed, no control or bidi-override characters, few combining marks in a

@@ -1,7 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text.RegularExpressions;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// For patterns that are compiled at their first use, such as those that read people's files. <c>[GeneratedRegex]</c> adds

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Reflection;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Declares a request's field as text that a person types, or as a list of such texts. The check (<see cref="Texts"/>),

@@ -1,7 +1,7 @@
 using System.Linq.Expressions;
 using System.Reflection;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Reads a request's text as its <see cref="TextAttribute"/> declares it: <c>Texts.Required(() => request.Reason)</c>.

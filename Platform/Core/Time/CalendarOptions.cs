@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>The days off and the weekends that are worked, for every deadline in the hub.</summary>
 [Section("Calendar", Applies.AfterRestart)]

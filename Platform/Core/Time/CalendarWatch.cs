@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Tells operators of a year whose holidays nobody has entered. The State Council's notice is out by the December

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A branch closes its year in the first quarter of the next one.</summary>
 public static class ClosingYear

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// The one year for which a yearly meeting, an evaluation or a talk counts: that of its date, or the year before if it

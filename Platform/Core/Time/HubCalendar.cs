@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// The hub's calendar: days, caps and months are counted in it. Default UTC+8, which is China's time all year.

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>What a limit counts. The names are stored; never rename one.</summary>
 public enum LimitUnit

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Moments as clients send them: Unix milliseconds.</summary>
 public static class Moments

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>How long a period is. The values are months; the names are stored and go over the wire.</summary>
 public enum Cycle

@@ -1,6 +1,6 @@
 using OtpNet;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A code on a screen that changes twice a minute. Typing it shows that somebody is in the room.</summary>
 public static class RollingCode

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// The 13 days off that 《全国年节及纪念日放假办法》 (2024) gives everybody. The bridges between them, and the weekends that are worked in

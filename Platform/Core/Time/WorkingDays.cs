@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Working days in the hub's calendar: Monday to Friday without the holidays given, and the weekends that are worked.

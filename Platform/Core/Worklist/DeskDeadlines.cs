@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Counts again the deadlines that only stand on desks. A clock that acts on a deadline recounts it itself.

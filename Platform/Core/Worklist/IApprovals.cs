@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A request that waits, and how 待办 shows it. Of several with the same id, the first is shown.</summary>
 public sealed record OpenRequest(Approval Approval, Matter Line);

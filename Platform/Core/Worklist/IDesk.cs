@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Kinds of what may wait for an officer. Words of the protocol.</summary>
 public enum MatterKind

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Tells officers that a line of their desk is new or finished. Commands reach it by <see cref="Changes.TellDesk"/>.

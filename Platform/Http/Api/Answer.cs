@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Metadata;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>What a route answered, whether it refused.</summary>
 public interface IAnswer

@@ -2,7 +2,7 @@ using System.Globalization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>How every route answers: a value, nothing, or a refusal with its status.</summary>
 public static class Answers

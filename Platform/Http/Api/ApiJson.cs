@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using System.Text.Unicode;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// How the HTTP API writes and reads JSON: camelCase, enums by name, moments as Unix milliseconds, absent instead of

@@ -2,9 +2,9 @@ using System.Data.Common;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
-using Storage;
+using Platform.Storage;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Turns whatever a route throws into a refusal without detail: a malformed request says so, everything else is "the

@@ -1,4 +1,4 @@
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Collects what is wrong with an input, so that a form learns of every field at once.</summary>
 public sealed class Fields

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Routing;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Routes of a feature, below <c>/api</c>. The hub finds them by this mark. <c>[Tags]</c> on the class names their

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Routing;
 
-namespace Web.Hosting;
+namespace Platform.Http;
 
 /// <summary>A route's handler, with the metadata that the framework would give it, compiled when it is first needed.</summary>
 public sealed class LazyHandler

@@ -2,10 +2,8 @@ using System.Diagnostics.CodeAnalysis;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Hosting;
 
-// In the outermost namespace, so that every route of Web finds these before the framework's methods of the same names.
-namespace Web;
+namespace Platform.Http;
 
 /// <summary>
 /// Maps routes that are compiled at their first request. The framework would compile all of them at each start, and its
@@ -13,25 +11,25 @@ namespace Web;
 /// </summary>
 public static class LazyRoutes
 {
-    public static RouteHandlerBuilder MapGet(
+    public static RouteHandlerBuilder MapLazyGet(
         this IEndpointRouteBuilder routes,
         [StringSyntax("Route")] string pattern,
         Delegate handler
     ) => LazyHandler.Map(routes, HttpMethods.Get, pattern, handler);
 
-    public static RouteHandlerBuilder MapPost(
+    public static RouteHandlerBuilder MapLazyPost(
         this IEndpointRouteBuilder routes,
         [StringSyntax("Route")] string pattern,
         Delegate handler
     ) => LazyHandler.Map(routes, HttpMethods.Post, pattern, handler);
 
-    public static RouteHandlerBuilder MapPut(
+    public static RouteHandlerBuilder MapLazyPut(
         this IEndpointRouteBuilder routes,
         [StringSyntax("Route")] string pattern,
         Delegate handler
     ) => LazyHandler.Map(routes, HttpMethods.Put, pattern, handler);
 
-    public static RouteHandlerBuilder MapDelete(
+    public static RouteHandlerBuilder MapLazyDelete(
         this IEndpointRouteBuilder routes,
         [StringSyntax("Route")] string pattern,
         Delegate handler

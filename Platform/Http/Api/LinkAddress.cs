@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Options;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Gives links in messages the address that QR codes have, on a hub without the setting Url. Behind a container's or a cloud's

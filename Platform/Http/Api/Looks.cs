@@ -1,6 +1,6 @@
-using Storage.Journal;
+using Platform.Storage.Journal;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Puts a look at named people on record. Routes declare theirs (<see cref="ShowsPeople"/>); this is for work that is no route's answer.

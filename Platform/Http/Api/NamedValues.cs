@@ -2,7 +2,7 @@ using System.Collections;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Keeps values without a name out of a request's enums. The serializer reads "visit,aid" as flags and adds them up, whatever the

@@ -2,7 +2,7 @@ using System.Globalization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Reads the header with which an officer of the root records what the level above has decided (docs/api/integrations.md).</summary>
 public static class OutsideDecisions

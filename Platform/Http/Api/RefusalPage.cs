@@ -1,7 +1,7 @@
 using System.Net;
 using Microsoft.AspNetCore.Http;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>A refusal for a person who has followed a link to the API, such as a download. Its status stays the same.</summary>
 internal static class RefusalPage

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Tells a caller that its command's id was known, and refuses other content under it (docs/api/retries.md).</summary>
 public static class Repeats

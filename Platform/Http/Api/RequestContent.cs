@@ -5,7 +5,7 @@ using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Metadata;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// What a request says, in one spelling: spaces, the order of fields, unknown fields and empty defaults make no

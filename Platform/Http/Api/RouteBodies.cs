@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Tells the API document about a request body that the route reads itself.</summary>
 /// <param name="HasChoices">The body may also be a form with the file and its <see cref="TableChoices"/>.</param>

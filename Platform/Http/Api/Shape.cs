@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// The shapes of what clients send. What a thing means is decided by the grains; here is only whether it can mean

@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>What a web node may be told from outside. Every default is fit for one node behind no proxy.</summary>
 public sealed class WebSettings

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Options;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Whom to tell about this installation. Anybody can read it; empty: nobody is named.</summary>
 [Section("Contact", Applies.AtOnce)]
@@ -22,7 +22,8 @@ public sealed class ContactOptions
 public sealed class ContactRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapGet("/contact", static (IOptions<ContactOptions> contact) => Answers.Ok(contact.Value)).AllowAnonymous();
+        api.MapLazyGet("/contact", static (IOptions<ContactOptions> contact) => Answers.Ok(contact.Value))
+            .AllowAnonymous();
 }
 
 /// <summary>RFC 9116.</summary>
@@ -35,7 +36,7 @@ public static class SecurityTxt
 
     public static void MapSecurityTxt(this IEndpointRouteBuilder endpoints) =>
         endpoints
-            .MapGet(Path, static (HttpRequest request, IOptions<ContactOptions> contact, TimeProvider clock) =>
+            .MapLazyGet(Path, static (HttpRequest request, IOptions<ContactOptions> contact, TimeProvider clock) =>
             {
                 var own = $"{request.Scheme}://{request.Host}";
                 return Results.Text(

@@ -2,7 +2,7 @@ using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Spreadsheet;
 using CellFormat = DocumentFormat.OpenXml.Spreadsheet.CellFormat;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>How the cells of a workbook are shown. The values are places in <see cref="CellStyles.Sheet"/>.</summary>
 internal enum CellStyle : uint

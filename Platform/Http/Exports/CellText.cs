@@ -1,4 +1,4 @@
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Makes text harmless in a spreadsheet cell.</summary>
 public static class CellText

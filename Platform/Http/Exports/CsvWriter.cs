@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Globalization;
 using System.Text;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Writes CSV that spreadsheet programs open without harm: UTF-8 with BOM, CRLF, every text quoted where it needs to

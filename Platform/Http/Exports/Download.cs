@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.Net.Http.Headers;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// A file to save, under two names (RFC 6266): browsers take the readable one, and programs may go by the plain one.

@@ -1,4 +1,4 @@
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>What a file is called, and under which action the export is on record.</summary>
 public sealed record ExportFile(string Name, string Action, string ContentType, string Ending)

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Makes users' text fit to be a part of a file's name on any system.</summary>
 public static partial class FileNames

@@ -3,7 +3,7 @@ using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Spreadsheet;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Writes sheets row by row, one after the other, so that a roster of any length costs little memory. Text goes in as

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Whose browser will offer a microphone.</summary>
 public enum WhoSpeaks
@@ -34,7 +34,7 @@ public sealed record HttpsView(WhoSpeaks Speakers, string? SecureOrigin, string 
 public sealed class HttpsRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapGet("/https", static (HttpRequest request, OwnHttps https, OwnAddress address, TimeProvider clock) =>
+        api.MapLazyGet("/https", static (HttpRequest request, OwnHttps https, OwnAddress address, TimeProvider clock) =>
                 Answers.Ok(HttpsView.Of(request, https, address, clock))
             )
             .AllowAnonymous();

@@ -2,7 +2,7 @@ using System.Net;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>How this node speaks HTTPS, and which addresses follow from that.</summary>
 public sealed class OwnHttps(WebSettings settings) : IWebFeature

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Cookies that work on both schemes of one host. Over HTTP a browser neither sends nor replaces a cookie that it got as

@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Extensions;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Settles at which address a request counts as made. It leads other machines from plain HTTP to HTTPS. Once the hub has

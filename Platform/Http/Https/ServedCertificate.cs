@@ -1,7 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Where the certificate comes from.</summary>
 public enum CertificateSource
@@ -37,7 +37,7 @@ public sealed record ServedCertificate(
     public bool Covers(string host) => Uri.CheckHostName(host) != UriHostNameType.Unknown && Own.MatchesHostname(host);
 
     public WhoSpeaks WhoSpeaks(DateTimeOffset now) =>
-        Source == CertificateSource.SelfMade ? Core.WhoSpeaks.AfterWarning
-        : IsTrusted && !IsRefusedBySome && now < ExpiresAt ? Core.WhoSpeaks.Everybody
-        : Core.WhoSpeaks.WhereTrusted;
+        Source == CertificateSource.SelfMade ? Platform.Http.WhoSpeaks.AfterWarning
+        : IsTrusted && !IsRefusedBySome && now < ExpiresAt ? Platform.Http.WhoSpeaks.Everybody
+        : Platform.Http.WhoSpeaks.WhereTrusted;
 }

@@ -1,4 +1,4 @@
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>A feature that takes uploads. It decides who may add one and who may see it.</summary>
 public interface IMediaOwner

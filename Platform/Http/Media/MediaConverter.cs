@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Storage;
+using Platform.Storage;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Turns what phones produce into what every phone shows, where the tools for it are installed.</summary>
 public sealed class MediaConverter(

@@ -1,11 +1,10 @@
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Net.Http.Headers;
-using Storage;
+using Platform.Storage;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Pictures and recordings: taken in by content, served only to those who may see their gathering, consultation or
@@ -23,10 +22,10 @@ public sealed class MediaRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/media", Upload)
+        api.MapLazyPost("/media", Upload)
             .Takes<MediaForm>("multipart/form-data")
             .Produces<MediaView>(StatusCodes.Status201Created);
-        api.MapGet(
+        api.MapLazyGet(
                 "/media/{id}",
                 (
                     string id,
@@ -37,7 +36,7 @@ public sealed class MediaRoutes : IRoutes
                 ) => Serve(id, thumb: false, context, owners, media, cancellation)
             )
             .Produces<Stream>(contentType: "application/octet-stream");
-        api.MapGet(
+        api.MapLazyGet(
                 "/media/{id}/thumb",
                 (
                     string id,

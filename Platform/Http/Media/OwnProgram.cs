@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using static System.IO.Path;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>How the hub starts its own program once more.</summary>
 public static class OwnProgram

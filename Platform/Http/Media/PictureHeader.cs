@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Reads kind and dimensions from the first bytes of a picture. It decodes nothing, follows no offset out of the bytes

@@ -1,4 +1,4 @@
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>The formats a picture may have, known by their first bytes and never by a name or a claimed type.</summary>
 public enum PictureKind

@@ -1,9 +1,9 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Net.Http.Headers;
-using Storage;
+using Platform.Storage;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Takes a picture, a recording where <paramref name="clips"/> may be sent, or a file where <paramref name="files"/> may, out of a multipart body, part by part into spool files, each bounded and known by its own bytes. The

@@ -1,6 +1,6 @@
 using SkiaSharp;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>The most that a picture may measure after it is redrawn.</summary>
 public sealed record PictureSize(float Width, float Height, long Bytes)

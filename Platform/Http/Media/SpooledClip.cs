@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// A recording on its way in: its bytes in a file that vanishes when closed, its format from its content.

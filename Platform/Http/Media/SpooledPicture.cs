@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// A picture on its way in: its bytes in a file that vanishes when closed, its facts from its own header.

@@ -1,4 +1,4 @@
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// The memory that all tools of a node share. A container that exceeds its limit is killed whole, with its meetings, so a

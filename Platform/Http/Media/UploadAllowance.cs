@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Options;
-using Storage;
+using Platform.Storage;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>How much room uploads may take; from the configuration's section <c>Uploads</c>.</summary>
 [Section("Uploads", Applies.AtOnce)]

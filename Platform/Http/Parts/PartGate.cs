@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Refuses the routes of a part that is switched off.</summary>
 public static class PartGate

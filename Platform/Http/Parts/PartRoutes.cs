@@ -1,8 +1,7 @@
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>The switches of the optional parts.</summary>
 [Tags("Parts")]
@@ -11,8 +10,8 @@ public sealed class PartRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/parts", Read);
-        api.MapPost("/parts", async (SwitchPart asked, Acting by, PartSwitches parts) =>
+        api.MapLazyGet("/parts", Read);
+        api.MapLazyPost("/parts", async (SwitchPart asked, Acting by, PartSwitches parts) =>
             Answers.Done(await parts.Switch(by, asked))
         );
     }

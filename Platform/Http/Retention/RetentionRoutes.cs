@@ -1,8 +1,7 @@
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>How long data is kept, for operators; and what a member can take back.</summary>
 [Tags("Retention")]
@@ -12,22 +11,22 @@ public sealed class RetentionRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         var system = api.MapAdmin(Duty.System);
-        system.MapGet("/retention", static async (RetentionJob job, CancellationToken cancellation) =>
+        system.MapLazyGet("/retention", static async (RetentionJob job, CancellationToken cancellation) =>
             Answers.Ok(await job.Read(cancellation))
         );
-        system.MapPost("/retention", static async (SetRetention asked, Operating by, RetentionPolicies policies) =>
+        system.MapLazyPost("/retention", static async (SetRetention asked, Operating by, RetentionPolicies policies) =>
             Answers.Done(await policies.Set(by, asked))
         );
-        system.MapPost(
+        system.MapLazyPost(
             "/retention/confirm",
             static async (ConfirmRetention asked, Operating by, IRetentionHolds holds, TimeProvider clock) =>
                 Answers.Done(await holds.Confirm(((Operator)by).Id, asked, clock.GetUtcNow()))
         );
 
-        api.MapGet("/me/consents", static async (Acting by, Consents consents) =>
+        api.MapLazyGet("/me/consents", static async (Acting by, Consents consents) =>
             Answers.Ok(await consents.Of(by.Actor.Member))
         );
-        api.MapPost("/me/consents/withdraw", static async (WithdrawConsent asked, Acting by, Consents consents) =>
+        api.MapLazyPost("/me/consents/withdraw", static async (WithdrawConsent asked, Acting by, Consents consents) =>
             Answers.Done(await consents.Withdraw(by, asked))
         );
     }

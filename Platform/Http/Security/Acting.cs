@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Who calls a route, with standing and offices as they are now: a route names it as a parameter.</summary>
 [SuppressMessage("Usage", "CA2225", Justification = "The actor stands in the property.")]

@@ -1,6 +1,6 @@
 using System.Threading.RateLimiting;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Bounds the tries of one address in a minute. State is this node's own; what is kept of an address ends with its

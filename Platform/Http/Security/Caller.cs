@@ -1,7 +1,7 @@
 using System.Security.Claims;
 using Microsoft.AspNetCore.Http;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// What a request's session says of its caller. Standing and offices are read anew for each decision, never kept in a

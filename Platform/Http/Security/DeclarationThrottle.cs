@@ -1,4 +1,4 @@
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Bounds what an address without a session may declare, apply for or ask about, so that nobody fills the desks or

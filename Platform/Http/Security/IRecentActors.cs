@@ -1,4 +1,4 @@
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Members' standings as read within the last few seconds, for pages that everybody opens at once.</summary>
 public interface IRecentActors

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Opens a class's routes to accounts that an officer may still have in hand. A route that declares a private text with

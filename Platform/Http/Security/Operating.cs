@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// The operator who calls a route of <see cref="AdminGroup.MapAdmin"/>: a route names it as a parameter.

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Lets members' requests run a few at a time, so that gatherings, which pass it, never stand behind hundreds of pages. When

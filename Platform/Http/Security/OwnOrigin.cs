@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Lets a state-changing request through only from the hub's own pages (header <see cref="Header"/> and, where the

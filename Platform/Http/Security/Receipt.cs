@@ -3,7 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// What a person without a session keeps of a declaration: 20 signs of Crockford's alphabet, 100 random bits, made by

@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Puts protective headers on every answer, before anything else may answer. A handler may set a stricter

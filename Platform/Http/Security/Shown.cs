@@ -1,4 +1,4 @@
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>What about a member a route shows to others. The page 谁能看到我的什么 lists these, in this order.</summary>
 [Flags]

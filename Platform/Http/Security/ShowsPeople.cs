@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>A route's declaration of what it shows about people.</summary>
 /// <param name="Look">What the audit calls a look at it; null if none is noted.</param>

@@ -2,7 +2,7 @@ using System.Threading.RateLimiting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.RateLimiting;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Bounds all API requests of one session or, before sign-in, of one address, so that a broken or hostile client

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Keeps requests about reports out of logs, figures and traces, and a reporter's requests apart from any session (ADR

@@ -1,9 +1,9 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage;
+using Platform.Storage;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Serves the files by which 企业微信 and 微信 check who owns a domain, such as <c>WW_verify_….txt</c>. They come from a folder
@@ -14,7 +14,7 @@ public static class VerificationFiles
     internal const string Folder = "verification";
 
     public static void MapVerificationFiles(this IEndpointRouteBuilder endpoints) =>
-        endpoints.MapGet("/{provider}_verify_{code}.txt", Serve).AllowAnonymous().ExcludeFromDescription();
+        endpoints.MapLazyGet("/{provider}_verify_{code}.txt", Serve).AllowAnonymous().ExcludeFromDescription();
 
     private static IResult Serve(string provider, string code, HubDatabase database)
     {

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>What the live path tells of itself: figures only, nothing about persons or texts.</summary>
 public sealed class LiveMeter : IDisposable

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Listens to the meters of this process and keeps their figures, for <c>/metrics</c> and for what the node tells of

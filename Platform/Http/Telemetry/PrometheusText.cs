@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Writes figures in the Prometheus text format, version 0.0.4: names with underscores and their unit, counters with

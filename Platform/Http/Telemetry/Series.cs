@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>How an instrument's figures are kept and told.</summary>
 public enum Keeping

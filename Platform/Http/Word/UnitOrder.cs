@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>The order of groups and branches: 第一, 第2 and 第十二 by their numbers, others by pinyin.</summary>
 public static partial class UnitOrder

@@ -1,7 +1,7 @@
 using System.IO.Compression;
-using Storage;
+using Platform.Storage;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Makes Word files that have pictures. The Open XML SDK holds a whole package in memory and compresses every part, so it

@@ -4,7 +4,7 @@ using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Wordprocessing;
 using WordRow = DocumentFormat.OpenXml.Wordprocessing.TableRow;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Finds and fills placeholders such as <c>{{会议时间}}</c> in somebody's own document. Word cuts a paragraph's text into runs

@@ -1,4 +1,4 @@
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// The measures of an A4 document. Lengths are in twips, a twentieth of a point; the size of text is in half-points.

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using System.Xml;
 using System.Xml.Linq;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 public enum WordFault
 {

@@ -4,7 +4,7 @@ using Art = DocumentFormat.OpenXml.Drawing;
 using Pic = DocumentFormat.OpenXml.Drawing.Pictures;
 using Placed = DocumentFormat.OpenXml.Drawing.Wordprocessing;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Puts photos and scans into a document, which <see cref="WordFiles"/> has to make.</summary>
 public static class WordPictures

@@ -2,7 +2,7 @@ using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Vml;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>The texts that a page can show although they stand in none of its paragraphs, each with the way to change it.</summary>
 internal static class WordSideTexts

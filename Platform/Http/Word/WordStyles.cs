@@ -1,7 +1,7 @@
 using System.Globalization;
 using DocumentFormat.OpenXml.Wordprocessing;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>The names are the ids of the styles in the file.</summary>
 public enum WordStyle

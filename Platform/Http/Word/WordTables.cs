@@ -2,7 +2,7 @@ using DocumentFormat.OpenXml.Wordprocessing;
 using Table = DocumentFormat.OpenXml.Wordprocessing.Table;
 using TableRow = DocumentFormat.OpenXml.Wordprocessing.TableRow;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <param name="Share">Of the page's width, in proportion to the other columns.</param>
 /// <param name="IsText">Its cells begin at the left instead of standing in the middle.</param>

@@ -2,7 +2,7 @@ using System.Globalization;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Wordprocessing;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Paragraphs, runs and fields, and how Chinese documents write dates and ordinals.</summary>
 public static class WordText

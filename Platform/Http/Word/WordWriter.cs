@@ -3,7 +3,7 @@ using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Wordprocessing;
 using Table = DocumentFormat.OpenXml.Wordprocessing.Table;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Writes an A4 document with page numbers. The file is complete once this is disposed of.</summary>
 public sealed class WordWriter : IDisposable

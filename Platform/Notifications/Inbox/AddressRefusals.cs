@@ -1,4 +1,4 @@
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 public static class AddressRefusals
 {

@@ -1,8 +1,8 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>How a channel did within the last day. People whom the provider does not know are no failure of the channel.</summary>
 /// <param name="Why">What the provider said last when it took no message: a code, and what belongs to it.</param>

@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 [method: ExplicitConstructor]
 internal sealed record DueLine(

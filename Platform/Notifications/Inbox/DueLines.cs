@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>The dispatcher's queue: which lines are due, what was attempted, and when their next turn is.</summary>
 public sealed class DueLines(

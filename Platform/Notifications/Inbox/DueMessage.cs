@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>What one person is told, and the ways that are left to reach them.</summary>
 internal sealed record DueMessage(MessageCard Card, DueLine[] Lines, ChannelAddress[] Ways)

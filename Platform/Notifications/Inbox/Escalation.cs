@@ -1,6 +1,6 @@
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>When nobody's phone rings, by the hub's calendar. The start is included, the end is not.</summary>
 public readonly record struct QuietHours(TimeOnly From, TimeOnly Until)

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>Lines of the inbox, attempts to deliver them, and verification codes.</summary>
 public sealed class InboxExpiry(HubDatabase database) : IFeature, IExpiring

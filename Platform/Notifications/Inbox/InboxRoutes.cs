@@ -1,11 +1,9 @@
-using Grains.Notifications;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>The member's own inbox, and how far a summons has got.</summary>
 [Tags("Inbox")]
@@ -14,7 +12,7 @@ public sealed class InboxRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost(
+        api.MapLazyPost(
             "/me/inbox/read",
             async Task<Answer> (InboxReadRequest asked, HttpContext context, InboxService inbox) =>
                 Shape.Id(asked.Place) && (asked.Until is not { } until || Moments.Is(until))
@@ -27,7 +25,7 @@ public sealed class InboxRoutes : IRoutes
                     )
                     : Rulebook.Invalid
         );
-        api.MapGet(
+        api.MapLazyGet(
             "/me/phone",
             async (HttpContext context, InboxService inbox, IGrainFactory grains, CancellationToken cancellation) =>
                 Answers.Ok(
@@ -38,11 +36,11 @@ public sealed class InboxRoutes : IRoutes
                     )
                 )
         );
-        api.MapPost("/me/phone/quiet", async (QuietRequest asked, HttpContext context, InboxService inbox) =>
+        api.MapLazyPost("/me/phone/quiet", async (QuietRequest asked, HttpContext context, InboxService inbox) =>
             Answers.Done(await inbox.Silence(context.User.Member(), asked.Starts, asked.Ends))
         );
         // Which channels have been set up: there is no button for others.
-        api.MapGet("/channels", static (IEnumerable<IChannel> channels, Sms sms) =>
+        api.MapLazyGet("/channels", static (IEnumerable<IChannel> channels, Sms sms) =>
             Answers.Ok(
                 (Way[])
                     [
@@ -51,7 +49,7 @@ public sealed class InboxRoutes : IRoutes
                     ]
             )
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/me/phone/code",
             async Task<Answer> (CodeRequest asked, HttpContext context, Addresses addresses) =>
             {
@@ -59,17 +57,17 @@ public sealed class InboxRoutes : IRoutes
                 return wait is { } again ? Answers.Refused(refusal!, again) : Answers.Done(refusal);
             }
         );
-        api.MapPost("/me/phone/confirm", async (ConfirmRequest asked, HttpContext context, Addresses addresses) =>
+        api.MapLazyPost("/me/phone/confirm", async (ConfirmRequest asked, HttpContext context, Addresses addresses) =>
             Answers.Done(await addresses.Confirm(context.User.Member(), asked.Channel, asked.Code))
         );
-        api.MapPost("/me/phone/choose", async (ChooseRequest asked, HttpContext context, InboxService inbox) =>
+        api.MapLazyPost("/me/phone/choose", async (ChooseRequest asked, HttpContext context, InboxService inbox) =>
             Answers.Done(await inbox.Choose(context.User.Member(), asked.Channel))
         );
-        api.MapPost("/me/phone/forget", async (ForgetRequest asked, HttpContext context, Addresses addresses) =>
+        api.MapLazyPost("/me/phone/forget", async (ForgetRequest asked, HttpContext context, Addresses addresses) =>
             Answers.Done(await addresses.Forget(context.User.Member(), asked.Channel))
         );
-        api.MapGet("/me/phone/push", static async (WebPush push) => Answers.Ok(new PushKey(await push.Key())));
-        api.MapPost("/me/phone/push", async (PushBrowser browser, HttpContext context, WebPush push) =>
+        api.MapLazyGet("/me/phone/push", static async (WebPush push) => Answers.Ok(new PushKey(await push.Key())));
+        api.MapLazyPost("/me/phone/push", async (PushBrowser browser, HttpContext context, WebPush push) =>
             Answers.Done(await push.Add(context.User.Member(), browser))
         );
     }

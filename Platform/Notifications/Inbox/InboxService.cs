@@ -1,10 +1,10 @@
 using Dapper;
-using Grains.Organisation;
-using Storage;
-using Storage.Journal;
-using Storage.Queries;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Journal;
+using Platform.Storage.Queries;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>How messages reach the member outside the hub.</summary>
 /// <param name="Starts">When the phone falls silent, in minutes of the day; at <paramref name="Ends"/> it may ring again.</param>

@@ -1,4 +1,4 @@
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>Words what is due for one person as one message.</summary>
 public sealed class MessageCards(IEnumerable<INoticeTarget> targets, HubCalendar calendar, WorkingDays workingDays)

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>
 /// On the morning of a working day, officers for whom something waits find a line of it in their inbox, which goes out at

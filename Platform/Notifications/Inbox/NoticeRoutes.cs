@@ -1,10 +1,8 @@
-using Grains.Notifications;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>
 /// What ended or was decided for the reader: the event <c>notice</c> says that it changed, this is how it is read back.
@@ -14,7 +12,7 @@ namespace Web.Notifications;
 public sealed class NoticeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapGet("/me/notices", async (Acting by, OwnNotices own, CancellationToken cancellation) =>
+        api.MapLazyGet("/me/notices", async (Acting by, OwnNotices own, CancellationToken cancellation) =>
                 Answers.Ok(await own.Read(by, cancellation))
             )
             .Shows(Shown.Office);

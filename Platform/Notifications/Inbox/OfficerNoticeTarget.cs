@@ -1,7 +1,7 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>Officers' morning digest, and alarms about the channels.</summary>
 public sealed class OfficerNoticeTarget : IFeature, INoticeTarget

@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 public sealed record NoticesView(NoticeView[] Notices);
 

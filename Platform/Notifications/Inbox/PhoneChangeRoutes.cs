@@ -1,12 +1,9 @@
-using Grains.Notifications;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>Changing one's own phone number. The number can reset the password, so the password is asked for first.</summary>
 [Tags("Inbox")]
@@ -15,8 +12,8 @@ public sealed class PhoneChangeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/me/phone/change/code", Ask);
-        api.MapPost("/me/phone/change", async (NewPhoneCode asked, HttpContext context, PhoneChanges phones) =>
+        api.MapLazyPost("/me/phone/change/code", Ask);
+        api.MapLazyPost("/me/phone/change", async (NewPhoneCode asked, HttpContext context, PhoneChanges phones) =>
             Answers.Done(await phones.Confirm(context.User.Member(), asked.Code))
         );
     }

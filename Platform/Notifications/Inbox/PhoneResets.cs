@@ -1,8 +1,8 @@
-using Grains.Organisation;
 using Microsoft.Extensions.Logging;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>
 /// A forgotten password is replaced with a code sent to the member's phone. Anybody may ask, so nothing here tells the caller

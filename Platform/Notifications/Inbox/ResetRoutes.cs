@@ -1,12 +1,10 @@
-using Grains.Notifications;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
-namespace Web.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>
 /// A forgotten password, replaced with a code sent by SMS. The answers and their delays are the same for any phone.
@@ -16,9 +14,9 @@ public sealed class ResetRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/password/reset", (Sms sms) => Answers.Ok(new ResetView(sms.IsOn))).AllowAnonymous();
-        api.MapPost("/password/reset/code", Ask).AllowAnonymous();
-        api.MapPost("/password/reset", Reset).AllowAnonymous();
+        api.MapLazyGet("/password/reset", (Sms sms) => Answers.Ok(new ResetView(sms.IsOn))).AllowAnonymous();
+        api.MapLazyPost("/password/reset/code", Ask).AllowAnonymous();
+        api.MapLazyPost("/password/reset", Reset).AllowAnonymous();
     }
 
     private static Answer Ask(ResetCodeRequest asked, HttpContext context, PhoneResets resets, SignInThrottle throttle)

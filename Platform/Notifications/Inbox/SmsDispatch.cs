@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Options;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>Sends the lines whose SMS is due, within the day's budget.</summary>
 public sealed class SmsDispatch(

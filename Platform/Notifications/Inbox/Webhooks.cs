@@ -5,10 +5,10 @@ using System.Text;
 using System.Text.Json;
 using Dapper;
 using Microsoft.Extensions.Logging;
+using Platform.Storage;
 using StandardWebhooks;
-using Storage;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>A program outside that is told what happens.</summary>
 /// <param name="PausedAt">It failed for two days. Its calls wait until it is resumed.</param>

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>
 /// A 签名 that 阿里云 has approved works only with the carriers that have registered it. The values are those of

@@ -5,7 +5,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>SMS through 阿里云: its API of 2017-05-25, signed with ACS3-HMAC-SHA256.</summary>
 internal sealed partial class AliyunSms(SmsOptions options, TimeProvider clock) : ISmsSender

@@ -1,4 +1,4 @@
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>
 /// The token of an app in a messenger. It is renewed before it ends, by one request for all who need it at that moment.

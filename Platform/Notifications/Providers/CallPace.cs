@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>
 /// Lets calls wait their turn, so that a provider sees at most so many within any span of time. A turn is free again

@@ -1,9 +1,9 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using Grains.Organisation;
 using Microsoft.Extensions.Options;
+using Platform.Organisation;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>An app in 钉钉.</summary>
 [Section("DingTalk", Applies.AfterRestart)]

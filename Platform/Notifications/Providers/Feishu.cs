@@ -6,10 +6,10 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Grains.Organisation;
 using Microsoft.Extensions.Options;
+using Platform.Organisation;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>An app in 飞书.</summary>
 [Section("Feishu", Applies.AfterRestart)]

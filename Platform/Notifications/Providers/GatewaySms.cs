@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.Json;
 using StandardWebhooks;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>SMS through a program of the customer's. Its answer is only a status.</summary>
 internal sealed class GatewaySms(SmsOptions options, TimeProvider clock) : ISmsSender

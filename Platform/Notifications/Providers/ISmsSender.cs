@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>The values of an SMS. Its words are a template that the provider has approved.</summary>
 /// <param name="Name"><c>time</c> or <c>code</c>.</param>

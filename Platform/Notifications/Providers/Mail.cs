@@ -6,7 +6,7 @@ using MailKit.Security;
 using Microsoft.Extensions.Options;
 using MimeKit;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>The server that takes the hub's mail. Without <see cref="Host"/> the channel is off.</summary>
 [Section("Mail", Applies.OnServer)]

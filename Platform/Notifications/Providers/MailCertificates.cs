@@ -1,7 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>
 /// Judges a mail server's certificate. A company's own CA often has no revocation list, and a closed network cannot

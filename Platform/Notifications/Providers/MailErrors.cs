@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
 using MailKit.Net.Smtp;
 using MailKit.Security;
-using static Grains.Core.ProviderErrorKind;
+using static Platform.Core.ProviderErrorKind;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>What a mail server's refusals mean (RFC 5321, section 4.2, and RFC 3463).</summary>
 internal static partial class MailErrors

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Organisation;
+using Platform.Organisation;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>
 /// Messages through an app in a company's messenger, which also says who holds a phone. After a refusal of the whole app

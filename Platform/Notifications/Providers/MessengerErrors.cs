@@ -1,6 +1,6 @@
-using static Grains.Core.ProviderErrorKind;
+using static Platform.Core.ProviderErrorKind;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>What the messengers' error codes mean. Null: Hub does not know the code.</summary>
 internal static class MessengerErrors

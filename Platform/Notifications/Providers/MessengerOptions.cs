@@ -1,4 +1,4 @@
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>An app of the company in a messenger. Without <see cref="Secret"/> the channel is off.</summary>
 /// <remarks>Which company it is can be said on the server only. With a company of their own, an operator could sign in as any member.</remarks>

@@ -4,7 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>What a messenger answered. The three put the same things into different places.</summary>
 /// <param name="Code"><see cref="Ok"/>, its error code, or <c>HTTP 404</c> for an answer that has none.</param>

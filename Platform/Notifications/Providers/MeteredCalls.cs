@@ -1,9 +1,9 @@
 using System.Data.Common;
 using System.Globalization;
 using Microsoft.Extensions.Logging;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>Counts the calls that use up a provider's monthly quota. Counting never fails the call.</summary>
 /// <param name="database">Absent in <c>hub check</c>, which stores nothing.</param>

@@ -1,4 +1,4 @@
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>Keeps to a provider's limit of so many within any span of time.</summary>
 internal sealed class SlidingBudget(int limit, TimeSpan span)

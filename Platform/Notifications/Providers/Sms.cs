@@ -1,9 +1,9 @@
-using Grains.Organisation;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>What became of an SMS.</summary>
 /// <param name="Outcome">Null: it was not sent, and may be later.</param>

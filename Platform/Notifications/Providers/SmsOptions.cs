@@ -1,4 +1,4 @@
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>Who sends the hub's SMS.</summary>
 public enum SmsProvider

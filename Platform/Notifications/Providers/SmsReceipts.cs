@@ -1,4 +1,4 @@
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>Waits for the carrier's word on an SMS that its provider has taken.</summary>
 internal static class SmsReceipts

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Options;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>Asks the SMS provider whether it would take the hub's messages.</summary>
 public sealed class SmsTrial(IOptions<SmsOptions> options, TimeProvider clock) : IFeature, ITriable

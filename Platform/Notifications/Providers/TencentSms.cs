@@ -6,7 +6,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>SMS through 腾讯云: its API of 2021-01-11, signed with TC3-HMAC-SHA256.</summary>
 internal sealed partial class TencentSms(SmsOptions options, TimeProvider clock) : ISmsSender

@@ -1,8 +1,8 @@
 using System.Net.Http.Json;
-using Grains.Organisation;
 using Microsoft.Extensions.Options;
+using Platform.Organisation;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>An app in 企业微信.</summary>
 [Section("WeCom", Applies.AfterRestart)]

@@ -8,13 +8,13 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Dapper;
-using Grains.Organisation;
 using Lib.Net.Http.WebPush;
 using Lib.Net.Http.WebPush.Authentication;
 using Microsoft.Extensions.Options;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
-namespace Grains.Notifications;
+namespace Platform.Notifications;
 
 /// <summary>A browser that shows messages, as it describes itself.</summary>
 /// <param name="Endpoint">The address that the browser's push service gave it.</param>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Sessions, and claims to an account.</summary>
 public sealed class AccountExpiry(HubDatabase database, RetentionPolicies policies) : IFeature, IExpiring

@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What changed about the ways into the member's account, and what is missing.</summary>
 public sealed class AccountNoticeSource(HubDatabase database) : IFeature, INoticeSource

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The changes that other areas make to accounts.</summary>
 public static class AccountRows

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Who may put a new sign-in code in the place of somebody's password: pure.</summary>
 public static class AccountRules

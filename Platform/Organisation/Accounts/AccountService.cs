@@ -1,10 +1,10 @@
 using System.Data.Common;
 using Dapper;
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// A session to open. <paramref name="Id"/> is the SHA-256 of the cookie's token, in hex: the token itself is stored

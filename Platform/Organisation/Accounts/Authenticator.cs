@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using OtpNet;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What an authenticator app needs: the key to type, and the address that its QR code holds.</summary>
 public sealed record AuthenticatorKey(string Key, string Address);

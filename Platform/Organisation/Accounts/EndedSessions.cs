@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Lets web nodes learn of ended sessions without comparing all that they hold. A trigger lists each one in the transaction

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Officers who are responsible for many members must have a second factor. Their 14 days begin when the hub first sees that,

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The request to set up a second factor.</summary>
 public sealed class FactorNoticeTarget : IFeature, INoticeTarget

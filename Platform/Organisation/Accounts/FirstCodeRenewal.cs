@@ -1,9 +1,9 @@
 using Dapper;
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 [method: ExplicitConstructor]
 public sealed record WaitingMember(string Id, string Number, string Name);

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Somebody whom the password or a provider has shown to be the member.</summary>
 /// <param name="Hash">The password's hash at that moment. With another one by now, no session opens.</param>

@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Carries a cookie's token to another address or browser, once. It stays the same session, so it is no fresher there, and

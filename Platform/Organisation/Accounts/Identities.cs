@@ -1,10 +1,10 @@
 using System.Data.Common;
 using Dapper;
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Gives a member a 工号, or takes it away where it is empty.</summary>
 public sealed record SetStaffNumber(string? RequestId, string? StaffNumber, FieldValues? Was = null) : IEdit;

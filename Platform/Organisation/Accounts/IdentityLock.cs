@@ -1,9 +1,9 @@
 using System.Data.Common;
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// An officer who has seen a sign-in code could use the account to read incomes or to sign for somebody else. So the code locks dues

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Members whom the staff directory no longer lists. Those who have left can link no company account.</summary>
 public static class LeaverRows

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What messages outside the hub may do and what signing in takes, as the organisation has decided.</summary>
 /// <param name="Version">0: nobody has decided anything.</param>

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A reset account that waits for somebody to confirm its owner, or that the reader confirmed within a day.</summary>
 /// <param name="MayConfirm">False for the officer who gave out the code, who has to ask somebody else.</param>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The one account that stays open when the demo's are closed, and its new password.</summary>
 public sealed record KeptSignIn(string Number, string Password);

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A code that was typed correctly.</summary>
 public sealed record RightCode(string Member, Way Channel, string Address, DateTimeOffset SentAt)

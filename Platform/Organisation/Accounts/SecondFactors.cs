@@ -1,11 +1,11 @@
 using System.Data.Common;
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A passkey as stored.</summary>
 /// <param name="Id">The credential's id, base64url.</param>

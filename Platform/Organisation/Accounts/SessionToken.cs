@@ -2,7 +2,7 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// By what a session is known: 256 random bits that mean nothing by themselves. The hub keeps only their SHA-256, so a copy

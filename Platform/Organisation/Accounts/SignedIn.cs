@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Who has ever signed in. Everybody else is 未激活.</summary>
 public static class SignedIn

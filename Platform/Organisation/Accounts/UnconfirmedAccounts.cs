@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>An officer has had the account in hand, and no other has confirmed since who uses it.</summary>
 /// <param name="Since">When the code was issued.</param>

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What was corrected or taken back. The names are stored; never rename one.</summary>
 public enum AmendmentKind

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 public sealed class AmendmentData(HubDatabase database) : IFeature, IPersonalData, IExpiring
 {

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Corrections that concern the member, or an organisation whose files they keep.</summary>
 public sealed class AmendmentNoticeSource(HubDatabase database) : IFeature, INoticeSource

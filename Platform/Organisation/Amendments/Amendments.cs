@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Reads what officers have corrected or taken back.</summary>
 public sealed class Amendments(HubDatabase database) : IFeature

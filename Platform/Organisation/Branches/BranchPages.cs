@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Lets a command refresh the open pages of a branch.</summary>
 public static class BranchPages

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// A branch as a live object, formal or virtual: who is online. Nodes report, it counts, watchers are told at most once a

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What the pages of branches, clubs and points need to know about gatherings.</summary>
 public interface IGatheringHistory

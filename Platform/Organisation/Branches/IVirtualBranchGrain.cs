@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// A virtual branch (<c>v-…</c>) or life group (<c>l-…</c>): its settings, applications and election. It never loads the

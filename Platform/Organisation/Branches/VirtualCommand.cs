@@ -1,6 +1,4 @@
-using System.Text.Json.Serialization;
-
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// What a member or officer asks of a virtual branch or life group. Sent again under its id it does nothing more.

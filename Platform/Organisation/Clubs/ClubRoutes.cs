@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Clubs that branches have taken on. <c>{id}</c> of the reading is a branch or a club, of the commands a branch.
@@ -15,11 +13,11 @@ public sealed class ClubRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/clubs", Read);
-        api.MapPost("/nodes/{id}/clubs", async (string id, LinkClub asked, Acting by, ClubService clubs) =>
+        api.MapLazyGet("/nodes/{id}/clubs", Read);
+        api.MapLazyPost("/nodes/{id}/clubs", async (string id, LinkClub asked, Acting by, ClubService clubs) =>
             Answers.Done(await clubs.Link(by, id, asked))
         );
-        api.MapPost("/nodes/{id}/clubs/end", async (string id, UnlinkClub asked, Acting by, ClubService clubs) =>
+        api.MapLazyPost("/nodes/{id}/clubs/end", async (string id, UnlinkClub asked, Acting by, ClubService clubs) =>
             Answers.Done(await clubs.Unlink(by, id, asked))
         );
     }

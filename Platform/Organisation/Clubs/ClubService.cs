@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The branch takes a club on: what the club does counts as the branch's activity from now on. By officers of the branch or above.</summary>
 public sealed record LinkClub(string? RequestId, string? Club);

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Totals and lists of a subtree, at a cost that does not grow with it. An ordinary subtree is read as it is. A very large one

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A stretch of the tree in the order of its paths. A path by itself stands for its subtree.</summary>
 public readonly record struct Stretch(string From, string To)

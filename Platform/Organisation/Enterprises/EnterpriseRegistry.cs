@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What became of an enterprise. A new name is no state: the registry keeps the old one in its history. The names are stored; never rename one.</summary>
 public enum EnterpriseState

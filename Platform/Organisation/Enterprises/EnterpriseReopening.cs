@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Takes back the closing or merging of an enterprise.</summary>
 public sealed record ReopenEnterprise(string? RequestId);

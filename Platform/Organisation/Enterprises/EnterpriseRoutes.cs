@@ -1,10 +1,9 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The registry of enterprises, for officers of the nodes that cover them and above.</summary>
 [Tags("Enterprises")]
@@ -17,36 +16,40 @@ public sealed class EnterpriseRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/enterprises", List);
-        api.MapPost("/enterprises", (RegisterEnterprise asked, Acting by, EnterpriseService service) =>
+        api.MapLazyGet("/enterprises", List);
+        api.MapLazyPost("/enterprises", (RegisterEnterprise asked, Acting by, EnterpriseService service) =>
             TreeRoutes.Done(service.Register(by, asked))
         );
         var enterprise = api.MapGroup("/enterprises/{id}");
-        enterprise.MapPost("/amend", (string id, AmendEnterprise asked, Acting by, EnterpriseService service) =>
+        enterprise.MapLazyPost("/amend", (string id, AmendEnterprise asked, Acting by, EnterpriseService service) =>
             TreeRoutes.Done(service.Amend(by, id, asked))
         );
-        enterprise.MapPost("/cover", (string id, CoverEnterprise asked, Acting by, EnterpriseService service) =>
+        enterprise.MapLazyPost("/cover", (string id, CoverEnterprise asked, Acting by, EnterpriseService service) =>
             TreeRoutes.Done(service.Cover(by, id, asked))
         );
-        enterprise.MapPost("/declare", (string id, DeclareMember asked, Acting by, EnterpriseService service) =>
+        enterprise.MapLazyPost("/declare", (string id, DeclareMember asked, Acting by, EnterpriseService service) =>
             TreeRoutes.Done(service.Declare(by, id, asked))
         );
-        enterprise.MapPost("/withdraw", (string id, WithdrawMember asked, Acting by, EnterpriseService service) =>
+        enterprise.MapLazyPost("/withdraw", (string id, WithdrawMember asked, Acting by, EnterpriseService service) =>
             TreeRoutes.Done(service.Withdraw(by, id, asked))
         );
-        enterprise.MapPost("/seat", (string id, GrantSeat asked, Acting by, EnterpriseService service) =>
+        enterprise.MapLazyPost("/seat", (string id, GrantSeat asked, Acting by, EnterpriseService service) =>
             TreeRoutes.Done(service.Seat(by, id, asked))
         );
-        enterprise.MapPost("/end-seat", (string id, EndSeat asked, Acting by, EnterpriseService service) =>
+        enterprise.MapLazyPost("/end-seat", (string id, EndSeat asked, Acting by, EnterpriseService service) =>
             TreeRoutes.Done(service.EndSeat(by, id, asked))
         );
-        enterprise.MapPost("/mass", async (string id, SetMassOrganisation asked, Acting by, MassOrganisations masses) =>
-            Answers.Done(await masses.Set(by, id, asked))
+        enterprise.MapLazyPost(
+            "/mass",
+            async (string id, SetMassOrganisation asked, Acting by, MassOrganisations masses) =>
+                Answers.Done(await masses.Set(by, id, asked))
         );
-        enterprise.MapPost("/reopen", (string id, ReopenEnterprise asked, Acting by, EnterpriseReopening reopening) =>
-            TreeRoutes.Done(reopening.Reopen(by, id, asked))
+        enterprise.MapLazyPost(
+            "/reopen",
+            (string id, ReopenEnterprise asked, Acting by, EnterpriseReopening reopening) =>
+                TreeRoutes.Done(reopening.Reopen(by, id, asked))
         );
-        enterprise.MapPost("/end", (string id, EndEnterprise asked, Acting by, EnterpriseService service) =>
+        enterprise.MapLazyPost("/end", (string id, EndEnterprise asked, Acting by, EnterpriseService service) =>
             TreeRoutes.Done(service.End(by, id, asked))
         );
     }

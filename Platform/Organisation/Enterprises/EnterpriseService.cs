@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Options;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A new enterprise. The client chooses its id (<c>e-…</c>).</summary>
 /// <param name="Node">The node that covers it.</param>

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>工会, 共青团, 妇联. The names are stored; never rename one.</summary>
 public enum MassKind

@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// When an enterprise gets which kind of organisation (rules §2). The numbers are the rules' own; a tenant with other

@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Where a hit stands in the order: the next page begins behind it.</summary>
 /// <param name="Fit">0 where the words are the name, 1 where it begins with them, 2 where it holds them.</param>

@@ -1,12 +1,10 @@
 using System.Text.Json;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage.Queries;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage.Queries;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Something that was found: never a person.</summary>
 /// <param name="Line">What stands under the name: the organisation above, a topic, an industry.</param>
@@ -48,8 +46,8 @@ public sealed class FindRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/find", Find);
-        api.MapGet("/find/{id}", Card);
+        api.MapLazyGet("/find", Find);
+        api.MapLazyGet("/find/{id}", Card);
     }
 
     private static async Task<Answer<FoundPageView>> Find(

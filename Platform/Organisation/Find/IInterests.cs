@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A member's topics, as words that the names of groups may contain.</summary>
 public interface IInterests

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A claim as an officer sees it: what was typed, and what the roster says to it.</summary>
 /// <param name="Branch">Of the person whom it means.</param>

@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>How a claim compares with the roster. Words of the protocol.</summary>
 public enum ClaimVerdict

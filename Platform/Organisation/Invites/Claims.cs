@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Where a claim stands. The names are stored; never rename one.</summary>
 public enum ClaimState

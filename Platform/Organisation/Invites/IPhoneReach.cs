@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What the channels that are set up can do.</summary>
 public interface IPhoneReach

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Tells officers that somebody has joined or waits for them.</summary>
 public sealed class InvitationNews(HubDatabase database) : IFeature

@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// For those who keep an organisation's files: who has joined, slips, the group's code, and the claims that wait.
@@ -15,11 +13,11 @@ public sealed class InvitationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/joining", Joining);
-        api.MapGet("/nodes/{id}/invitees", Invitees).Shows(Shown.Roster, MemberActions.Look, "names");
-        api.MapPost("/nodes/{id}/slips", Issue).Shows(Shown.Roster);
-        api.MapPost("/nodes/{id}/group-code", Code);
-        api.MapPost("/nodes/{id}/claims", Decide);
+        api.MapLazyGet("/nodes/{id}/joining", Joining);
+        api.MapLazyGet("/nodes/{id}/invitees", Invitees).Shows(Shown.Roster, MemberActions.Look, "names");
+        api.MapLazyPost("/nodes/{id}/slips", Issue).Shows(Shown.Roster);
+        api.MapLazyPost("/nodes/{id}/group-code", Code);
+        api.MapLazyPost("/nodes/{id}/claims", Decide);
     }
 
     private static async Task<Answer<JoiningView>> Joining(

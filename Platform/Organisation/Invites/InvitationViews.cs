@@ -1,7 +1,6 @@
-using Grains.Organisation;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>How far an organisation has got with its first days.</summary>
 /// <param name="HasGathered">It has been summoned before.</param>

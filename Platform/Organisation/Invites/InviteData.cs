@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 public sealed class InviteData : IFeature, IPersonalData
 {

@@ -1,10 +1,9 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>For somebody who has scanned a slip or a group's code, and has no session yet.</summary>
 [Tags("Invites")]
@@ -15,12 +14,12 @@ public sealed class JoinRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/join/slip", Slip).AllowAnonymous();
-        api.MapPost("/join/slip/accept", Accept).Shows(Shown.Office).AllowAnonymous();
-        api.MapPost("/join/group", Group).AllowAnonymous();
-        api.MapPost("/join/claim", Claim).AllowAnonymous();
-        api.MapPost("/join/claim/status", Status).AllowAnonymous().DisableRateLimiting();
-        api.MapPost("/join/claim/enter", Enter).Shows(Shown.Office).AllowAnonymous();
+        api.MapLazyPost("/join/slip", Slip).AllowAnonymous();
+        api.MapLazyPost("/join/slip/accept", Accept).Shows(Shown.Office).AllowAnonymous();
+        api.MapLazyPost("/join/group", Group).AllowAnonymous();
+        api.MapLazyPost("/join/claim", Claim).AllowAnonymous();
+        api.MapLazyPost("/join/claim/status", Status).AllowAnonymous().DisableRateLimiting();
+        api.MapLazyPost("/join/claim/enter", Enter).Shows(Shown.Office).AllowAnonymous();
     }
 
     private static async Task<Answer<InvitedView>> Slip(

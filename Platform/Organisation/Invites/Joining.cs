@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The one way in which an invitation opens an account.</summary>
 internal static class Joining

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Whom a valid slip invites.</summary>
 public sealed record SlipHolder(string Slip, Actor Member, string Branch, string Issuer);

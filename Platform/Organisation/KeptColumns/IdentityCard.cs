@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Recognises the number of an identity card (GB 11643) by its shape, so that none is stored. The check digit is not asked: a

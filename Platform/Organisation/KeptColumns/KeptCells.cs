@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Reads the columns of one sheet that the office keeps as text, and adds what is wrong to the problems.</summary>
 internal sealed class KeptCells

@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The further columns of a roster that an import has kept.</summary>
 [Tags("Data")]
@@ -13,13 +11,13 @@ public sealed class KeptColumnRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/members/{id}/columns", Read).Shows(Shown.Roster, MemberActions.Look, "file");
-        api.MapPost(
+        api.MapLazyGet("/members/{id}/columns", Read).Shows(Shown.Roster, MemberActions.Look, "file");
+        api.MapLazyPost(
             "/members/{id}/columns",
             async (string id, CorrectKeptValue asked, Acting by, KeptColumnService columns) =>
                 Answers.Done(await columns.CorrectValue(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/columns",
             async (string id, CorrectKeptColumn asked, Acting by, KeptColumnService columns) =>
                 Answers.Done(await columns.CorrectColumn(by, id, asked))

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <param name="Text">Empty drops the value.</param>
 public sealed record CorrectKeptValue(

@@ -1,8 +1,8 @@
 using System.Data.Common;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The kept columns in the transactions of an import.</summary>
 public static class KeptRows

@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What a further column of the office's roster says about a member. It decides nothing in the hub.</summary>
 [method: ExplicitConstructor]

@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Somebody whose day of joining the Party comes round. <paramref name="Years"/>: how many it will be.</summary>
 [method: ExplicitConstructor]

@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>For those who keep the members' files: whom to congratulate in a month.</summary>
 [Tags("Members")]
@@ -12,7 +10,7 @@ namespace Web.Organisation;
 public sealed class BirthdayRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapGet(
+        api.MapLazyGet(
                 "/nodes/{id}/birthdays",
                 async Task<Answer<BirthdaysView>> (
                     string id,

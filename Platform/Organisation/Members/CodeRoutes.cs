@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// A forgotten password: whoever keeps the member's file gives a new sign-in code, which takes the password's place.
@@ -13,7 +11,7 @@ namespace Web.Organisation;
 [OpenToUnconfirmed]
 public sealed class CodeRoutes : IRoutes
 {
-    public void Map(IEndpointRouteBuilder api) => api.MapPost("/members/{id}/code", Give);
+    public void Map(IEndpointRouteBuilder api) => api.MapLazyPost("/members/{id}/code", Give);
 
     private static async Task<Answer<CodeView>> Give(
         string id,

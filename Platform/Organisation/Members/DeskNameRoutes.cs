@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Whom the lines of 待办 are about. The lines are read all day for the badge, so the names are asked for apart, and only a
@@ -15,7 +13,7 @@ namespace Web.Organisation;
 public sealed class DeskNameRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapGet("/desk/names", Read).Shows(Shown.Roster | Shown.Request, MemberActions.Look, "desk");
+        api.MapLazyGet("/desk/names", Read).Shows(Shown.Roster | Shown.Request, MemberActions.Look, "desk");
 
     private static async Task<Answer<DeskName[]>> Read(
         Acting by,

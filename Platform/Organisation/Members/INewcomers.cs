@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Members who came from another installation.</summary>
 public interface INewcomers

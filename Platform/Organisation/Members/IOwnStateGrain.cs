@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// What a member's devices share: drafts, what is muted, what was seen. Of two devices the last one's word holds; what was

@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Finds people by a part of their name, by its pinyin, or by a part of their phone number.</summary>
 public sealed class MemberFinder(MemberQueries members) : IFeature

@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Tells apart the people whom a page shows, whichever route it has them from.</summary>
 [Tags("Search")]
@@ -13,7 +11,7 @@ public sealed class NamesakeRoutes : IRoutes
 {
     private const int MembersMost = 100;
 
-    public void Map(IEndpointRouteBuilder api) => api.MapGet("/namesakes", Read);
+    public void Map(IEndpointRouteBuilder api) => api.MapLazyGet("/namesakes", Read);
 
     private static async Task<Answer<NamesakeHintsView>> Read(string? members, Acting by, NamesakeHints namesakes)
     {

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What a member's devices share, and nobody else ever sees. Times are when it was last changed.</summary>
 /// <param name="Drafts">Texts begun and not sent, the latest last.</param>

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What the member's devices share.</summary>
 public sealed class OwnStateData(IGrainFactory grains) : IFeature, IComputedData

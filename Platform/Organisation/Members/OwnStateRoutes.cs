@@ -1,11 +1,9 @@
 using System.Text.Json.Serialization;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What the member's own devices share: drafts, what is muted, what was seen. It is on no record and nobody else can ask for it.</summary>
 [Tags("Members")]
@@ -17,28 +15,28 @@ public sealed class OwnStateRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/own", async (HttpContext context, IGrainFactory grains) =>
+        api.MapLazyGet("/me/own", async (HttpContext context, IGrainFactory grains) =>
                 Answers.Ok(OwnStateView.Of(await Of(context, grains).Read()))
             )
             .Shows(Shown.Drafts)
             .GuardsPrivateTexts();
-        api.MapPost(
+        api.MapLazyPost(
             "/me/own/drafts",
             async Task<Answer> (OwnDraftRequest asked, HttpContext context, IGrainFactory grains) =>
                 Shape.Id(asked.Place)
                     ? Answers.Done(await Of(context, grains).Draft(asked.Place, Shape.Short(asked.Text)))
                     : Rulebook.Invalid
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/me/own/muted",
             async Task<Answer> (OwnMuteRequest asked, HttpContext context, IGrainFactory grains) =>
                 Shape.Id(asked.Place) && asked.Muted is { } muted
                     ? Answers.Done(await Of(context, grains).Mute(asked.Place, muted))
                     : Rulebook.Invalid
         );
-        api.MapPost("/me/own/read", Mark);
+        api.MapLazyPost("/me/own/read", Mark);
         // What is seen only grows, so a position that can never be reached would stay for good.
-        api.MapPost(
+        api.MapLazyPost(
             "/me/own/seen",
             async Task<Answer> (OwnSeenRequest asked, HttpContext context, IGrainFactory grains) =>
                 asked.Points is >= 0 and <= PointsMost

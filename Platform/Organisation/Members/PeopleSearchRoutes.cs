@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Finds people whose names the caller may see. The words come in the body, because they may be a phone number.</summary>
 [Tags("Search")]
@@ -12,7 +10,7 @@ namespace Web.Organisation;
 public sealed class PeopleSearchRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapPost(
+        api.MapLazyPost(
                 "/search/people",
                 async (FindPeople asked, Acting by, PeopleSearch search, CancellationToken cancellation) =>
                     await search.Find(by, asked, cancellation)

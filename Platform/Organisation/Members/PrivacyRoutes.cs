@@ -1,11 +1,9 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage.Queries;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage.Queries;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Who may see a member's membership: the member's own choice.</summary>
 [Tags("Members")]
@@ -14,11 +12,11 @@ public sealed class PrivacyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/privacy", Read).Shows(Shown.Drafts).GuardsPrivateTexts();
-        api.MapPost("/me/privacy", async (SetPrivacy asked, HttpContext context, PrivacyService privacy) =>
+        api.MapLazyGet("/me/privacy", Read).Shows(Shown.Drafts).GuardsPrivateTexts();
+        api.MapLazyPost("/me/privacy", async (SetPrivacy asked, HttpContext context, PrivacyService privacy) =>
             Answers.Done(await privacy.Set(context.User.Member(), asked))
         );
-        api.MapGet("/nodes/{id}/members", Members).Shows(Shown.Roster, MemberActions.Look, "names");
+        api.MapLazyGet("/nodes/{id}/members", Members).Shows(Shown.Roster, MemberActions.Look, "names");
     }
 
     private static async Task<Answer<PrivacyView>> Read(

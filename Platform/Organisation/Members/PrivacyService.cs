@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Changes who may see that the member belongs to the organisation; the member's own command.</summary>
 /// <param name="Conflicts">Names of people who may not see the member's in any list.</param>

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Can keep a member's post or declaration from ending.</summary>
 public interface IOfficeGuard

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Who is to hear of something that waits for a decision: the nearest organisation that can take it, not everyone

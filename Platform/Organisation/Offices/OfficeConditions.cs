@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>For a <see cref="NoticeCondition"/> on the inbox line <c>i</c>.</summary>
 public static class OfficeConditions

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Posts that the member was given, or was relieved of. An imported post is no news.</summary>
 public sealed class OfficeNoticeSource(HubDatabase database) : IFeature, INoticeSource

@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Posts: who holds what, appointing and ending, terms that end soon.</summary>
 [Tags("Offices")]
@@ -13,20 +11,22 @@ public sealed class OfficeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/offices", Read).Shows(Shown.Office);
-        api.MapPost("/nodes/{id}/offices", async (string id, Appoint asked, Acting by, OfficeService offices) =>
+        api.MapLazyGet("/nodes/{id}/offices", Read).Shows(Shown.Office);
+        api.MapLazyPost("/nodes/{id}/offices", async (string id, Appoint asked, Acting by, OfficeService offices) =>
             Answers.Done(await offices.Appoint(by, id, asked))
         );
-        api.MapPost("/nodes/{id}/offices/end", async (string id, EndOffice asked, Acting by, OfficeService offices) =>
-            Answers.Done(await offices.End(by, id, asked))
+        api.MapLazyPost(
+            "/nodes/{id}/offices/end",
+            async (string id, EndOffice asked, Acting by, OfficeService offices) =>
+                Answers.Done(await offices.End(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/nodes/{id}/offices/term",
             async (string id, CorrectTerm asked, Acting by, TermCorrections terms) =>
                 Answers.Done(await terms.Correct(by, id, asked))
         );
-        api.MapGet("/offices/due", Due).Shows(Shown.Office);
-        api.MapGet("/desk/nodes", Nodes);
+        api.MapLazyGet("/offices/due", Due).Shows(Shown.Office);
+        api.MapLazyGet("/desk/nodes", Nodes);
     }
 
     private static async Task<Answer<OfficesView>> Read(

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Who may hold which post, and who gives it: pure.</summary>
 public static class OfficeRules

@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Appoints a member to a post of a node for a term.</summary>
 /// <param name="Years">1 to 5: 3 as a rule, 5 in villages and communities (rules §2).</param>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Posts that ended only because of something that is now taken back.</summary>
 public sealed class ReturningPosts(HubDatabase database) : IFeature

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>How far a reader has followed the <see cref="RightsChanges"/>.</summary>
 /// <param name="Seen">Ids don't come in the order of their commits, so a reader keeps all that are listed.</param>

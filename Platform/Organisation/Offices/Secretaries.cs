@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A member as the server's commands name them.</summary>
 [method: ExplicitConstructor]

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Gives a running post its real start and length, such as one that came with a roster.</summary>
 public sealed record CorrectTerm(

@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Terms of office that ran out.</summary>
 public sealed class TermNoticeSource(HubDatabase database) : IFeature, INoticeSource

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Whether full members of a node whose formal relation is elsewhere vote there (S0-35). Off where there is none. Each

@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Votes for those whose formal relation is elsewhere (S0-35): off by default, shown to every member of the node where
@@ -16,8 +14,8 @@ public sealed class VotePolicyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/vote-policy", Read);
-        api.MapPost(
+        api.MapLazyGet("/nodes/{id}/vote-policy", Read);
+        api.MapLazyPost(
             "/nodes/{id}/vote-policy",
             async (string id, SetVotePolicy asked, Acting by, VotePolicyService policies) =>
                 Answers.Done(await policies.Set(by, id, asked))

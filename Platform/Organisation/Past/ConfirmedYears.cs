@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>An officer's word that Hub has a year's people right.</summary>
 public sealed record YearConfirmation(string ByName, DateTimeOffset At);

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The nodes that have got another parent since some moment. It turns today's paths into those of that moment.</summary>
 internal sealed class MovesSince

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Gives an entry about the time before Hub other days.</summary>
 public sealed record CorrectPastEntry(

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Stays and posts from before Hub are part of a member's own data, and follow a duplicate into the record that is kept.</summary>
 public sealed class PastData : IFeature, IPersonalData, IRosterFollower

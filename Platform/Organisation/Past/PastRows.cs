@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A time before Hub on the roster of a branch or a group. Both days are included.</summary>
 /// <param name="FirstDay">Null where nobody knows it.</param>

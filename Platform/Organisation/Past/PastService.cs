@@ -1,7 +1,7 @@
 using System.Globalization;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Enters a stay from before Hub. With <paramref name="Member"/>, somebody of the branch was away for a time, or came from

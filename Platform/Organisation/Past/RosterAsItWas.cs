@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Who belonged where, as what, at a moment: the parts from which every statement about past people is made. It goes by the

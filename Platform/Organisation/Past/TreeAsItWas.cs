@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Parts of statements that place a past fact in the tree of its own time. A merge takes a branch's groups along.</summary>
 public static class TreeAsItWas

@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A member and the node on whose roster they stood, under the name it had; <paramref name="Path"/> is where the node stands today.</summary>
 [method: ExplicitConstructor]

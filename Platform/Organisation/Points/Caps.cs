@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// What an award is worth today: pure arithmetic over the rule, the day's entries and the group's count. An event

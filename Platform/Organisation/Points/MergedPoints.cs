@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Carries a duplicate record's points over, as one entry for each day. Those of a meeting stay under its id, so that voiding it

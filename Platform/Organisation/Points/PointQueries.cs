@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Totals of the local date, of the local month, and of all time.</summary>
 [method: ExplicitConstructor]

@@ -1,12 +1,10 @@
 using System.Globalization;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage.Queries;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage.Queries;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The member's own points. Nobody sees another's.</summary>
 [Tags("Points")]
@@ -15,8 +13,8 @@ public sealed class PointRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/points", Read);
-        api.MapGet("/points/today", (Acting by, PointsLeft left, CancellationToken cancellation) =>
+        api.MapLazyGet("/points", Read);
+        api.MapLazyGet("/points/today", (Acting by, PointsLeft left, CancellationToken cancellation) =>
             left.Today(by, cancellation)
         );
     }

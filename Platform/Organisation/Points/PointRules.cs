@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Ids of the rules that code refers to. The rules themselves are rows with versions.</summary>
 public static class PointRules

@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// A claim on points: this member, under this rule, for this source. Idempotent by (member, rule, source).

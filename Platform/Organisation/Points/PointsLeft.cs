@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Something that a member can do today, and that earns by a rule.</summary>
 /// <param name="Times">How many awards it can give; null if only the rule limits them.</param>

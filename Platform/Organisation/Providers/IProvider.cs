@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Who can say who somebody is. The names are stored, and those of the messengers are also their names as channels.</summary>
 public enum Provider

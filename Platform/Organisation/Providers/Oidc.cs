@@ -8,7 +8,7 @@ using Microsoft.Extensions.Options;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The company's OpenID Connect server. Without <see cref="Issuer"/> there is no such sign-in.</summary>
 [Section("Oidc", Applies.OnServer)]

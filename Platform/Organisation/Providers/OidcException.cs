@@ -1,7 +1,7 @@
 using System.Net;
-using static Grains.Core.ProviderErrorKind;
+using static Platform.Core.ProviderErrorKind;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Why a sign-in through OpenID Connect failed.</summary>
 internal sealed class OidcException(ProviderError error) : Exception

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>An officer may do for their own side what an appeal would do, where the feature allows it.</summary>
 public sealed class AppealableWithdrawals(IEnumerable<IAppealable> features, IOrganisationStore organisation)

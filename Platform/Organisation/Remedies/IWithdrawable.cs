@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Something that was decided about a member, and the way to take it back.</summary>
 /// <param name="Id">Names it to the feature that made it.</param>

@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>How remedies reach the people whom they concern.</summary>
 public sealed class RemedyData(HubDatabase database) : IFeature, IPersonalData, INoticeSource

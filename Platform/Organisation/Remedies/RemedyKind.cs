@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What was taken back or put right. The names are stored; never rename one.</summary>
 public enum RemedyKind

@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Officers withdraw what was decided about a member.</summary>
 [Tags("Roster changes")]
@@ -13,8 +11,8 @@ public sealed class WithdrawalRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/members/{id}/decisions", List).Shows(Shown.Roster, RemedyActions.Look);
-        api.MapPost(
+        api.MapLazyGet("/members/{id}/decisions", List).Shows(Shown.Roster, RemedyActions.Look);
+        api.MapLazyPost(
             "/members/{id}/decisions/withdraw",
             async (string id, WithdrawDecision asked, Acting by, WithdrawalService withdrawals) =>
                 Answers.Done(await withdrawals.Withdraw(by, id, asked))

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <param name="Key">As the list of the member's decisions gives it.</param>
 public sealed record WithdrawDecision(string? RequestId, string? Key, [Text(200)] string? Reason);

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Puts somebody who was entered in the wrong branch into the right one.</summary>
 /// <param name="Branch">Another branch, or one of its groups.</param>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// The statements that take people off the roster and bring them back. Nothing is deleted: they move to 系统外, where

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Reads what an officer has typed into a person's file, in the same forms as a roster's cells.</summary>
 internal static class EditedValues

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// A feature whose rows follow when somebody leaves the roster, is merged, or gets another standing or branch. What it

@@ -1,7 +1,7 @@
 using System.Data.Common;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Notes, in an import's own transaction, what it takes to undo it.</summary>
 internal static class ImportRecord

@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>An import of the last 30 days.</summary>
 /// <param name="By">Empty for the command line and the set-up.</param>

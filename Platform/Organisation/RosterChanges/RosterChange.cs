@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What an officer changes about a person. The names are stored; never rename one.</summary>
 public enum RosterChangeKind

@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>How changes of the roster reach the people whom they concern, and follow the tree.</summary>
 public sealed class RosterChangeData(HubDatabase database) : IFeature, IPersonalData, INoticeSource, INodeEnds

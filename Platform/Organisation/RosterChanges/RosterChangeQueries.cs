@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A change of the roster, for those who keep it and for the person whom it concerns.</summary>
 /// <param name="Was">Empty for no value. Of a <c>place</c> it is the organisation's name, as is <paramref name="Wanted"/>.</param>

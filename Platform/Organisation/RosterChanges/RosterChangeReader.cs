@@ -1,8 +1,7 @@
-using Grains.Organisation;
-using Storage.Queries;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage.Queries;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A page of changes. <paramref name="Next"/> is the <c>offset</c> of the next page, absent at the end.</summary>
 public sealed record RosterChangesView(RosterChangeView[] Changes, int? Next);

@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Officers correct the roster, confirm each other's changes and undo them.</summary>
 [Tags("Roster changes")]
@@ -13,49 +11,53 @@ public sealed class RosterChangeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/members/{id}/edit", async (string id, EditMember asked, Acting by, RosterChangeService roster) =>
-            Done(await roster.Edit(by, id, asked))
+        api.MapLazyPost(
+            "/members/{id}/edit",
+            async (string id, EditMember asked, Acting by, RosterChangeService roster) =>
+                Done(await roster.Edit(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/members/{id}/merge",
             async (string id, MergeMember asked, Acting by, RosterChangeService roster) =>
                 Done(await roster.Merge(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/members/{id}/branch",
             async (string id, CorrectBranch request, Acting by, RosterChangeService roster) =>
                 Done(await roster.CorrectBranch(by, id, request))
         );
-        api.MapPost("/roster/group", async (AssignGroup asked, Acting by, RosterChangeService roster) =>
+        api.MapLazyPost("/roster/group", async (AssignGroup asked, Acting by, RosterChangeService roster) =>
             Done(await roster.Group(by, asked))
         );
-        api.MapPost("/roster/end", async (EndMemberships asked, Acting by, RosterChangeService roster) =>
+        api.MapLazyPost("/roster/end", async (EndMemberships asked, Acting by, RosterChangeService roster) =>
             Done(await roster.End(by, asked))
         );
-        api.MapPost("/roster/remove", async (RemoveMembers asked, Acting by, RosterChangeService roster) =>
+        api.MapLazyPost("/roster/remove", async (RemoveMembers asked, Acting by, RosterChangeService roster) =>
             Done(await roster.Remove(by, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/roster/changes/{id}/decide",
             async (string id, DecideRosterChange asked, Acting by, RosterDecisions decisions) =>
                 Done(await decisions.Decide(by, id, asked))
         );
-        api.MapPost(
+        api.MapLazyPost(
             "/roster/changes/{id}/undo",
             async (string id, UndoRosterChange asked, Acting by, RosterDecisions decisions) =>
                 Done(await decisions.Undo(by, id, asked))
         );
-        api.MapPost("/roster/imports/{id}/undo", async (string id, UndoImport asked, Acting by, ImportUndo imports) =>
-            Done(await imports.Undo(by, id, asked))
+        api.MapLazyPost(
+            "/roster/imports/{id}/undo",
+            async (string id, UndoImport asked, Acting by, ImportUndo imports) =>
+                Done(await imports.Undo(by, id, asked))
         );
 
-        api.MapGet("/me/roster-changes", async (Acting by, RosterChangeQueries changes) =>
+        api.MapLazyGet("/me/roster-changes", async (Acting by, RosterChangeQueries changes) =>
                 Answers.Ok(await changes.Own(by))
             )
             .Shows(Shown.Office);
-        api.MapGet("/roster/waiting", (Acting by, RosterChangeReader reader) => reader.Waiting(by))
+        api.MapLazyGet("/roster/waiting", (Acting by, RosterChangeReader reader) => reader.Waiting(by))
             .Shows(Shown.Roster | Shown.Office, MemberActions.Look, "changes");
-        api.MapGet(
+        api.MapLazyGet(
                 "/nodes/{id}/roster-changes",
                 (
                     string id,
@@ -67,19 +69,21 @@ public sealed class RosterChangeRoutes : IRoutes
                 ) => reader.Changes(by, id, member, offset, cancellation)
             )
             .Shows(Shown.Roster | Shown.Office, MemberActions.Look, "changes");
-        api.MapGet(
+        api.MapLazyGet(
                 "/nodes/{id}/former-members",
                 (string id, int? offset, Acting by, RosterChangeReader reader, CancellationToken cancellation) =>
                     reader.Former(by, id, offset, cancellation)
             )
             .Shows(Shown.Roster | Shown.Office, MemberActions.Look, "changes");
-        api.MapGet(
+        api.MapLazyGet(
                 "/nodes/{id}/imports",
                 (string id, Acting by, RosterChangeReader reader, CancellationToken cancellation) =>
                     reader.Imports(by, id, cancellation)
             )
             .Shows(Shown.Office);
-        api.MapGet("/roster/imports/{id}", (string id, Acting by, RosterChangeReader reader) => reader.Preview(by, id))
+        api.MapLazyGet("/roster/imports/{id}", (string id, Acting by, RosterChangeReader reader) =>
+                reader.Preview(by, id)
+            )
             .Shows(Shown.Roster | Shown.Office, MemberActions.Look, "changes");
     }
 

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Which changes an officer makes alone, and who confirms the others: pure. One person alone can neither take over an

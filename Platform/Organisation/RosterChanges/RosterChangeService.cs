@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Officers correct the roster: they edit people, group them, end memberships, and remove or merge wrong records. Each

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Changes the fields that are given. An empty text clears the phone, the day of joining or the department.</summary>
 /// <param name="Reason">Required for the category and the relation.</param>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What becomes of a change of the roster: it is confirmed, declined, withdrawn, undone, or annulled on appeal.</summary>
 public sealed class RosterDecisions(

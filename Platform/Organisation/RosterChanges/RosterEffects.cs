@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Makes changes of the roster hold, and undoes them, in every area that follows the roster.</summary>
 public sealed class RosterEffects(

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A person as a change of the roster is decided on.</summary>
 /// <param name="Kind">Of the node on whose roster they stand.</param>

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What titles, section lines and the names of sheets say about the people below them.</summary>
 public static class Captions

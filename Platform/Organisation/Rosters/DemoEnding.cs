@@ -1,7 +1,6 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Storage;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What an import of people does to a demo, in the browser and at the command line alike.</summary>
 /// <param name="SignIn">Null where the importer's own password goes on.</param>

@@ -1,10 +1,9 @@
 using System.Runtime.CompilerServices;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Writes tree, enterprises and rolls of a subtree into a file, for who keeps them; each export is on record.

@@ -1,7 +1,6 @@
-using Grains.Organisation;
-using Storage;
+using Platform.Storage;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>First sign-in codes of new members: the file gets the code, the plan its hash.</summary>
 public static class FirstCodes

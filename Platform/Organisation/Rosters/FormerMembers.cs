@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Text.RegularExpressions;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Tells by their line who no longer belongs to the organisation whose roster still lists them.</summary>
 internal static class FormerMembers

@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
-using Grains.Organisation;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Imports a file for an officer: a check alone, or all of it in one transaction. Nothing is kept between the two: the

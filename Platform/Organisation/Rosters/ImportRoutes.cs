@@ -1,13 +1,11 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Rosters into the hub: a check, then the import of the very file that was checked.</summary>
 [Tags("Data")]
@@ -24,13 +22,13 @@ public sealed class ImportRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/imports/check", (HttpContext context, Acting by, int? region = null) =>
+        api.MapLazyPost("/imports/check", (HttpContext context, Acting by, int? region = null) =>
                 CheckAsync(context, new Importer(by), region)
             )
             .Shows(Shown.Roster)
             .TakesTable()
             .Produces<ImportLine>(contentType: Lines);
-        api.MapPost(
+        api.MapLazyPost(
                 "/imports",
                 (
                     HttpContext context,
@@ -44,7 +42,7 @@ public sealed class ImportRoutes : IRoutes
             .Shows(Shown.Roster)
             .TakesTable()
             .Produces<ImportLine>(contentType: Lines);
-        api.MapGet("/imports/{id}", Fate);
+        api.MapLazyGet("/imports/{id}", Fate);
     }
 
     internal static Task<IResult> CheckAsync(HttpContext context, Importer by, int? region = null) =>

@@ -1,7 +1,6 @@
-using Grains.Organisation;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// One line of an import's answer (<c>application/x-ndjson</c>). The last line is a <c>report</c>, a <c>done</c> or a

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Finds the branches that a roster's leavers have left. Their lines found no branch and cause no problem, because they may name

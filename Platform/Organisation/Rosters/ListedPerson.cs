@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>One person as a line of a file has them. What the line leaves empty is null.</summary>
 /// <param name="Lineage">Their organisation, from the root down.</param>

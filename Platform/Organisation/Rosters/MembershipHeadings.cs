@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Tells the columns of a roster that may say whether somebody belongs in it. Their headings name membership or employment, or

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// A line with the name of somebody on the roster and another day of joining. It adds a person, unless a

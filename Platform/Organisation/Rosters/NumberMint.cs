@@ -1,8 +1,8 @@
 using System.Data.Common;
 using System.Globalization;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Hands out registration numbers. A serial is the database's, so two processes never mint the same number; one that

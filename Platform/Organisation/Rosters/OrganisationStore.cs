@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Reads people and nodes for decisions. Throws where the database is away.</summary>
 public interface IOrganisationStore

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What a person's line says about the time before Hub, beside the days of joining, 转正 and their last arrival.</summary>
 internal sealed record ListedPast

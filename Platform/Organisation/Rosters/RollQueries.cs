@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>An organisation as an export writes it; <paramref name="Path"/> holds ids, from the root.</summary>
 [method: ExplicitConstructor]

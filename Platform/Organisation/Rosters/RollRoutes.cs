@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Tree and rolls out of the hub, and the template by which they come in.</summary>
 [Tags("Data")]
@@ -13,7 +11,7 @@ public sealed class RollRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
                 "/nodes/{id}/people.xlsx",
                 (
                     string id,
@@ -24,7 +22,7 @@ public sealed class RollRoutes : IRoutes
                 ) => rolls.AnswerAsync(id, context, RollForm.Workbook, numbers, cancellation)
             )
             .Shows(Shown.Roster, PeopleActions.Export);
-        api.MapGet(
+        api.MapLazyGet(
                 "/nodes/{id}/people.csv",
                 (
                     string id,
@@ -35,20 +33,20 @@ public sealed class RollRoutes : IRoutes
                 ) => rolls.AnswerAsync(id, context, RollForm.PeopleCsv, numbers, cancellation)
             )
             .Shows(Shown.Roster, PeopleActions.Export);
-        api.MapGet(
+        api.MapLazyGet(
                 "/nodes/{id}/organisations.csv",
                 (string id, HttpContext context, ExportRolls rolls, CancellationToken cancellation) =>
                     rolls.AnswerAsync(id, context, RollForm.NodesCsv, numbers: false, cancellation)
             )
             .Shows(Shown.Office, TreeActions.Export);
-        api.MapGet(
+        api.MapLazyGet(
                 "/nodes/{id}/enterprises.csv",
                 (string id, HttpContext context, ExportRolls rolls, CancellationToken cancellation) =>
                     rolls.AnswerAsync(id, context, RollForm.EnterprisesCsv, numbers: false, cancellation)
             )
             .Shows(Shown.Office, EnterpriseActions.Export);
-        api.MapGet("/imports/template.xlsx", Template);
-        api.MapGet("/rolls", Mine);
+        api.MapLazyGet("/imports/template.xlsx", Template);
+        api.MapLazyGet("/rolls", Mine);
     }
 
     private static Download Template(HttpContext context)

@@ -1,6 +1,4 @@
-using Grains.Organisation;
-
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Tree and rolls as the tables that an import reads: what is exported here can be imported into an empty hub and gives

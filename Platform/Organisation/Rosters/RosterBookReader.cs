@@ -1,8 +1,8 @@
 using System.Data.Common;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Reads what a roster can collide with. Throws <see cref="System.Data.Common.DbException"/> while the database is

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What a person's category rests on, the firmest first.</summary>
 internal enum CategorySource

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Reads the cells of a person's line, and adds what is wrong with any of them to the problems.</summary>
 internal sealed class RosterCells(TableReading reading, DateOnly today)

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What a roster is checked with. <paramref name="Today"/>: the day in the hub's calendar.</summary>
 /// <param name="Region">Region of minted numbers, 100000–999999.</param>

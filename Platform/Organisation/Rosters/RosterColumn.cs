@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// The columns of a roster, and the three sheets that it may have: people, organisations and enterprises.

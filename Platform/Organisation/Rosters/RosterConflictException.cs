@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A roster collides with what the database holds: nothing of it was written.</summary>
 public sealed class RosterConflictException : Exception

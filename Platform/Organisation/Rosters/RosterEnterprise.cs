@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// A new enterprise of the registry, as a file brings it. People are declared by name; an officer links them later.

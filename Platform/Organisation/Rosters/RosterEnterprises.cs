@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Reads the records of a sheet of enterprises, and adds what is wrong to the problems. One that the hub has in just this
@@ -60,7 +60,7 @@ internal sealed class RosterEnterprises(
             (
                 at,
                 new RosterEnterprise(
-                    Storage.Ids.New("e-"),
+                    Platform.Storage.Ids.New("e-"),
                     name,
                     region,
                     industry,

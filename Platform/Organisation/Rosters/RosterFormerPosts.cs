@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Collects the posts that a roster says are over, and the starts of those that Hub has already.</summary>
 internal sealed class RosterFormerPosts(RosterBook book, RosterOptions options, TableReading reading)

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Finds or adds the 党小组 that a line names, in its column or in the section above it, and tells who leads it.</summary>
 internal sealed class RosterGroups(RosterTree tree, TableReading reading)

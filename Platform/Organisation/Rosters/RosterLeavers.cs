@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A roster on which somebody stood and no longer stands.</summary>
 /// <param name="Path">Where that node stands today.</param>

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Recognises people who are on the roster already. A name alone finds nobody outside of the organisation that is

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Reads the records of a sheet of organisations into nodes, and adds what is wrong to the problems.</summary>
 internal sealed class RosterNodes(

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Registration numbers while a roster is read: those issued, those the roster brings, and the next free serial of

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Gives the posts that a roster lists, where the officer could appoint to them. It ends none.</summary>
 internal sealed class RosterOffices(RosterBook book, RosterOptions options, TableReading reading)

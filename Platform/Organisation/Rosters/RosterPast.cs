@@ -1,6 +1,4 @@
-using Storage;
-
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What a roster says about the time before Hub, and Hub does not know yet.</summary>
 /// <param name="PostStarts">Running posts without a start, each with the one that the file gives.</param>

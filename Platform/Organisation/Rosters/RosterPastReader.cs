@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The line of somebody who has left.</summary>
 /// <param name="Words">Those of the line that say so.</param>

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// One level of a path as written: the name without its bracket suffix, and the kind that the name tells.

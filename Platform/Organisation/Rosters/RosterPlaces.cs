@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Finds the organisation that a file means: by a path from the root, by a name that only one has, or by what the title of a

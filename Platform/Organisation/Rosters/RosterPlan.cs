@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// A checked roster, ready to be written in one transaction: everything in it is valid, unique within itself and

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// One post as written: its role, and whose it is where the cell says so (a kind, or an organisation's name).

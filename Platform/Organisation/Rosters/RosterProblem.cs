@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Where a record stands: its line, and its sheet where the file has several.</summary>
 internal readonly record struct SheetLine(string Sheet, int Line);

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Reads the people of a roster one by one into new members, updates and posts, and adds what is wrong to the problems.

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// The tree while a roster is read: what exists, what the roster adds. One root, as a hub serves one tenant.

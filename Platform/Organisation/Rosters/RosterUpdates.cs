@@ -1,8 +1,8 @@
 using System.Data.Common;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// What a file changes about people who are on the roster already. An empty cell erases nothing. The officer changes only

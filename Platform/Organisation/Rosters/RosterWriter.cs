@@ -1,11 +1,11 @@
 using System.Data.Common;
 using System.Globalization;
 using Dapper;
-using Storage;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What an import has written so far.</summary>
 /// <param name="Stage">

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Gathers the people of a file with several sheets. Lines on different sheets with one name and branch are one person,

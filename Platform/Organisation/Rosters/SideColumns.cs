@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// The columns of a sheet of people that hold none of a roster's values, but whose cells may contradict a default: dates of

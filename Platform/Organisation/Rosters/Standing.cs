@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Journal;
+using Platform.Storage;
+using Platform.Storage.Journal;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// What a member is and where: all that rights follow from. <paramref name="Version"/> grows with each change.

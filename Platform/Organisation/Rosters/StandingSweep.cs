@@ -1,6 +1,6 @@
-using Storage.Journal;
+using Platform.Storage.Journal;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Does for everybody who stands on one node what <see cref="StandingChange"/> does for one: each gets a note, a new

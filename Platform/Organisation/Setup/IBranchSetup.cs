@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A feature that prepares something when a hub is set up for a single branch.</summary>
 public interface IBranchSetup

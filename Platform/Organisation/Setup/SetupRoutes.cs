@@ -1,11 +1,10 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Setting an empty hub up. All but the first route take the secret of the printed link, in the header <see cref="Header"/>.
@@ -17,26 +16,26 @@ public sealed class SetupRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/setup", Needed).AllowAnonymous();
+        api.MapLazyGet("/setup", Needed).AllowAnonymous();
         var linked = MapLinked(api);
-        linked.MapGet("/progress", async (SetupService setup) => Answers.Ok(await ProgressAsync(setup)));
-        linked.MapPost("/organisation", Name);
+        linked.MapLazyGet("/progress", async (SetupService setup) => Answers.Ok(await ProgressAsync(setup)));
+        linked.MapLazyPost("/organisation", Name);
         linked
-            .MapPost("/roster/check", Check)
+            .MapLazyPost("/roster/check", Check)
             .TakesTable()
             .Produces<ImportLine>(contentType: ImportRoutes.Lines)
             .Shows(Shown.Office);
         linked
-            .MapPost("/roster", Import)
+            .MapLazyPost("/roster", Import)
             .TakesTable()
             .Produces<ImportLine>(contentType: ImportRoutes.Lines)
             .Shows(Shown.Office);
         linked
-            .MapGet("/candidates", async (string? q, SetupService setup) =>
+            .MapLazyGet("/candidates", async (string? q, SetupService setup) =>
                 Answers.Ok(new FirstCandidatesView(await setup.Candidates(Shape.Short(q))))
             )
             .Shows(Shown.Office);
-        linked.MapPost("/secretary", Finish);
+        linked.MapLazyPost("/secretary", Finish);
     }
 
     /// <summary>Routes below <c>/api/setup</c>, for whoever has the link.</summary>

@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Names the organisation: a <see cref="NodeKind.Branch"/> on its own, or a <see cref="NodeKind.Committee"/> with branches.

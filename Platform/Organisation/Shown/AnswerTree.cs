@@ -2,7 +2,7 @@ using System.Collections;
 using System.Collections.Concurrent;
 using System.Reflection;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>One record of an answer. It is copied before its first change, because grains and caches share theirs.</summary>
 internal sealed class AnswerRecord(object original)

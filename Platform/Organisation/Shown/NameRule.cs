@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Somebody in a list.</summary>
 /// <param name="At">The path of the roster that the line is from; null for where they stand today.</param>

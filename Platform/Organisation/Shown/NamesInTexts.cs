@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A text that may name somebody.</summary>
 /// <param name="Member">Whom it names, where that was stored.</param>

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Tells somebody from the others of the same name in a list.</summary>
 /// <param name="Number">Their place among those others, from 1, in the order in which they were entered.</param>

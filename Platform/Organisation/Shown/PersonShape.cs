@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Reflection;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What can stand anywhere inside a type.</summary>
 [Flags]

@@ -1,9 +1,8 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A route's parameter that knows who reads and where, such as the entrance to a gathering.</summary>
 public interface IReadsPeople

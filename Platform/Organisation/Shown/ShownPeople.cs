@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// The one step between what a feature has read and what somebody gets: it withholds names, tells namesakes apart, and keeps

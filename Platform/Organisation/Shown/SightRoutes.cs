@@ -1,11 +1,9 @@
 using System.Text.Json;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <param name="Shown">What about the member, such as <c>roster</c> or <c>selfReview</c>.</param>
 /// <param name="Readers">Who sees it even of a member who hides their name.</param>
@@ -34,9 +32,9 @@ public sealed class SightRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/sights", Sights);
-        api.MapGet("/me/confirmation", Confirmation);
-        api.MapPost("/me/confirmation", async (AskConfirmation request, Acting by, UnconfirmedAccounts accounts) =>
+        api.MapLazyGet("/me/sights", Sights);
+        api.MapLazyGet("/me/confirmation", Confirmation);
+        api.MapLazyPost("/me/confirmation", async (AskConfirmation request, Acting by, UnconfirmedAccounts accounts) =>
             Answers.Done(await accounts.Ask(by, request))
         );
     }

@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// The ways into an account, as its owner sees them and as the officer who keeps the member's file does.
@@ -15,10 +13,10 @@ public sealed class AccountRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/identities", Own);
-        api.MapPost("/me/identities/unlink", Unlink);
-        api.MapGet("/members/{id}/account", OfMember);
-        api.MapPost(
+        api.MapLazyGet("/me/identities", Own);
+        api.MapLazyPost("/me/identities/unlink", Unlink);
+        api.MapLazyGet("/members/{id}/account", OfMember);
+        api.MapLazyPost(
             "/members/{id}/staff-number",
             async (string id, SetStaffNumber asked, Acting by, Identities identities) =>
                 Answers.Done(await identities.Set(by, id, asked))

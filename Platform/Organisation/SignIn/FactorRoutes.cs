@@ -1,11 +1,10 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Setting up second factors, and removing those that are lost.</summary>
 [Tags("SignIn")]
@@ -23,23 +22,23 @@ public sealed class FactorRoutes : IRoutes
                         ? new(Answers.Refused(AccountRefusals.PasswordMustChange))
                         : next(call)
             );
-        own.MapGet("/me/factors", async (HttpContext context, SecondFactors factors) =>
+        own.MapLazyGet("/me/factors", async (HttpContext context, SecondFactors factors) =>
         {
             var passkeys = new Passkeys(context.Request, context.User.Member());
             return Answers.Ok(
                 new FactorsView(await factors.Of(context.User.Member()), passkeys.Host, passkeys.ArePossible)
             );
         });
-        own.MapPost("/me/factors/confirm", Confirm);
+        own.MapLazyPost("/me/factors/confirm", Confirm);
         var fresh = own.MapGroup("").AddEndpointFilter(OnlyFresh);
-        fresh.MapPost("/me/factors/app/offer", async (Acting by, HttpContext context, SecondFactors factors) =>
+        fresh.MapLazyPost("/me/factors/app/offer", async (Acting by, HttpContext context, SecondFactors factors) =>
             Answers.Ok(
                 Authenticator.KeyOf(await factors.Offer(by.Actor.Member), context.Request.Host.Host, by.Actor.Name)
             )
         );
-        fresh.MapPost("/me/factors/passkey/offer", OfferPasskey);
-        fresh.MapPost("/me/factors/recovery", Renew);
-        fresh.MapPost(
+        fresh.MapLazyPost("/me/factors/passkey/offer", OfferPasskey);
+        fresh.MapLazyPost("/me/factors/recovery", Renew);
+        fresh.MapLazyPost(
             "/me/factors/drop",
             async (DropFactor asked, HttpContext context, SecondFactors factors, SessionEnds ends) =>
             {
@@ -49,13 +48,15 @@ public sealed class FactorRoutes : IRoutes
             }
         );
         // These answer an offer, which only a fresh session gets.
-        own.MapPost("/me/factors/app", (AddApp asked, HttpContext context, SecondFactors factors, SessionEnds ends) =>
-            Add(context, ends, AccountRefusals.FactorWrong, hashes =>
-                factors.AddApp(context.User.Member(), context.User.Session(), asked.Code, hashes)
-            )
+        own.MapLazyPost(
+            "/me/factors/app",
+            (AddApp asked, HttpContext context, SecondFactors factors, SessionEnds ends) =>
+                Add(context, ends, AccountRefusals.FactorWrong, hashes =>
+                    factors.AddApp(context.User.Member(), context.User.Session(), asked.Code, hashes)
+                )
         );
-        own.MapPost("/me/factors/passkey", AddPasskey);
-        api.MapPost("/members/{id}/factors/remove", Remove);
+        own.MapLazyPost("/me/factors/passkey", AddPasskey);
+        api.MapLazyPost("/members/{id}/factors/remove", Remove);
     }
 
     private static async ValueTask<object?> OnlyFresh(EndpointFilterInvocationContext call, EndpointFilterDelegate next)

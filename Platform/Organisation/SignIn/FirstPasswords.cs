@@ -1,8 +1,7 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Judges and hashes the password of somebody who has no session yet. That takes the processor, so it is bounded like a sign-in.

@@ -1,10 +1,9 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <param name="Code">Works once, for five minutes. In a link it belongs behind the #, where no log sees it.</param>
 public sealed record HandOverView(string Code);
@@ -21,8 +20,8 @@ public sealed class HandOverRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/hand-over", Offer);
-        api.MapPost("/hand-over/take", Take).AllowAnonymous();
+        api.MapLazyPost("/hand-over", Offer);
+        api.MapLazyPost("/hand-over/take", Take).AllowAnonymous();
     }
 
     // A session that is safe under HTTPS has nowhere to go, and no script gets a way to carry it off.

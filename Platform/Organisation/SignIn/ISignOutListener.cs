@@ -1,4 +1,4 @@
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Hears of sessions that a member has ended by hand, before the member is answered.</summary>
 public interface ISignOutListener

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Has those for whom a provider vouches sign in by turns. After a summons they come by the thousand.</summary>
 public interface IVouchedLine

@@ -2,11 +2,10 @@ using System.Buffers.Text;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Remembers in the browser, for some minutes, who a provider says this is, until they have signed in with the password. Sealed

@@ -2,7 +2,7 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// The code that a member is handed at import for the first sign-in. It is random with 80 bits, so one round of

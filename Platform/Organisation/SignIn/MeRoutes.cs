@@ -1,11 +1,10 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage.Queries;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage.Queries;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The signed-in member's own page, rights and sign-in sessions.</summary>
 [Tags("SignIn")]
@@ -14,7 +13,7 @@ public sealed class MeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
                 "/me",
                 async Task<Answer<MeView>> (HttpContext context, MeReader me, CancellationToken cancellation) =>
                     await me.ReadAsync(
@@ -29,9 +28,9 @@ public sealed class MeRoutes : IRoutes
             )
             .Shows(Shown.Office)
             .RequireAuthorization(Caller.EvenMustChange);
-        api.MapGet("/me/rights", OwnRights);
-        api.MapGet("/me/sessions", Sessions);
-        api.MapDelete("/me/sessions/{id}", EndSession);
+        api.MapLazyGet("/me/rights", OwnRights);
+        api.MapLazyGet("/me/sessions", Sessions);
+        api.MapLazyDelete("/me/sessions/{id}", EndSession);
     }
 
     /// <summary>What a member may do and why not: at home and wherever else the member belongs.</summary>

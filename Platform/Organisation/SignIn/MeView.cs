@@ -1,6 +1,4 @@
-using Grains.Organisation;
-
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The signed-in member. The only answer anywhere that holds a registration number: the member's own.</summary>
 /// <param name="MustChange">The session can do nothing until the member has set a new password or, with <paramref name="MustEnrol"/>, a second factor.</param>

@@ -1,9 +1,8 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Who may see how the hub itself runs: operators with the system duty, and officers of the root committee.

@@ -1,9 +1,8 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A browser may have signed in over both HTTP and HTTPS. Signing out on either has to find the other session.</summary>
 public static class OtherScheme

@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Confirming the owner of an account that an officer has reset.</summary>
 [Tags("Members")]
@@ -13,9 +11,9 @@ public sealed class OwnerCheckRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/owner-checks", async (Acting by, OwnerChecks checks) => Answers.Ok(await checks.For(by)))
+        api.MapLazyGet("/owner-checks", async (Acting by, OwnerChecks checks) => Answers.Ok(await checks.For(by)))
             .Shows(Shown.Request);
-        api.MapPost("/owner-checks/{id}", async (string id, ConfirmOwner request, Acting by, OwnerChecks checks) =>
+        api.MapLazyPost("/owner-checks/{id}", async (string id, ConfirmOwner request, Acting by, OwnerChecks checks) =>
             Answers.Done(await checks.Confirm(by, id, request))
         );
     }

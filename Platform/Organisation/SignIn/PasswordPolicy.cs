@@ -1,7 +1,6 @@
-using Grains.Organisation;
 using Zxcvbn.Matcher;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// The one judgement of a chosen password, wherever one is set: 10 to 128 characters that take many guesses, also for

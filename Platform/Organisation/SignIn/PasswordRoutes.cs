@@ -1,10 +1,9 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Setting a new password. The current one is asked for again, and guessing it is slowed down as at sign-in.
@@ -14,7 +13,7 @@ namespace Web.Organisation;
 public sealed class PasswordRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapPost("/password", Change).RequireAuthorization(Caller.EvenMustChange);
+        api.MapLazyPost("/password", Change).RequireAuthorization(Caller.EvenMustChange);
 
     private static async Task<Answer> Change(
         PasswordRequest asked,

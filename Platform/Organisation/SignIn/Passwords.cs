@@ -1,8 +1,7 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Options;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Checks passwords with the framework's hasher. Every refused attempt costs one slow verification, whether the number

@@ -1,12 +1,11 @@
 using System.Security.Cryptography;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Signing in through the company: one tap on a message, or a button on the sign-in page, and the provider says who it is.
@@ -22,7 +21,7 @@ public sealed class ProviderRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/sign-in/providers", static (IEnumerable<IProvider> providers, HttpRequest request) =>
+        api.MapLazyGet("/sign-in/providers", static (IEnumerable<IProvider> providers, HttpRequest request) =>
                 Answers.Ok(
                     (ProviderView[])
                         [
@@ -44,14 +43,14 @@ public sealed class ProviderRoutes : IRoutes
         {
             var path = provider.Entrance["/api".Length..];
             // A whole office taps within seconds, from one address. Back counts only what fails.
-            api.MapGet(path, (string? to, bool? scan, HttpContext context, SessionCache open) =>
+            api.MapLazyGet(path, (string? to, bool? scan, HttpContext context, SessionCache open) =>
                     Begin(to, scan == true, context, provider, open)
                 )
                 .AllowAnonymous()
                 .DisableRateLimiting()
                 .ExcludeFromDescription();
             // 钉钉 calls the code by another name.
-            api.MapGet(
+            api.MapLazyGet(
                     path + "/back",
                     (
                         string? code,

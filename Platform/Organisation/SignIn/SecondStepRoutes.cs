@@ -1,10 +1,9 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The second step of a sign-in: a code from the app, a passkey or a recovery code.</summary>
 [Tags("SignIn")]
@@ -14,8 +13,8 @@ public sealed class SecondStepRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/sign-in/second-step", Ways).AllowAnonymous();
-        api.MapPost("/sign-in/second-step", Take).Shows(Shown.Office).AllowAnonymous();
+        api.MapLazyGet("/sign-in/second-step", Ways).AllowAnonymous();
+        api.MapLazyPost("/sign-in/second-step", Take).Shows(Shown.Office).AllowAnonymous();
     }
 
     private static async Task<Answer<SecondStepView>> Ways(HttpContext context, SignInDesk desk, SecondFactors factors)

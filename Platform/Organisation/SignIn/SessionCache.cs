@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
-using Grains.Organisation;
-using Storage.Queries;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage.Queries;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Sessions as read lately, so that a request costs no database read while its session is fresh here; those of many

@@ -1,8 +1,7 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Reads the standing and the offices of whoever is signed in.</summary>
 public sealed class SessionCallers(IRecentActors actors, AccountService accounts) : IWebFeature, ICallers

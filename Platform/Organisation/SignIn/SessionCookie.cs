@@ -1,9 +1,8 @@
 using System.Buffers.Text;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The cookie that carries a browser's <see cref="SessionToken"/>.</summary>
 public static class SessionCookie

@@ -1,7 +1,6 @@
-using Grains.Organisation;
-using Storage.Journal;
+using Platform.Storage.Journal;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Opens and ends sessions: in the database, on this node, and on every other. Connections under an ended one are

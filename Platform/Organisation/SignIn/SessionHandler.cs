@@ -1,12 +1,11 @@
 using System.Security.Claims;
 using System.Text.Encodings.Web;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Knows a caller by the session cookie. A page that cannot be answered for want of a session gets 401, one that has

@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
-using Grains.Organisation;
 using Microsoft.Extensions.Logging;
-using Storage;
+using Platform.Storage;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Notes when a session was last seen, at most once a minute and never in a request's way: a moment that is lost does

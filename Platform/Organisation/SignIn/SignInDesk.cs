@@ -1,8 +1,7 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What a sign-in came to: a session, whose cookies are set, or a refusal.</summary>
 public sealed record SignInOutcome(Refusal? Refusal, TimeSpan? RetryAfter = null, string? Session = null);

@@ -1,7 +1,7 @@
 using System.Threading.RateLimiting;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The place of one attempt, held until it is decided, or why it got none.</summary>
 public sealed class SignInPlace(RateLimitLease? lease, Refusal? refusal = null, TimeSpan retryAfter = default)

@@ -1,10 +1,9 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Signing in and out.</summary>
 [Tags("SignIn")]
@@ -15,8 +14,8 @@ public sealed class SignInRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/sign-in", SignIn).Shows(Shown.Office).AllowAnonymous();
-        api.MapPost("/sign-out", SignOut).RequireAuthorization(Caller.EvenMustChange);
+        api.MapLazyPost("/sign-in", SignIn).Shows(Shown.Office).AllowAnonymous();
+        api.MapLazyPost("/sign-out", SignOut).RequireAuthorization(Caller.EvenMustChange);
     }
 
     private static async Task<Answer<MeView>> SignIn(

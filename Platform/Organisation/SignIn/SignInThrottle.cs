@@ -1,8 +1,7 @@
 using System.Threading.RateLimiting;
-using Grains.Organisation;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Slows guessing down and locks nobody out. Wrong passwords count for one number and where they come from: a device that

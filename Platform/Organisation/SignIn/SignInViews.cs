@@ -1,4 +1,4 @@
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A sign-in. <paramref name="Device"/> is a name the member knows the device by (≤60 code points, optional).</summary>
 /// <param name="Number">The registration number, or the phone number on the roster.</param>

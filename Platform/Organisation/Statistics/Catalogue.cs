@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The figures that features count for a period, of one organisation and everything below it.</summary>
 public sealed record PeriodFigures(string Node, string Name, string Period, DateTimeOffset AsOf, Ratio[] Ratios);

@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// The catalogue's figures of a period, for officers on either line, and what members state for them.
@@ -15,13 +13,13 @@ public sealed class CatalogueRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/definitions", static (Catalogue catalogue) => Answers.Ok(catalogue.All));
-        api.MapGet("/nodes/{id}/figures", Figures);
-        api.MapGet("/nodes/{id}/figures/parts", Parts);
-        api.MapGet("/me/work", async (Acting by, StatedFigures stated, CancellationToken cancellation) =>
+        api.MapLazyGet("/definitions", static (Catalogue catalogue) => Answers.Ok(catalogue.All));
+        api.MapLazyGet("/nodes/{id}/figures", Figures);
+        api.MapLazyGet("/nodes/{id}/figures/parts", Parts);
+        api.MapLazyGet("/me/work", async (Acting by, StatedFigures stated, CancellationToken cancellation) =>
             Answers.Ok(await stated.Of(by.Actor.Member, cancellation))
         );
-        api.MapPost("/me/work", async (WorkStatement said, Acting by, StatedFigures stated) =>
+        api.MapLazyPost("/me/work", async (WorkStatement said, Acting by, StatedFigures stated) =>
             Answers.Done(await stated.State(by, said))
         );
     }

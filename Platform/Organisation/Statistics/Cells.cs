@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>People of one category and relation.</summary>
 /// <param name="Own">On the node's own roster.</param>

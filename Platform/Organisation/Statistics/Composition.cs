@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Totals of a subtree, each the sum of parts that are shown: members = registered + non-registered, organisations =

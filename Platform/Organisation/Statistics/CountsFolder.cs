@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Brings trees along the log. People are folded from what each change says; nodes are taken as they stand when they
@@ -112,9 +112,4 @@ public static class CountsFolder
 /// <summary>What a step did.</summary>
 /// <param name="AtEnd">The trees equal the database as it was when the step read it.</param>
 /// <param name="Recount">Something was written in bulk: nothing was folded, the trees have to be made anew.</param>
-public sealed record FoldedChanges(
-    long Position,
-    IReadOnlyList<OrganisationChange> Changes,
-    bool AtEnd,
-    bool Recount
-);
+public sealed record FoldedChanges(long Position, IReadOnlyList<OrganisationChange> Changes, bool AtEnd, bool Recount);

@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Meter <c>hub.counts</c>: how far the counts are behind, for operators.</summary>
 public static class CountsMetrics

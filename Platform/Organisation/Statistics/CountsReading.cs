@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Puts answers together from the tree. Pure.</summary>
 public static class CountsReading

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// The counts of a whole tree in memory: each change is folded into the node and all above it on both lines. Pure.

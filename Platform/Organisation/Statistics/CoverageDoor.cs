@@ -1,7 +1,6 @@
-using Grains.Organisation;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Opens a node's coverage. Figures are for its officers and those above it on either line; lists are for those who keep

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What a ratio means, in words that are shown wherever it is: a percentage without its denominator says nothing.</summary>
 public sealed record Definition(

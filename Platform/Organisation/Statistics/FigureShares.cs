@@ -1,7 +1,7 @@
-using Storage;
-using FigureShare = (Grains.Organisation.Definition Figure, Grains.Organisation.NodeShare Share);
+using Platform.Storage;
+using FigureShare = (Platform.Organisation.Definition Figure, Platform.Organisation.NodeShare Share);
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The shares that add up to some figures of a subtree.</summary>
 /// <param name="joinedLater">Of nodes that came into the subtree after the period. They count for themselves, but not for its top.</param>

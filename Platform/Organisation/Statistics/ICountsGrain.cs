@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// The counts of the whole tree, in memory, folded from the log of changes: nobody scans a roster to know how many

@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What one node adds to a figure by itself, without the nodes below it.</summary>
 [method: ExplicitConstructor]

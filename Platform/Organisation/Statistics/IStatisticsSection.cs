@@ -1,4 +1,4 @@
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A feature that adds rows to the export of a node's figures on the territorial line.</summary>
 public interface IStatisticsSection

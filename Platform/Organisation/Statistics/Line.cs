@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// The two lines that every node stands on. On the sector line a node hangs on its sector parent, and where it has none

@@ -1,11 +1,9 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage.Queries;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage.Queries;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Figures of a node and its subtree, the names behind them for its officers, and the recount for those of the root.
@@ -19,22 +17,22 @@ public sealed class StatisticsRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/counts", Counts);
-        api.MapGet("/nodes/{id}/counts/names", Names).Shows(Shown.Roster, CountsActions.Names);
-        api.MapGet(
+        api.MapLazyGet("/nodes/{id}/counts", Counts);
+        api.MapLazyGet("/nodes/{id}/counts/names", Names).Shows(Shown.Roster, CountsActions.Names);
+        api.MapLazyGet(
             "/nodes/{id}/counts.csv",
             (string id, string? line, HttpContext context, StatisticsTable table, CancellationToken cancellation) =>
                 table.ExportAsync(ExportFile.Csv(FileName), id, line, context, cancellation)
         );
-        api.MapGet(
+        api.MapLazyGet(
             "/nodes/{id}/counts.xlsx",
             (string id, string? line, HttpContext context, StatisticsTable table, CancellationToken cancellation) =>
                 table.ExportAsync(ExportFile.Xlsx(FileName), id, line, context, cancellation)
         );
-        api.MapGet("/nodes/{id}/coverage", Coverage);
-        api.MapGet("/nodes/{id}/growth", Growth);
-        api.MapPost("/counts/recount", Recount);
-        api.MapGet("/counts/recount", Recounted);
+        api.MapLazyGet("/nodes/{id}/coverage", Coverage);
+        api.MapLazyGet("/nodes/{id}/growth", Growth);
+        api.MapLazyPost("/counts/recount", Recount);
+        api.MapLazyGet("/counts/recount", Recounted);
     }
 
     /// <summary>The line asked for, territorial where none is; null where there is no such line.</summary>

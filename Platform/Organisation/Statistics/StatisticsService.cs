@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A node's figures on one line. <c>lagMs</c>: how old they are at most; <c>mayName</c>: whether the names behind them may be asked for.</summary>
 public sealed record NodeFigures(

@@ -1,9 +1,8 @@
 using System.Globalization;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Figures as rows of text and whole numbers, the same for every format: who they are of, when, what they mean.

@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What a token may do, as far as its owner may. The names are stored.</summary>
 public enum TokenScope

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Whose calendar address it is, and for how long it works.</summary>
 [method: ExplicitConstructor]

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Tells a member that their calendar address ends soon, or has ended, until they renew or remove it.</summary>
 public sealed class CalendarNoticeSource(CalendarAddresses addresses) : IFeature, INoticeSource

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The chats in which a member takes part.</summary>
 public interface IMemberChats

@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
-using Grains.Organisation;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// The routes and hub methods that tokens may call. All others are closed to them: a new one cannot let a token vote, sign,

@@ -1,10 +1,9 @@
 using System.Security.Claims;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// Knows a program by its bearer token, and lets it through to the routes of its scopes only. Cookies sent with it are

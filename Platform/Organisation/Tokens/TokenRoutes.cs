@@ -1,10 +1,8 @@
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The tokens of programs that call the hub.</summary>
 [Tags("Tokens")]
@@ -13,7 +11,7 @@ public sealed class TokenRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet(
+        api.MapLazyGet(
             "/me/tokens",
             static async (Acting by, ApiTokens tokens, CalendarAddresses calendars, CancellationToken cancellation) =>
             {
@@ -28,18 +26,18 @@ public sealed class TokenRoutes : IRoutes
                 );
             }
         );
-        api.MapPost("/me/tokens", static async (NewToken asked, Acting by, ApiTokens tokens) =>
+        api.MapLazyPost("/me/tokens", static async (NewToken asked, Acting by, ApiTokens tokens) =>
             Answers.Either(await tokens.Add(by, asked))
         );
-        api.MapDelete("/me/tokens/{id}", static async (string id, Acting by, ApiTokens tokens) =>
+        api.MapLazyDelete("/me/tokens/{id}", static async (string id, Acting by, ApiTokens tokens) =>
             Answers.Done(await tokens.Revoke(by, id))
         );
 
         var security = api.MapAdmin(Duty.Security);
-        security.MapGet("/tokens", static async (ApiTokens tokens, CancellationToken cancellation) =>
+        security.MapLazyGet("/tokens", static async (ApiTokens tokens, CancellationToken cancellation) =>
             Answers.Ok<ApiToken[]>([.. await tokens.All(cancellation)])
         );
-        security.MapDelete("/tokens/{id}", static async (string id, Operating by, ApiTokens tokens) =>
+        security.MapLazyDelete("/tokens/{id}", static async (string id, Operating by, ApiTokens tokens) =>
             Answers.Done(await tokens.Revoke(by, id))
         );
     }

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Takes a 党小组 to its branch in statements and names, as <see cref="HomeBranch"/> does for a person.</summary>
 public static class BranchOfGroup

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The unit at the centre of a grid. Its secretary's rights follow from it.</summary>
 public static class GridCentreRows

@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// What a feature does when the node that its rows belong to changes. The tree asks every feature that offers this, and

@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A node whose history is read, and the reader with the posts by which they read it.</summary>
 public sealed record NodeOnRecord(NodeRow Node, Actor Reader)

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
-using Grains.Organisation;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Who is on a node by category and relation, and the nodes below with their members.</summary>
 public sealed record NodeHeads(IReadOnlyList<Headcount> Heads, IReadOnlyList<NodeMembers> Below);

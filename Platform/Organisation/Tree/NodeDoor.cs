@@ -1,6 +1,4 @@
-using Grains.Organisation;
-
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A node as one member may see it.</summary>
 public sealed record NodePlace(NodeRow Node, Actor Actor, bool Officer);

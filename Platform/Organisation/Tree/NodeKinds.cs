@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Puts right the kind that a node was founded or imported with.</summary>
 public sealed record CorrectNodeKind(string? RequestId, NodeKind? Kind, FieldValues? Was = null) : IEdit;

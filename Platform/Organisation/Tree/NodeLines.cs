@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Ids of nodes and of everything above them, as SQL.</summary>
 public static class NodeLines

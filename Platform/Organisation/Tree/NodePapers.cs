@@ -1,7 +1,7 @@
 using System.Globalization;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>The document that approves a move, merge or dissolution. The change itself takes effect when it is entered.</summary>
 /// <param name="Day">Its date, not after today.</param>

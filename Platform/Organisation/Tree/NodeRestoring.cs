@@ -1,7 +1,7 @@
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Takes back a merge or dissolution.</summary>
 public sealed record RestoreNode(string? RequestId, [Text(200)] string? Reason);

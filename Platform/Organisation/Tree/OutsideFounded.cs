@@ -1,6 +1,6 @@
-using Storage.Journal;
+using Platform.Storage.Journal;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// The place of those who have left the hub's organisation: outside the tree, without officers, so that nobody governs

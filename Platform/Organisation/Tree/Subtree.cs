@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Parts of statements about a node and all below it. They call the node <c>n</c>.</summary>
 public static class Subtree

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>A new node below <paramref name="Parent"/>.</summary>
 /// <param name="Enterprise">The enterprise that it is founded for, and that it covers from then on.</param>

@@ -1,11 +1,9 @@
 using System.Globalization;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>
 /// The tree for officers: children page by page, search, both lines, history, rosters of past days, and its changes.
@@ -21,38 +19,40 @@ public sealed class TreeRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/org/tree", Tree);
-        api.MapGet("/org/ended", Ended);
-        api.MapGet("/org/nodes/{id}", Place);
-        api.MapGet("/org/nodes/{id}/reach", Reach).Shows(Shown.Office);
-        api.MapGet("/org/nodes/{id}/history", History).Shows(Shown.Office);
-        api.MapGet("/org/nodes/{id}/roster", Roster).Shows(Shown.Roster, NodeActions.PastRoster);
-        api.MapGet("/org/members/{id}/place", PlaceOf).Shows(Shown.Roster, MemberActions.PastPlace);
-        api.MapPost("/org/nodes", (FoundNode asked, Acting by, TreeService tree, EnterpriseService enterprises) =>
+        api.MapLazyGet("/org/tree", Tree);
+        api.MapLazyGet("/org/ended", Ended);
+        api.MapLazyGet("/org/nodes/{id}", Place);
+        api.MapLazyGet("/org/nodes/{id}/reach", Reach).Shows(Shown.Office);
+        api.MapLazyGet("/org/nodes/{id}/history", History).Shows(Shown.Office);
+        api.MapLazyGet("/org/nodes/{id}/roster", Roster).Shows(Shown.Roster, NodeActions.PastRoster);
+        api.MapLazyGet("/org/members/{id}/place", PlaceOf).Shows(Shown.Roster, MemberActions.PastPlace);
+        api.MapLazyPost("/org/nodes", (FoundNode asked, Acting by, TreeService tree, EnterpriseService enterprises) =>
             Done(string.IsNullOrEmpty(asked.Enterprise) ? tree.Found(by, asked) : enterprises.Found(by, asked))
         );
-        api.MapPost("/org/nodes/{id}/rename", (string id, RenameNode asked, Acting by, TreeService tree) =>
+        api.MapLazyPost("/org/nodes/{id}/rename", (string id, RenameNode asked, Acting by, TreeService tree) =>
             Done(tree.Rename(by, id, asked))
         );
-        api.MapPost("/org/nodes/{id}/move", (string id, MoveNode asked, Acting by, TreeService tree) =>
+        api.MapLazyPost("/org/nodes/{id}/move", (string id, MoveNode asked, Acting by, TreeService tree) =>
             Done(tree.Move(by, id, asked))
         );
-        api.MapPost("/org/nodes/{id}/merge", (string id, MergeNode asked, Acting by, TreeService tree) =>
+        api.MapLazyPost("/org/nodes/{id}/merge", (string id, MergeNode asked, Acting by, TreeService tree) =>
             Done(tree.Merge(by, id, asked))
         );
-        api.MapPost("/org/nodes/{id}/dissolve", (string id, DissolveNode asked, Acting by, TreeService tree) =>
+        api.MapLazyPost("/org/nodes/{id}/dissolve", (string id, DissolveNode asked, Acting by, TreeService tree) =>
             Done(tree.Dissolve(by, id, asked))
         );
-        api.MapPost("/org/nodes/{id}/restore", (string id, RestoreNode asked, Acting by, NodeRestoring restoring) =>
+        api.MapLazyPost("/org/nodes/{id}/restore", (string id, RestoreNode asked, Acting by, NodeRestoring restoring) =>
             Done(restoring.Restore(by, id, asked))
         );
-        api.MapPost("/org/nodes/{id}/kind", (string id, CorrectNodeKind asked, Acting by, NodeKinds kinds) =>
+        api.MapLazyPost("/org/nodes/{id}/kind", (string id, CorrectNodeKind asked, Acting by, NodeKinds kinds) =>
             Done(kinds.Correct(by, id, asked))
         );
-        api.MapPost("/org/nodes/{id}/paper", async (string id, CorrectNodePaper asked, Acting by, NodePapers papers) =>
-            Answers.Done(await papers.Correct(by, id, asked))
+        api.MapLazyPost(
+            "/org/nodes/{id}/paper",
+            async (string id, CorrectNodePaper asked, Acting by, NodePapers papers) =>
+                Answers.Done(await papers.Correct(by, id, asked))
         );
-        api.MapPost("/org/nodes/{id}/sector", (string id, SetSector asked, Acting by, TreeService tree) =>
+        api.MapLazyPost("/org/nodes/{id}/sector", (string id, SetSector asked, Acting by, TreeService tree) =>
             Done(tree.Sector(by, id, asked))
         );
     }

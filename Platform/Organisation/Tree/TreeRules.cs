@@ -1,4 +1,4 @@
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What the tree allows: who may change it, what stands below what, how deep. Pure.</summary>
 public static class TreeRules

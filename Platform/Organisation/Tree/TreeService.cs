@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What a change of the node carries with it.</summary>
 /// <param name="Nodes">Running nodes of the subtree, the node included; <paramref name="Members"/>: members on their rosters.</param>

@@ -1,11 +1,9 @@
 using System.Text.Json;
-using Grains.Organisation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Organisation;
+namespace Platform.Organisation;
 
 public sealed record OutsideDecisionsView(IReadOnlyList<OutsideDecisionLine> Decisions);
 
@@ -16,14 +14,14 @@ public sealed class DeskRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/desk", async (Acting by, DeskService desk, CancellationToken cancellation) =>
+        api.MapLazyGet("/desk", async (Acting by, DeskService desk, CancellationToken cancellation) =>
                 Answers.Ok(await desk.Read(by, cancellation))
             )
             .Shows(Shown.Request);
-        api.MapPost("/desk/put-off", async (PutOffLine asked, Acting by, DeskService desk) =>
+        api.MapLazyPost("/desk/put-off", async (PutOffLine asked, Acting by, DeskService desk) =>
             Answers.Done(await desk.PutOff(by, asked))
         );
-        api.MapGet("/flows/{name}", async (string name, string? node, Acting by, FlowQueries flows) =>
+        api.MapLazyGet("/flows/{name}", async (string name, string? node, Acting by, FlowQueries flows) =>
             Answers.Found(
                 Enum.GetValues<Flow>().Where(it => JsonNamingPolicy.CamelCase.ConvertName($"{it}") == name).ToArray()
                     is [var flow]
@@ -31,7 +29,7 @@ public sealed class DeskRoutes : IRoutes
                     : null
             )
         );
-        api.MapGet("/outside-decisions", async (Acting by, FlowQueries flows) =>
+        api.MapLazyGet("/outside-decisions", async (Acting by, FlowQueries flows) =>
                 Answers.Found(await flows.OutsideDecisions(by) is { } lines ? new OutsideDecisionsView(lines) : null)
             )
             .Shows(Shown.Office);

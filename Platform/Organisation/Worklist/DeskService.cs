@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Matters of one kind at one post, with the id, the title and the date of the most urgent one.</summary>
 /// <param name="Node">Where the reader holds the post.</param>

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>What a <see cref="FlowRule"/> says, as SQL.</summary>
 public static class FlowDesks

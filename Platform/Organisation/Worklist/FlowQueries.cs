@@ -1,8 +1,8 @@
 using Dapper;
-using Storage;
-using Storage.Queries;
+using Platform.Storage;
+using Platform.Storage.Queries;
 
-namespace Grains.Organisation;
+namespace Platform.Organisation;
 
 /// <summary>Whom a request waits for: some posts of one organisation, or nobody, and then the way on.</summary>
 public sealed record WaitsFor(string? Node, string? NodeName, Role[] Posts, WayOn? WayOn)
@@ -82,6 +82,6 @@ public sealed class FlowQueries(
                 [.. posts.Where(it => it.Node == node).Select(static it => it.Role).Distinct().Order()],
                 WayOn: null
             )
-            : Organisation.WaitsFor.Nobody(flow);
+            : Platform.Organisation.WaitsFor.Nobody(flow);
     }
 }

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Storage.Audit;
+namespace Platform.Storage.Audit;
 
 /// <summary>
 /// The audit's two hashes, lower hex of SHA-256 over UTF-8. Free text is led by its length in bytes, so no two contents

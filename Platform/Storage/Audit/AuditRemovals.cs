@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Storage.Audit;
+namespace Platform.Storage.Audit;
 
 /// <summary>
 /// What retention has said that it took: entries of the audit itself, so they are linked like all others.

@@ -1,7 +1,7 @@
 using Dapper;
-using Storage.Journal;
+using Platform.Storage.Journal;
 
-namespace Storage.Audit;
+namespace Platform.Storage.Audit;
 
 /// <summary>A policy: content of a kind older than this many days is taken away.</summary>
 /// <param name="Kind">

@@ -1,9 +1,9 @@
 using System.Data.Common;
 using System.Security.Cryptography;
 using Dapper;
-using Storage.Journal;
+using Platform.Storage.Journal;
 
-namespace Storage.Audit;
+namespace Platform.Storage.Audit;
 
 /// <summary>Appends to the audit in a transaction that is not the journal's, such as an import's.</summary>
 public static class AuditRows

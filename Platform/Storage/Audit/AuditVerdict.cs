@@ -1,4 +1,4 @@
-namespace Storage.Audit;
+namespace Platform.Storage.Audit;
 
 /// <summary>What a walk over the chain found.</summary>
 /// <param name="Count">Rows read, up to the break where there is one.</param>

@@ -1,6 +1,6 @@
 using System.Data.Common;
 
-namespace Storage.Audit;
+namespace Platform.Storage.Audit;
 
 /// <summary>
 /// Walks over the whole chain, page by page, also while hubs append to it, and hashes every row again. Memory does not

@@ -1,6 +1,6 @@
 using System.IO.Compression;
 
-namespace Storage.Backups;
+namespace Platform.Storage.Backups;
 
 /// <summary>Finds a backup's entries in the forms that people keep it in: as written, unpacked, or zipped again.</summary>
 internal static class BackupEntries

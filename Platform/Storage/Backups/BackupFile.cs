@@ -4,7 +4,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Storage.Backups;
+namespace Platform.Storage.Backups;
 
 /// <summary>One table of a backup, or its media.</summary>
 /// <param name="Sha256">Of its entry in the file, unpacked but not decrypted, so that it can be checked without the key.</param>

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Storage.Backups;
+namespace Platform.Storage.Backups;
 
 /// <summary>
 /// The key in <c>hub.key</c>. It seals the secrets in a backup (AES-256-GCM), each bound to its column, and

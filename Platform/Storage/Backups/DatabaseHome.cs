@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
-using Storage.Sqlite;
+using Platform.Storage.Sqlite;
 
-namespace Storage.Backups;
+namespace Platform.Storage.Backups;
 
 /// <summary>Where a database lies. A copy has another home, and one that was only renamed keeps its own.</summary>
 /// <param name="Machine">Empty where the system has no id, and for a database server.</param>

@@ -1,4 +1,4 @@
-namespace Storage.Backups;
+namespace Platform.Storage.Backups;
 
 /// <summary>Where a backup lies, seen from the database. The names are stored; never rename one.</summary>
 public enum BackupDisk

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using Dapper;
 
-namespace Storage.Backups;
+namespace Platform.Storage.Backups;
 
 /// <param name="Type">As the product calls it.</param>
 /// <param name="NotNull">It takes no null.</param>

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Storage.Backups;
+namespace Platform.Storage.Backups;
 
 public sealed partial class StreamCipher
 {

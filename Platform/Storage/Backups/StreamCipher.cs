@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Storage.Backups;
+namespace Platform.Storage.Backups;
 
 /// <summary>
 /// Encrypts a file in Tink's format AES-GCM-HKDF Streaming (SHA-256, 32-byte keys, 64 KiB segments), with the file's

@@ -5,7 +5,7 @@ using Microsoft.Data.Sqlite;
 using Npgsql;
 using NpgsqlTypes;
 
-namespace Storage.Backups;
+namespace Platform.Storage.Backups;
 
 /// <summary>
 /// Puts rows into tables exactly as they were. Triggers and foreign keys are set aside meanwhile, so the order of tables does not

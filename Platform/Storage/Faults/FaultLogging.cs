@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>The only way an exception gets into the log.</summary>
 public static partial class FaultLogging

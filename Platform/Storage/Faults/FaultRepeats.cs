@@ -1,4 +1,4 @@
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>Counts each fault, so that an outage doesn't flood the log.</summary>
 internal sealed class FaultRepeats(TimeProvider clock)

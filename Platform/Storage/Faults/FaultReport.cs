@@ -4,9 +4,9 @@ using System.Security.Cryptography;
 using System.Text;
 using Microsoft.Data.Sqlite;
 using Npgsql;
-using Storage.Postgres;
+using Platform.Storage.Postgres;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// The types, error codes and frames of an exception and its inner ones. Messages are left out, because they can quote

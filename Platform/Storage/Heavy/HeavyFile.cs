@@ -1,4 +1,4 @@
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// A file that <see cref="HeavyWork"/> has opened. An ordinary one is read and written by the thread pool, and a library that

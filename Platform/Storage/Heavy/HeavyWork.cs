@@ -1,4 +1,4 @@
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>
 /// The lane for zips, photos, imports, backups and whatever else computes or copies for long. Such work never runs on the

@@ -1,6 +1,6 @@
 using System.Runtime.ExceptionServices;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>The thread of one piece of <see cref="HeavyWork"/>. The work comes back to it after every await.</summary>
 internal sealed class Lane(RoomLoad rooms) : SynchronizationContext

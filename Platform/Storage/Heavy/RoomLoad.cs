@@ -1,4 +1,4 @@
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>What a <see cref="Lane"/> knows of the rooms, and what it does for them.</summary>
 internal class RoomLoad

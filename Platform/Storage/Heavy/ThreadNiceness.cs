@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Storage;
+namespace Platform.Storage;
 
 internal static class ThreadNiceness
 {

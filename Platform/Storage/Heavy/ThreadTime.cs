@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Storage;
+namespace Platform.Storage;
 
 /// <summary>Adds one thread's processor time to a total. .NET tells it only by reading all threads from /proc.</summary>
 internal sealed class ThreadTime : IDisposable

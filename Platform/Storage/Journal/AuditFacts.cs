@@ -1,4 +1,4 @@
-namespace Storage.Journal;
+namespace Platform.Storage.Journal;
 
 /// <summary>Audit entries that go with no other fact, such as a look at a named list.</summary>
 public sealed record AuditFacts(IReadOnlyList<AuditFact> Entries) : FactBatch

@@ -1,4 +1,4 @@
-namespace Storage.Journal;
+namespace Platform.Storage.Journal;
 
 /// <summary>
 /// Facts that are committed together, all or none. Each kind stands with its noun and writes its rows itself.

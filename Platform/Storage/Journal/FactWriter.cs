@@ -1,6 +1,6 @@
-using Storage.Audit;
+using Platform.Storage.Audit;
 
-namespace Storage.Journal;
+namespace Platform.Storage.Journal;
 
 /// <summary>
 /// Takes the rows of a transaction. SQLite runs each at once. PostgreSQL gathers them and sends all together: the rows of

@@ -1,4 +1,4 @@
-namespace Storage.Journal;
+namespace Platform.Storage.Journal;
 
 /// <summary>
 /// The one way facts reach the database. A batch is committed whole or not at all, and the call returns only

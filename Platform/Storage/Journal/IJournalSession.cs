@@ -1,4 +1,4 @@
-namespace Storage.Journal;
+namespace Platform.Storage.Journal;
 
 /// <summary>
 /// The journal's own connection, used by its one thread. Every call throws what the driver throws;

@@ -1,4 +1,4 @@
-namespace Storage.Journal;
+namespace Platform.Storage.Journal;
 
 /// <summary>Limits of the journal's writer.</summary>
 public static class JournalLimits

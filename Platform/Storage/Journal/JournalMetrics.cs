@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
 
-namespace Storage.Journal;
+namespace Platform.Storage.Journal;
 
 /// <summary>
 /// Meter <c>hub.storage</c>: what the journal does, for operators. Activities of the same name are its transactions.

@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using Storage.Queries;
+using Platform.Storage.Queries;
 
-namespace Storage.Journal;
+namespace Platform.Storage.Journal;
 
 /// <summary>A batch and the caller who waits for it.</summary>
 internal sealed class Pending(FactBatch batch)

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 
-namespace Storage.Journal;
+namespace Platform.Storage.Journal;
 
 internal static partial class JournalWriterLog
 {

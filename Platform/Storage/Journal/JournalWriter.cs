@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 
-namespace Storage.Journal;
+namespace Platform.Storage.Journal;
 
 /// <summary>
 /// The process's single writer of facts: one thread, one connection, one transaction after the other, each taking

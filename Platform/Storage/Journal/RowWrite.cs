@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Storage.Journal;
+namespace Platform.Storage.Journal;
 
 /// <summary>One statement of the journal with its values: text, <see cref="long"/> or null.</summary>
 /// <param name="MustChange">A statement that changes no row takes its whole batch with it.</param>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Reflection;
 
-namespace Storage.Migrations;
+namespace Platform.Storage.Migrations;
 
 /// <summary>One numbered step of the schema: what only one product needs comes first, then what both share.</summary>
 public sealed record Migration(int Version, string Name, string Shared, string? Sqlite, string? Postgres)

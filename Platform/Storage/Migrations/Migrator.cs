@@ -2,7 +2,7 @@ using System.Data.Common;
 using System.Globalization;
 using Dapper;
 
-namespace Storage.Migrations;
+namespace Platform.Storage.Migrations;
 
 /// <summary>How a product keeps two starting hubs apart. Both statements run on the migrating connection.</summary>
 public sealed record MigrationLock(string Begin);

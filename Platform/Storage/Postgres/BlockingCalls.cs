@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Storage.Postgres;
+namespace Platform.Storage.Postgres;
 
 /// <summary>
 /// Makes the blocking calls of one connection on a thread of their own, so that the caller can walk away from one. Npgsql

@@ -1,6 +1,6 @@
 using System.Data.Common;
 
-namespace Storage.Postgres;
+namespace Platform.Storage.Postgres;
 
 /// <summary>A query with its values, and the rows that have come for it.</summary>
 internal abstract class PendingRead(PostgresQuery query, Sql sql, CancellationToken cancellation)

@@ -1,6 +1,6 @@
 using Npgsql;
 
-namespace Storage.Postgres;
+namespace Platform.Storage.Postgres;
 
 /// <summary>How long a pooler such as PgBouncer lets a client keep its connection to the server.</summary>
 public enum PoolMode

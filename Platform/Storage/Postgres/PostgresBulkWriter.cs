@@ -2,7 +2,7 @@ using System.Data.Common;
 using Npgsql;
 using NpgsqlTypes;
 
-namespace Storage.Postgres;
+namespace Platform.Storage.Postgres;
 
 /// <summary>Bulk rows through COPY in binary form.</summary>
 internal sealed class PostgresBulkWriter : IBulkWriter

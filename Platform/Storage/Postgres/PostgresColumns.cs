@@ -1,9 +1,9 @@
 using System.Collections;
 using Npgsql;
 using NpgsqlTypes;
-using Storage.Journal;
+using Platform.Storage.Journal;
 
-namespace Storage.Postgres;
+namespace Platform.Storage.Postgres;
 
 /// <summary>Rows of one statement as parallel arrays, kept and cleared between transactions.</summary>
 internal sealed class PostgresColumns(RowStatement statement) : Rows

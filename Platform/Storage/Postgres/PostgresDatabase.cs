@@ -2,10 +2,10 @@ using System.Data.Common;
 using Dapper;
 using Microsoft.Extensions.Logging;
 using Npgsql;
-using Storage.Journal;
-using Storage.Migrations;
+using Platform.Storage.Journal;
+using Platform.Storage.Migrations;
 
-namespace Storage.Postgres;
+namespace Platform.Storage.Postgres;
 
 /// <summary>
 /// PostgreSQL through pooled connections. A commit returns after the server has flushed it

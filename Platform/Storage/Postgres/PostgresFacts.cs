@@ -1,8 +1,8 @@
 using Npgsql;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 
-namespace Storage.Postgres;
+namespace Platform.Storage.Postgres;
 
 /// <summary>
 /// A group of batches as statements over arrays: frequent facts as columns, rare ones a statement each.

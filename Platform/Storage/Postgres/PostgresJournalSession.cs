@@ -1,7 +1,7 @@
 using Npgsql;
-using Storage.Journal;
+using Platform.Storage.Journal;
 
-namespace Storage.Postgres;
+namespace Platform.Storage.Postgres;
 
 /// <summary>
 /// The journal on PostgreSQL: a group costs two round trips whatever its size (heads and rows as arrays, commit).

@@ -2,7 +2,7 @@ using System.Net.Sockets;
 using Dapper;
 using Npgsql;
 
-namespace Storage.Postgres;
+namespace Platform.Storage.Postgres;
 
 /// <summary>All connections of a process. When their server is lost or replaced, they are given up together.</summary>
 internal sealed class PostgresPools : IAsyncDisposable
@@ -26,7 +26,7 @@ internal sealed class PostgresPools : IAsyncDisposable
     private const string OneProcess = "set max_parallel_workers_per_gather = 0";
 
     /// <summary>
-    /// For the connections that serve <see cref="Queries.Reads"/>. Those look a few rows up by their keys, and planning would cost
+    /// For the connections that serve <see cref="Platform.Storage.Queries.Reads"/>. Those look a few rows up by their keys, and planning would cost
     /// ten times as much as running. So each is planned once, along its indexes, however small the tables are at that moment.
     /// </summary>
     private const string ByIndex = """
@@ -66,7 +66,10 @@ internal sealed class PostgresPools : IAsyncDisposable
         var lookups = Source(settings, ByIndex);
         Reader = new PostgresReader(General, lookups, Abandoned);
         // Orleans cannot be made to walk away from a statement, and its membership waits for each.
-        Grains = Source(new($"{settings}") { CommandTimeout = Journal.JournalLimits.CommandSeconds }, Durable);
+        Grains = Source(
+            new($"{settings}") { CommandTimeout = Platform.Storage.Journal.JournalLimits.CommandSeconds },
+            Durable
+        );
         settings.MaxPoolSize = 1;
         Aside = Source(settings, Durable);
         (settings.Timeout, settings.CancellationTimeout, settings.Pooling) = (JournalConnectSeconds, -1, false);

@@ -5,7 +5,7 @@ using System.Text.RegularExpressions;
 using Dapper;
 using Npgsql;
 
-namespace Storage.Postgres;
+namespace Platform.Storage.Postgres;
 
 /// <summary>What decides a query's text and how its rows are read.</summary>
 /// <param name="Nulls">A bit for each value that is null. Npgsql does not prepare a statement whose parameters change their types.</param>

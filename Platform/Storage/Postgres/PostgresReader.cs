@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Data;
 using Npgsql;
 
-namespace Storage.Postgres;
+namespace Platform.Storage.Postgres;
 
 /// <summary>Runs queries, each by itself or those of a <see cref="ReadRound"/> together.</summary>
 /// <param name="lookups">For rounds. It keeps its plans.</param>

@@ -1,4 +1,4 @@
-namespace Storage.Postgres;
+namespace Platform.Storage.Postgres;
 
 /// <summary>
 /// Decides from the probes' answers which server takes the writes, and when it is lost. It counts ticks instead of

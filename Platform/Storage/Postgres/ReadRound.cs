@@ -1,4 +1,4 @@
-namespace Storage.Postgres;
+namespace Platform.Storage.Postgres;
 
 /// <summary>Holds back the queries that this thread starts until it is disposed of. Nothing may block on them meanwhile.</summary>
 internal sealed class ReadRound(bool isFirst) : IDisposable

@@ -1,6 +1,6 @@
 using Npgsql;
 
-namespace Storage.Postgres;
+namespace Platform.Storage.Postgres;
 
 /// <summary>What a server said of itself, or that it refused to.</summary>
 /// <param name="Started">Changes when it restarts, and when another server takes over its address.</param>

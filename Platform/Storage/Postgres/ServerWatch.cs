@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Npgsql;
 
-namespace Storage.Postgres;
+namespace Platform.Storage.Postgres;
 
 /// <summary>
 /// Treats a silent server as a failed one. Npgsql alone finds out only as each statement runs into its timeout, and then

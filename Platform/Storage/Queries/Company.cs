@@ -1,4 +1,4 @@
-namespace Storage.Queries;
+namespace Platform.Storage.Queries;
 
 /// <summary>
 /// Tells whether work should wait a moment to be done together with others'. One caller who asks again and again never gets

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Storage.Queries;
+namespace Platform.Storage.Queries;
 
 /// <summary><see cref="GatheredReads{T}"/> for what belongs to a member and a day.</summary>
 /// <param name="read">Reads one day for these members, and tells how to get each one's part. Its queries go together.</param>

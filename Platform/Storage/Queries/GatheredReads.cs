@@ -1,4 +1,4 @@
-namespace Storage.Queries;
+namespace Platform.Storage.Queries;
 
 /// <summary>
 /// Reads many keys together that are asked for one by one. A lone question is asked at once; those that come soon after it

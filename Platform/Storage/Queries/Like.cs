@@ -1,4 +1,4 @@
-namespace Storage.Queries;
+namespace Platform.Storage.Queries;
 
 /// <summary>Patterns for <c>like … escape '!'</c>: what people type is text, never a pattern.</summary>
 public static class Like

@@ -1,4 +1,4 @@
-namespace Storage.Queries;
+namespace Platform.Storage.Queries;
 
 /// <summary>
 /// Pages of lists: <see cref="Default"/> rows unless asked otherwise, never more than <see cref="Most"/>.

@@ -1,6 +1,6 @@
-using Storage.Postgres;
+using Platform.Storage.Postgres;
 
-namespace Storage.Queries;
+namespace Platform.Storage.Queries;
 
 /// <summary>Lets the queries of a page share their trips to PostgreSQL. SQLite answers each at once.</summary>
 public static class Reads

@@ -3,7 +3,7 @@ using Dapper;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
-namespace Storage.Sqlite;
+namespace Platform.Storage.Sqlite;
 
 /// <summary>
 /// A connection that keeps its queries prepared, with their parameters and Dapper's row parsers. Setting those up takes longer

@@ -2,7 +2,7 @@ using System.Data.Common;
 using Dapper;
 using Microsoft.Data.Sqlite;
 
-namespace Storage.Sqlite;
+namespace Platform.Storage.Sqlite;
 
 /// <summary>Bulk rows through one prepared statement.</summary>
 internal sealed class SqliteBulkWriter : IBulkWriter

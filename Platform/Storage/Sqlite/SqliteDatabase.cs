@@ -2,11 +2,11 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using Dapper;
 using Microsoft.Data.Sqlite;
-using Storage.Audit;
-using Storage.Journal;
-using Storage.Migrations;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
+using Platform.Storage.Migrations;
 
-namespace Storage.Sqlite;
+namespace Platform.Storage.Sqlite;
 
 /// <summary>
 /// SQLite in one folder: <c>hub.db</c> in WAL with full synchronisation, so a commit survives a power cut.

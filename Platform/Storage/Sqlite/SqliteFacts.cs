@@ -1,7 +1,7 @@
 using Microsoft.Data.Sqlite;
-using Storage.Journal;
+using Platform.Storage.Journal;
 
-namespace Storage.Sqlite;
+namespace Platform.Storage.Sqlite;
 
 /// <summary>
 /// The journal's statements on SQLite, each prepared once. A refused row throws; the caller rolls back.

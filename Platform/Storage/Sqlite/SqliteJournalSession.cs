@@ -1,8 +1,8 @@
 using Microsoft.Data.Sqlite;
+using Platform.Storage.Journal;
 using SQLitePCL;
-using Storage.Journal;
 
-namespace Storage.Sqlite;
+namespace Platform.Storage.Sqlite;
 
 /// <summary>
 /// The journal on SQLite: prepared statements on the one writing connection, held for a transaction at a time.

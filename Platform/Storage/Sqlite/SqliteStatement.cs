@@ -1,9 +1,9 @@
 using System.Text;
 using Microsoft.Data.Sqlite;
+using Platform.Storage.Journal;
 using SQLitePCL;
-using Storage.Journal;
 
-namespace Storage.Sqlite;
+namespace Platform.Storage.Sqlite;
 
 /// <summary>
 /// A prepared statement used again and again by one thread. It goes past ADO.NET, whose parameters box every number:

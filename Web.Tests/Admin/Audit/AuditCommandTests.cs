@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Grains.Core;
-using Grains.Organisation;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Silo.Commands;
-using Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Admin;

@@ -5,12 +5,12 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
-using Grains.Admin;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Storage;
-using Storage.Journal;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Journal;
 using Web.Tests.Support;
 
 namespace Web.Tests.Admin;

@@ -1,11 +1,9 @@
 using System.Net;
-using Grains.Cases;
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Storage.Audit;
-using Storage.Journal;
+using Platform.Organisation;
+using Platform.Storage.Audit;
+using Platform.Storage.Journal;
 using Web.Tests.Matrix;
 using Web.Tests.Support;
 
@@ -171,7 +169,7 @@ public sealed class AuditRouteTests(HubServer hub) : IClassFixture<HubServer>
         Assert.True(moments.Count >= 55);
         Assert.Equal(
             await hub
-                .Services.GetRequiredService<Storage.HubDatabase>()
+                .Services.GetRequiredService<Platform.Storage.HubDatabase>()
                 .Query<long>(
                     $"""
                     select a.at from audit a join node p on p.id = a.place join node top on top.id = {Tenant.Root}

@@ -1,10 +1,9 @@
 using System.Net;
-using Grains.Admin;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
-using Storage.Backups;
-using Web.Admin;
+using Modules.Admin;
+using Platform.Storage.Backups;
 using Web.Tests.Support;
 
 namespace Web.Tests.Admin;

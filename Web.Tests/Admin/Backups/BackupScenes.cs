@@ -1,8 +1,8 @@
-using Grains.Admin;
-using Grains.Core;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Backups;
 using Silo.Commands;
-using Storage;
-using Storage.Backups;
 using Web.Tests.Support;
 
 namespace Web.Tests.Admin;

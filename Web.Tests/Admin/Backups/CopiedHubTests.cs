@@ -1,9 +1,8 @@
-using Grains.Admin;
-using Grains.Core;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage.Backups;
 using Silo.Commands;
-using Storage.Backups;
 using Web.Tests.Hosting;
-using Web.Tests.Support;
 
 namespace Web.Tests.Admin;
 

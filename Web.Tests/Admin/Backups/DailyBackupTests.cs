@@ -1,13 +1,13 @@
-using Grains.Admin;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Backups;
+using Platform.Storage.Migrations;
 using Silo.Check;
 using Silo.Commands;
 using Silo.Settings;
-using Storage;
-using Storage.Backups;
-using Storage.Migrations;
 using Web.Tests.Hosting;
 using Web.Tests.Support;
 

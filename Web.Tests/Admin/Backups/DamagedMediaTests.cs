@@ -1,10 +1,9 @@
 using System.IO.Compression;
-using Grains.Admin;
-using Grains.Core;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage.Backups;
 using Silo.Check;
 using Silo.Commands;
-using Storage;
-using Storage.Backups;
 using Web.Tests.Hosting;
 using Web.Tests.Support;
 

@@ -1,4 +1,4 @@
-using Storage.Backups;
+using Platform.Storage.Backups;
 using Web.Tests.Support;
 
 namespace Web.Tests.Admin;

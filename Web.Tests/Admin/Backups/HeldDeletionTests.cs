@@ -1,5 +1,4 @@
-using Grains.Core;
-using Storage;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Admin;

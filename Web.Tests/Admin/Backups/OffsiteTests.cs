@@ -1,10 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
-using Grains.Admin;
-using Grains.Core;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage.Backups;
 using Silo.Commands;
-using Storage;
-using Storage.Backups;
 using Web.Tests.Support;
 
 namespace Web.Tests.Admin;

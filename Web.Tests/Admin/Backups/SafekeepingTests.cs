@@ -1,9 +1,9 @@
-using Grains.Admin;
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Storage.Backups;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Backups;
 using Web.Tests.Support;
 using static System.Net.HttpStatusCode;
 

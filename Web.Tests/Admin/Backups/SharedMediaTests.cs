@@ -1,10 +1,7 @@
 using System.IO.Compression;
 using Dapper;
-using Grains.Admin;
+using Platform.Storage.Backups;
 using Silo.Commands;
-using Storage;
-using Storage.Backups;
-using Storage.Migrations;
 using Web.Tests.Support;
 
 namespace Web.Tests.Admin;

@@ -1,8 +1,8 @@
-using Grains.Admin;
-using Grains.Core;
 using Grains.Gatherings;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage;
 using Silo.Commands;
-using Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Admin;

@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Storage.Backups;
+using Platform.Storage.Backups;
 
 namespace Web.Tests.Admin;
 

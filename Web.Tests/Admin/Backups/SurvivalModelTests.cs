@@ -1,6 +1,6 @@
-using Grains.Admin;
-using Grains.Core;
-using Storage.Backups;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage.Backups;
 using Web.Tests.Support;
 
 namespace Web.Tests.Admin;

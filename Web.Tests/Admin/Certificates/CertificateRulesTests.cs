@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Grains.Admin;
+using Modules.Admin;
 using Web.Tests.Support;
 using static Web.Tests.Support.TestAuthority;
 

@@ -1,13 +1,12 @@
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
-using Grains.Admin;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Http;
+using Platform.Storage;
 using Silo.Check;
 using Silo.Commands;
-using Storage;
-using Web.Admin;
-using Web.Core;
 using Web.Tests.Support;
 using static System.Net.HttpStatusCode;
 

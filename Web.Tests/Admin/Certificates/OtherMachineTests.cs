@@ -1,9 +1,9 @@
 using System.Net;
-using Grains.Core;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Platform.Core;
 using Silo.Commands;
 using Silo.Hosting;
 using Web.Tests.Support;

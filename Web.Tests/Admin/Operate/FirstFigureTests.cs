@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
+using Platform.Http;
 using Web.Live;
 using Web.Tests.Support;
 

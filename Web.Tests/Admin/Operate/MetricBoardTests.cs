@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
+using Platform.Http;
 
 namespace Web.Tests.Admin;
 

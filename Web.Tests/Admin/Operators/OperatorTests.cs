@@ -1,10 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Admin;
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Organisation;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Admin;

@@ -1,17 +1,17 @@
 using System.Net;
 using System.Text.Json;
-using Grains;
-using Grains.Admin;
-using Grains.Cases;
-using Grains.Core;
-using Grains.Notifications;
-using Grains.Organisation;
+using Grains.VirtualBranches;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
+using Modules;
+using Modules.Admin;
+using Modules.Cases;
+using Platform.Core;
+using Platform.Notifications;
+using Platform.Storage;
 using Silo.Settings;
-using Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Admin;

@@ -1,4 +1,4 @@
-using Grains.Admin;
+using Modules.Admin;
 
 namespace Web.Tests.Admin;
 

@@ -1,10 +1,10 @@
 using System.Net;
-using Grains.Core;
-using Grains.Dues;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Dues;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Admin;
@@ -59,7 +59,7 @@ public sealed class PausedOfficerTests(HubServer hub) : IClassFixture<HubServer>
                 RosterScope.ReadsReasons(meeting, by),
                 (await hub.GetAsync(it.Secretary, $"/api/nodes/{it.Id}/people.csv")).Status == HttpStatusCode.OK,
                 (await hub.Services.GetRequiredService<BooksDirectory>().RightsOf(by)).Oversees(it.Id),
-                Grains.Cases.ReaderKeys.IsInspector(await hub.ActorAsync(it.Colleague)),
+                Modules.Cases.ReaderKeys.IsInspector(await hub.ActorAsync(it.Colleague)),
             ];
         }
     }

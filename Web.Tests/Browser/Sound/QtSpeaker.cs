@@ -1,7 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Bench.Voice;
-using Web.Tests.Support;
 
 namespace Web.Tests.Browser;
 

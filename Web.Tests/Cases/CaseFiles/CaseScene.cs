@@ -1,6 +1,6 @@
-using Grains.Cases;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Cases;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Cases;

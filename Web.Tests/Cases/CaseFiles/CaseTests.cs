@@ -1,10 +1,9 @@
 using System.Net;
-using Grains.Cases;
-using Grains.Core;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Cases;
-using Web.Core;
+using Modules.Cases;
+using Platform.Core;
+using Platform.Http;
 using Web.Tests.Support;
 
 namespace Web.Tests.Cases;

@@ -1,7 +1,7 @@
-using Grains.Cases;
-using Grains.Core;
-using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Cases;
+using Modules.Study;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Cases;

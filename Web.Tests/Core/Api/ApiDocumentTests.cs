@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.OpenApi;
 using Testing.OpenApi;
-using Web.Core;
+using Web.Reference;
 using Web.Tests.Support;
 
 namespace Web.Tests.Core;

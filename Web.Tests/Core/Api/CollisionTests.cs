@@ -1,7 +1,7 @@
-using Grains.Core;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Web.Core;
+using Platform.Core;
+using Platform.Http;
 
 namespace Web.Tests.Core;
 

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Platform.Core;
+using Platform.Storage;
 using Silo.Hosting;
-using Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Core;

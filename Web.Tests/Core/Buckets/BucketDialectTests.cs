@@ -1,6 +1,6 @@
 using System.Net;
-using Grains.Core;
 using Microsoft.Extensions.Options;
+using Platform.Core;
 using Silo.Settings;
 using Web.Tests.Support;
 

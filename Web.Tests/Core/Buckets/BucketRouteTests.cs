@@ -1,10 +1,10 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
-using Grains.Admin;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Admin;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Core;

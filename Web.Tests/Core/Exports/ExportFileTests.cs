@@ -2,7 +2,7 @@ using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Spreadsheet;
 using DocumentFormat.OpenXml.Validation;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
+using Platform.Http;
 
 namespace Web.Tests.Core;
 

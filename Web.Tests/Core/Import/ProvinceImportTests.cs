@@ -1,12 +1,12 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.Versioning;
-using Grains.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Audit;
 using Silo.Commands;
 using Silo.Import;
-using Storage;
-using Storage.Audit;
-using Web.Core;
 using Web.Tests.Support;
 using Xunit.Abstractions;
 

@@ -1,9 +1,9 @@
 using System.IO.Compression;
 using System.Text;
-using Grains.Core;
-using Grains.Dues;
-using Grains.Organisation;
-using Web.Core;
+using Modules.Dues;
+using Platform.Core;
+using Platform.Http;
+using Platform.Organisation;
 
 namespace Web.Tests.Core;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Web.Core;
+using Platform.Http;
 using Web.Tests.Support;
 
 namespace Web.Tests.Core;

@@ -1,11 +1,11 @@
 using System.Net;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
+using Platform.Core;
+using Platform.Http;
+using Platform.Storage;
 using SkiaSharp;
-using Storage;
-using Web.Core;
 using Web.Tests.Study;
 using Web.Tests.Support;
 

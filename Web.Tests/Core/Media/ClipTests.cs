@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
-using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
+using Modules.Study;
+using Platform.Http;
 using Web.Live;
 using Web.Tests.Study;
 using Web.Tests.Support;

@@ -1,9 +1,9 @@
 using System.Net;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Web.Core;
+using Platform.Core;
+using Platform.Http;
 using Web.Tests.Support;
 
 namespace Web.Tests.Core;

@@ -3,10 +3,10 @@ using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
+using Modules.Meetings;
+using Platform.Http;
+using Platform.Storage;
 using Silo.Check;
-using Storage;
-using Web.Core;
-using Web.Gatherings;
 using Web.Tests.Support;
 
 namespace Web.Tests.Core;

@@ -1,6 +1,6 @@
-using Grains.Admin;
-using Grains.Core;
-using Storage;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Core;

@@ -1,13 +1,12 @@
 using System.Reflection;
 using Dapper;
-using Grains.Admin;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Storage;
 using Silo.Hosting;
-using Storage;
-using Web.Admin;
 using Web.Hosting;
 using Web.Tests.Releases;
 using Web.Tests.Support;

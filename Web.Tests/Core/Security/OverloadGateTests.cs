@@ -2,7 +2,7 @@ using System.Security.Claims;
 using System.Threading.Channels;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
+using Platform.Http;
 
 namespace Web.Tests.Core;
 

@@ -1,5 +1,5 @@
 using DocumentFormat.OpenXml.Wordprocessing;
-using Web.Core;
+using Platform.Http;
 using Web.Tests.Support;
 
 namespace Web.Tests.Core;

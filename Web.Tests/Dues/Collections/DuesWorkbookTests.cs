@@ -1,6 +1,6 @@
 using System.Net;
-using Grains.Core;
-using Grains.Dues;
+using Modules.Dues;
+using Platform.Core;
 using Web.Tests.Support;
 using static Testing.DuesScene;
 

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using System.Web;
 using Demo.Simulate;
-using Grains.Dues;
+using Modules.Dues;
 using static Testing.DuesScene;
 
 namespace Web.Tests.Dues;

@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
-using Grains.Core;
+using Platform.Core;
 using Silo.Check;
 using Silo.Commands;
 using Web.Tests.Hosting;

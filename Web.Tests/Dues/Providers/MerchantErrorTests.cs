@@ -2,8 +2,8 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Demo.Simulate;
-using Grains.Core;
-using Grains.Dues;
+using Modules.Dues;
+using Platform.Core;
 
 namespace Web.Tests.Dues;
 

@@ -2,10 +2,10 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Demo.Simulate;
-using Grains.Core;
-using Grains.Dues;
-using Grains.Organisation;
 using Microsoft.Extensions.Options;
+using Modules.Dues;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Support;
 using static Testing.DuesScene;
 

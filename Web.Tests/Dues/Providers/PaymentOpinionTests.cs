@@ -4,10 +4,10 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Demo.Simulate;
-using Grains.Dues;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
+using Modules.Dues;
 using Web.Tests.Support;
 
 namespace Web.Tests.Dues;

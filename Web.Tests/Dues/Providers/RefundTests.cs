@@ -1,7 +1,7 @@
 using System.Net;
 using Demo.Simulate;
-using Grains.Core;
-using Grains.Dues;
+using Modules.Dues;
+using Platform.Core;
 using Web.Tests.Support;
 using static Testing.DuesScene;
 

@@ -1,6 +1,6 @@
-using Grains.Core;
-using Grains.Elections;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Elections;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Elections;

@@ -1,9 +1,10 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Supervision;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Meetings;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;

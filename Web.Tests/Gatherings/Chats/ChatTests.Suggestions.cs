@@ -1,8 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
-using Grains.Organisation;
+using Grains.VirtualBranches;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Live;
 using Web.Tests.Support;
 

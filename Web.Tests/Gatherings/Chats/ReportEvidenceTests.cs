@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 using Web.Tests.Organisation;
 using Web.Tests.Support;
 

@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Storage;
 using Web.Tests.Live;
 using Web.Tests.Support;
 

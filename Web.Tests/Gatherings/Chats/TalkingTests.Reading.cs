@@ -1,6 +1,5 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Storage;
+using Platform.Core;
 using Web.Tests.Live;
 using Web.Tests.Support;
 

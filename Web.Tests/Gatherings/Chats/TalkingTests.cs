@@ -1,8 +1,8 @@
 using System.Net;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Meetings;
+using Platform.Storage;
 using Web.Tests.Live;
 using Web.Tests.Support;
 

@@ -1,6 +1,6 @@
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;

@@ -1,11 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Web.Core;
-using Web.Gatherings;
+using Platform.Core;
+using Platform.Http;
 using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;

@@ -1,9 +1,8 @@
 using System.Net;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
 using Web.Live;
-using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;
 

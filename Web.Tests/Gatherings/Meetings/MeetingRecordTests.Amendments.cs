@@ -1,5 +1,5 @@
-using Grains.Core;
 using Grains.Gatherings;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;

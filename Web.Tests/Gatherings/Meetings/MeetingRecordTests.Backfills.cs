@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text.Json;
-using Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;
@@ -143,7 +142,7 @@ public sealed partial class MeetingRecordTests
             secretary,
             $"{agreed}/decide",
             new { requestId = Request, agree = true },
-            Grains.Core.RightRefusals.SuperiorOnly.Rule
+            Platform.Core.RightRefusals.SuperiorOnly.Rule
         );
         await Do(Above, $"{declined}/decide", new { requestId = Request, agree = false }, "backfill.reason");
         await Do(

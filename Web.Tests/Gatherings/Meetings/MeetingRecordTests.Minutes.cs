@@ -1,11 +1,12 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Registry;
+using Grains.Members;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Meetings;
+using Modules.Registry;
+using Platform.Core;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;
@@ -315,7 +316,7 @@ public sealed partial class MeetingRecordTests
     [Fact]
     public async Task A_mark_is_put_right_by_a_new_entry_and_the_member_and_the_officers_still_read_what_stood_before()
     {
-        var (id, data) = (await Call(), hub.Services.GetRequiredService<Storage.HubDatabase>());
+        var (id, data) = (await Call(), hub.Services.GetRequiredService<Platform.Storage.HubDatabase>());
         await Come(id, Secretary, Other, Member);
         await Pass(id, TimeSpan.FromMinutes(11));
         await CloseAndSign(id);

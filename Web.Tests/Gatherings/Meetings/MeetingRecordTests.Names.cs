@@ -1,6 +1,6 @@
 using System.Net;
-using Grains.Core;
 using Grains.Gatherings;
+using Platform.Core;
 using Web.Tests.Organisation;
 using Web.Tests.Support;
 

@@ -1,9 +1,9 @@
 using System.IO.Compression;
 using System.Net;
 using System.Text;
-using Grains.Core;
 using Grains.Gatherings;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Core;
 using Web.Tests.Live;
 using Web.Tests.Support;
 

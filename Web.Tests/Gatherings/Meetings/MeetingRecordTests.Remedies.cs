@@ -1,11 +1,12 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Cases;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Supervision;
+using Grains.Members;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Cases;
+using Modules.Meetings;
+using Modules.Supervision;
+using Platform.Core;
 using Web.Live;
 using Web.Tests.Support;
 

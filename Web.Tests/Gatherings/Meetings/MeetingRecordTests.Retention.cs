@@ -1,8 +1,9 @@
 using System.Net;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Storage;
 
 namespace Web.Tests.Gatherings;
 

@@ -1,10 +1,11 @@
 using System.Net;
 using System.Text;
 using Dapper;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;
@@ -166,7 +167,9 @@ public sealed partial class MeetingRecordTests
         if (closedBeforeUpgrade)
         {
             await Database.Execute($"update roster_line set not_joined = 0 where gathering = {id}");
-            var step = Storage.Migrations.Migration.All.Single(static it => it.Name == "0100_not_joined").Shared;
+            var step = Platform
+                .Storage.Migrations.Migration.All.Single(static it => it.Name == "0100_not_joined")
+                .Shared;
             using var lease = await Database.WriteAsync(default);
             await Dapper.SqlMapper.ExecuteAsync(
                 lease.Connection,

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Platform.Core;
 using Web.Live;
 using Web.Tests.Support;
 

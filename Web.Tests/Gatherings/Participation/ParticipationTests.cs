@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
 using Grains.Gatherings;
+using Platform.Core;
 using Web.Tests.Organisation;
 using Web.Tests.Support;
 
@@ -183,7 +183,7 @@ public sealed class ParticipationTests(HubServer hub) : IClassFixture<HubServer>
         );
         Assert.Equal([older], await FindAsync(member, "夜班 三号门"));
         Assert.Empty(await FindAsync(member, Tenant.Officer.Name));
-        var month = Grains.Core.HubCalendar.Usual.DateOf(hub.Clock.GetUtcNow()).Month;
+        var month = Platform.Core.HubCalendar.Usual.DateOf(hub.Clock.GetUtcNow()).Month;
         Assert.Equal([older], await FindAsync(member, $"{month}月 yeban 三号门"));
         Assert.Empty(await FindAsync(member, $"{(month % 12) + 1}月 三号门"));
         Assert.Empty(await FindAsync(member, "%"));

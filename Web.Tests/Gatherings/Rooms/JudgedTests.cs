@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Live;
 using Web.Tests.Support;
 

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;

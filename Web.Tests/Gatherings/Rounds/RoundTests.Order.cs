@@ -1,8 +1,9 @@
 using System.Text.Json.Nodes;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Supervision;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Meetings;
+using Modules.Supervision;
+using Platform.Core;
 using Web.Tests.Organisation;
 using Web.Tests.Support;
 

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Dapper;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Meetings;
 using Web.Tests.Matrix;
 using Web.Tests.Organisation;
 using Web.Tests.Support;

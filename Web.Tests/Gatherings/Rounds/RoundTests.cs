@@ -1,10 +1,10 @@
 using System.Text.Json;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Orleans.Core.Internal;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 using Web.Live;
 using Web.Tests.Live;
 using Web.Tests.Organisation;

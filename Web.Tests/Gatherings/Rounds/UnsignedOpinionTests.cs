@@ -1,14 +1,13 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Backups;
+using Platform.Storage.Migrations;
 using Silo.Commands;
-using Storage;
-using Storage.Backups;
-using Storage.Migrations;
 using Web.Tests.Matrix;
-using Web.Tests.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;

@@ -2,8 +2,8 @@ using System.IO.Compression;
 using System.Net;
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Meetings;
 using SkiaSharp;
-using Web.Gatherings;
 using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;

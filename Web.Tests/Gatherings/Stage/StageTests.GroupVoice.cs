@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Grains.Gatherings;
 using Web.Tests.Live;
-using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;
 

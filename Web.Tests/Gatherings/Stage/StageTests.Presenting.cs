@@ -1,8 +1,8 @@
 using System.Net;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Study;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;

@@ -1,8 +1,7 @@
 using System.Net;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Tests.Support;
+using Platform.Core;
 
 namespace Web.Tests.Gatherings;
 

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Runtime.InteropServices;
 using Demo.Seed;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Web.Core;
+using Platform.Core;
+using Platform.Http;
 using Web.Tests.Live;
 using Web.Tests.Organisation;
 using Web.Tests.Support;

@@ -1,9 +1,9 @@
 using System.Net;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;

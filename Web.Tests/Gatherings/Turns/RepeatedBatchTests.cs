@@ -1,10 +1,9 @@
 using System.Runtime.CompilerServices;
-using Grains;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
+using Modules;
+using Platform.Storage;
 using Web.Live;
 using Web.Tests.Support;
 

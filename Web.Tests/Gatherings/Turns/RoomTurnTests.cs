@@ -1,8 +1,8 @@
-using Grains.Cases;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Cases;
+using Platform.Core;
+using Platform.Storage;
 using Web.Live;
 using Web.Tests.Live;
 using Web.Tests.Support;

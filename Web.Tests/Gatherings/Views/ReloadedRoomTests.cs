@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
 using Web.Live;
 using Web.Tests.Dues;
 using Web.Tests.Live;

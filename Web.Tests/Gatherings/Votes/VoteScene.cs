@@ -1,7 +1,8 @@
 using System.Net;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Meetings;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;

@@ -3,9 +3,9 @@ using System.Text.Json;
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Live;
-using Web.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Live;

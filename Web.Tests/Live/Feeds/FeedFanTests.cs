@@ -1,8 +1,8 @@
 using System.Diagnostics.Metrics;
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
+using Platform.Core;
+using Platform.Http;
 using Web.Live;
 
 namespace Web.Tests.Live;

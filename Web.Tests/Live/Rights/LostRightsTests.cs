@@ -1,10 +1,10 @@
 using System.Net;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Live;
 using Web.Tests.Gatherings;
 using Web.Tests.Support;

@@ -1,8 +1,7 @@
-using Grains.Admin;
-using Grains.Core;
-using Grains.Organisation;
-using Storage;
-using Web.Organisation;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Organisation;
 using Web.Tests.Support;
 

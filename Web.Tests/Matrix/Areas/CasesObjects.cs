@@ -1,6 +1,6 @@
-using Grains.Core;
-using Grains.Organisation;
-using Web.Cases;
+using Modules.Cases;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Cases;
 using Web.Tests.Organisation;
 using Web.Tests.Support;

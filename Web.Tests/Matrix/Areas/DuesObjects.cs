@@ -1,8 +1,7 @@
 using System.Text.Json.Nodes;
-using Grains.Core;
-using Grains.Dues;
-using Grains.Organisation;
-using Storage;
+using Modules.Dues;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Organisation;
 using Web.Tests.Support;
 

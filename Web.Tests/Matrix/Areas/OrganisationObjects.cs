@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
-using Grains.Core;
-using Grains.Organisation;
-using Web.Organisation;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Organisation;
 using Web.Tests.Support;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Grains.Core;
 using Grains.Gatherings;
+using Platform.Core;
 using Web.Tests.Gatherings;
 using Web.Tests.Organisation;
 using Web.Tests.Support;

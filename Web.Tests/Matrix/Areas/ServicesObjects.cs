@@ -1,5 +1,5 @@
-using Grains.Services;
-using Web.Cases;
+using Modules.Cases;
+using Modules.Services;
 using Web.Tests.Organisation;
 using Web.Tests.Services;
 using Web.Tests.Support;

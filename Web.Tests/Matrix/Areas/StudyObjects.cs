@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Grains.Study;
+using Modules.Study;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;

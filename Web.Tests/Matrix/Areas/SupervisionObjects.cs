@@ -1,5 +1,5 @@
-using Grains.Core;
-using Grains.Supervision;
+using Modules.Supervision;
+using Platform.Core;
 using Web.Tests.Organisation;
 using Web.Tests.Supervision;
 using Web.Tests.Support;

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using Grains;
-using Grains.Core;
-using Grains.Organisation;
+using Modules;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Web.Tests.Matrix;
 

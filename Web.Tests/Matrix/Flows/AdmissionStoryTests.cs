@@ -1,8 +1,7 @@
 using System.Text.Json;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
 using Web.Tests.Organisation;
-using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;
 
@@ -89,14 +88,14 @@ public sealed class AdmissionStoryTests
         Assert.Contains(first, row, StringComparison.Ordinal);
         Assert.Contains(second, row, StringComparison.Ordinal);
         var changes = await hub
-            .Server.Services.GetRequiredService<Grains.Supervision.HandbookChanges>()
+            .Server.Services.GetRequiredService<Modules.Supervision.HandbookChanges>()
             .Of(
                 (
                     await hub
-                        .Server.Services.GetRequiredService<Grains.Organisation.IOrganisationStore>()
+                        .Server.Services.GetRequiredService<Platform.Organisation.IOrganisationStore>()
                         .Node("b-one", default)
                 )!,
-                new Grains.Supervision.HandbookSpan(joined, joined.AddYears(1))
+                new Modules.Supervision.HandbookSpan(joined, joined.AddYears(1))
             );
         Assert.Equal(
             [(joined, "入党"), (joined.AddYears(1), "转正")],

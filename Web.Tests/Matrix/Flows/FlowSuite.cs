@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Organisation;
 using Web.Tests.Support;
 
@@ -151,7 +151,7 @@ public abstract class FlowSuite(FlowHub hub)
         var reply = await caller.GetAsync(
             $"/api/flows/{JsonNamingPolicy.CamelCase.ConvertName($"{flow}")}?node={node}"
         );
-        return reply.Expect(HttpStatusCode.OK).Json.Deserialize<WaitsFor>(Web.Core.ApiJson.Options)!;
+        return reply.Expect(HttpStatusCode.OK).Json.Deserialize<WaitsFor>(Platform.Http.ApiJson.Options)!;
     }
 
     /// <summary>How many matters of the flow's kind are each officer's own to do.</summary>

@@ -1,6 +1,6 @@
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Web.Tests.Matrix;
 

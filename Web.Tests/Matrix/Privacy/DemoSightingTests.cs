@@ -1,5 +1,5 @@
 using System.Net;
-using Web.Core;
+using Platform.Http;
 using Web.Tests.Releases;
 
 namespace Web.Tests.Matrix;

@@ -1,6 +1,4 @@
-using Web.Core;
-using Web.Tests.Releases;
-using Web.Tests.Support;
+using Platform.Http;
 
 namespace Web.Tests.Matrix;
 

@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing.Patterns;
-using Web.Core;
+using Platform.Core;
+using Platform.Http;
+using Platform.Organisation;
 using Web.Hosting;
 using Web.Tests.Support;
 

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 using Web.Tests.Releases;
 using Web.Tests.Support;
 

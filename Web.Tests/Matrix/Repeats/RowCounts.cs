@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Storage;
+using Platform.Storage;
 
 namespace Web.Tests.Matrix;
 
@@ -23,7 +23,10 @@ internal static class RowCounts
 
     private static async Task<string[]> TablesAsync(HubDatabase database)
     {
-        var schema = await database.WriteAsync((_, it) => Storage.Backups.Schema.ReadAsync(database, it), default);
+        var schema = await database.WriteAsync(
+            (_, it) => Platform.Storage.Backups.Schema.ReadAsync(database, it),
+            default
+        );
         return [.. schema.Select(static it => it.Key).Where(static it => !Regex.IsMatch(it, LeftOut))];
     }
 }

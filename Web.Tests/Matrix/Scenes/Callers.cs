@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Dues;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Dues;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Grains.Core;
+using Platform.Core;
 using Web.Tests.Organisation;
 using Web.Tests.Support;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Platform.Http;
 using SkiaSharp;
-using Web.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;

@@ -1,9 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Grains.Core;
-using Grains.Organisation;
+using Grains.Members;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;

@@ -6,11 +6,10 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Grains.Admin;
-using Grains.Dues;
 using Grains.Gatherings;
 using Microsoft.Extensions.Options;
-using Web.Admin;
+using Modules.Admin;
+using Modules.Dues;
 using Web.Tests.Organisation;
 using Web.Tests.Study;
 using Web.Tests.Support;
@@ -44,8 +43,8 @@ internal sealed class Props(Setting on)
                 await IssueCertificateAsync();
                 break;
             case "BackupKey":
-                on.Given["secret"] = on.Get<IOptions<BackupOptions>>().Value.Secret = Storage
-                    .Backups.BackupKey.New()
+                on.Given["secret"] = on.Get<IOptions<BackupOptions>>().Value.Secret = Platform
+                    .Storage.Backups.BackupKey.New()
                     .Text();
                 break;
             case "Passkey":

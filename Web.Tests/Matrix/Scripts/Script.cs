@@ -1,5 +1,5 @@
 using System.IO.Enumeration;
-using Storage;
+using Platform.Storage;
 
 namespace Web.Tests.Matrix;
 

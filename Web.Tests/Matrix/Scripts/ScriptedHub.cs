@@ -1,19 +1,18 @@
 using Demo.Simulate;
-using Grains.Admin;
-using Grains.Core;
-using Grains.Dues;
 using Grains.Gatherings;
-using Grains.Notifications;
-using Grains.Organisation;
-using Grains.Study;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Modules.Admin;
+using Modules.Dues;
+using Modules.Study;
 using Orleans.Core.Internal;
-using Storage;
-using Web.Core;
+using Platform.Core;
+using Platform.Http;
+using Platform.Notifications;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Live;
-using Web.Organisation;
 using Web.Tests.Organisation;
 using Web.Tests.Support;
 

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using System.Text.RegularExpressions;
 using Dapper;
-using Storage;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;
@@ -24,10 +24,10 @@ internal sealed class Snapshot(HubDatabase database, string[] tables)
     private IReadOnlyList<string> _copied = [];
 
     /// <summary>The columns of each table that is put back.</summary>
-    public static async Task<IEnumerable<IGrouping<string, Storage.Backups.Column>>> TablesAsync(
+    public static async Task<IEnumerable<IGrouping<string, Platform.Storage.Backups.Column>>> TablesAsync(
         HubDatabase database
     ) =>
-        (await database.WriteAsync((_, it) => Storage.Backups.Schema.ReadAsync(database, it), default)).Where(
+        (await database.WriteAsync((_, it) => Platform.Storage.Backups.Schema.ReadAsync(database, it), default)).Where(
             static it => !Regex.IsMatch(it.Key, LeftAlone)
         );
 

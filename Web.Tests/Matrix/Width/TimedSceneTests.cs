@@ -2,7 +2,7 @@ using Bench;
 using Bench.Noon;
 using Bench.Width;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;

@@ -1,7 +1,7 @@
 using Dapper;
 using Microsoft.Data.Sqlite;
+using Platform.Storage;
 using SQLitePCL;
-using Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;

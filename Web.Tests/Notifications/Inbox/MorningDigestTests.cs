@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Core;
+using Platform.Notifications;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;

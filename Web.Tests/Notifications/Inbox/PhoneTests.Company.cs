@@ -1,11 +1,11 @@
 using System.Net;
 using System.Web;
 using Demo.Simulate;
-using Grains.Core;
-using Grains.Notifications;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Platform.Core;
+using Platform.Notifications;
+using Platform.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;

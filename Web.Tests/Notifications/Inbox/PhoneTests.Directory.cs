@@ -1,9 +1,9 @@
 using System.Net;
 using Demo.Simulate;
-using Grains.Admin;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Modules.Admin;
+using Platform.Core;
 using Web.Tests.Support;
 using Employee = Demo.Simulate.Employee;
 

@@ -1,10 +1,10 @@
 using System.Net;
 using Demo.Simulate;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Platform.Core;
+using Platform.Notifications;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;

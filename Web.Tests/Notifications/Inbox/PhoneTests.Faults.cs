@@ -1,8 +1,8 @@
 using Demo.Simulate;
-using Grains.Core;
-using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Platform.Core;
+using Platform.Notifications;
 using Web.Tests.Faults;
 
 namespace Web.Tests.Notifications;

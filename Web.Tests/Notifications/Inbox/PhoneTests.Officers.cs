@@ -1,11 +1,11 @@
 using System.Net;
 using System.Text.Json;
 using Demo.Simulate;
-using Grains.Admin;
-using Grains.Core;
-using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Modules.Admin;
+using Platform.Core;
+using Platform.Notifications;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;

@@ -2,10 +2,10 @@ using System.Buffers.Text;
 using System.Globalization;
 using System.Net;
 using Demo.Simulate;
-using Grains.Core;
-using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Platform.Core;
+using Platform.Notifications;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;

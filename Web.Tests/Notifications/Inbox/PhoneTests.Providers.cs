@@ -1,12 +1,12 @@
 using System.Net;
 using System.Text.Json;
 using Demo.Simulate;
-using Grains.Core;
-using Grains.Notifications;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Platform.Core;
+using Platform.Notifications;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;
@@ -220,7 +220,7 @@ public sealed partial class PhoneTests
     }
 
     private async Task<IEnumerable<string>> TroublesAsync() =>
-        (await hub.Services.GetRequiredService<Grains.Admin.Alarms>().Troubles(default)).Select(static it => it.Key);
+        (await hub.Services.GetRequiredService<Modules.Admin.Alarms>().Troubles(default)).Select(static it => it.Key);
 
     private static async Task<JsonElement[]> ErrorsAsync(HubCaller operators) =>
         [

@@ -1,7 +1,7 @@
 using Demo.Simulate;
-using Grains.Core;
-using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
+using Platform.Notifications;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;

@@ -1,7 +1,7 @@
 using System.Net;
 using Demo.Simulate;
-using Grains.Notifications;
 using Microsoft.AspNetCore.Http;
+using Platform.Notifications;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;

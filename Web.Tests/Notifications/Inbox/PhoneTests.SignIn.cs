@@ -1,7 +1,7 @@
 using System.Net;
-using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Organisation;
+using Platform.Notifications;
+using Platform.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;

@@ -1,9 +1,10 @@
 using System.Net;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Notifications;
-using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Meetings;
+using Modules.Study;
+using Platform.Core;
+using Platform.Notifications;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;

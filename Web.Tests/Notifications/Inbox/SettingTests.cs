@@ -1,8 +1,8 @@
 using Demo.Simulate;
-using Grains;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Modules;
 
 namespace Web.Tests.Notifications;
 

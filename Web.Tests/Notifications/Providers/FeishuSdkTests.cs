@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Grains.Notifications;
 using Microsoft.AspNetCore.Http;
+using Platform.Notifications;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;

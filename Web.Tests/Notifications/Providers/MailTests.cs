@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
 using Demo.Simulate;
-using Grains.Core;
-using Grains.Notifications;
 using Microsoft.Extensions.Options;
+using Platform.Core;
+using Platform.Notifications;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;
@@ -42,7 +42,7 @@ public sealed class MailTests : IAsyncLifetime
     [InlineData("gu@mail.example.cn", "gu@mail.example.cn")]
     [InlineData("", null)]
     public void An_address_is_one_address(string typed, string? read) =>
-        Assert.Equal(read, Grains.Notifications.Mail.Read(typed));
+        Assert.Equal(read, Platform.Notifications.Mail.Read(typed));
 
     [Fact]
     public async Task Who_has_no_mailbox_is_named_and_the_others_get_a_mail_each()

@@ -1,6 +1,6 @@
 using Demo.Simulate;
-using Grains.Core;
-using Grains.Notifications;
+using Platform.Core;
+using Platform.Notifications;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;

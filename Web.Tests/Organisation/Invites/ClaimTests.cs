@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;

@@ -1,8 +1,9 @@
 using System.Net;
-using Grains.Core;
-using Grains.Organisation;
+using Grains.Members;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;

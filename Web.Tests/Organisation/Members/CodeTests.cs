@@ -1,11 +1,10 @@
 using System.Net;
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
+using Platform.Storage.Audit;
 using Silo.Commands;
-using Storage;
-using Storage.Audit;
-using Web.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;
@@ -79,7 +78,7 @@ public sealed class CodeTests(HubServer hub) : IClassFixture<HubServer>, IAsyncL
                 .GetString()!
         );
         await hub
-            .Services.GetRequiredService<Storage.HubDatabase>()
+            .Services.GetRequiredService<Platform.Storage.HubDatabase>()
             .Execute($"delete from office where member = {person.Id}");
     }
 

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Cases;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Cases;
+using Platform.Core;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;
@@ -85,7 +85,10 @@ public sealed class HomeBranchTests(HubServer hub) : IClassFixture<HubServer>
             }
         );
         Assert.Contains($"\"sourceName\":\"{it.Name}\"", begun.Text, StringComparison.Ordinal);
-        Assert.Equal(5, (await hub.Services.GetRequiredService<Grains.Registry.TransferQueries>().Roster(it.Id)).Count);
+        Assert.Equal(
+            5,
+            (await hub.Services.GetRequiredService<Modules.Registry.TransferQueries>().Roster(it.Id)).Count
+        );
     }
 
     [Fact]
@@ -103,7 +106,7 @@ public sealed class HomeBranchTests(HubServer hub) : IClassFixture<HubServer>
                 host = it.Id,
                 until,
             },
-            Grains.Registry.CardRefusals.Host.Rule
+            Modules.Registry.CardRefusals.Host.Rule
         );
         await hub.DoAsync(
             it.First,

@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Study;
+using Platform.Core;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;

@@ -1,8 +1,8 @@
 using System.Net;
-using Grains;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
+using Grains.Members;
+using Modules;
+using Platform.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;

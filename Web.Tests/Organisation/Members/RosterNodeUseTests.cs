@@ -1,7 +1,6 @@
 using System.Reflection;
 using System.Reflection.Emit;
-using Grains.Core;
-using Web.Core;
+using Platform.Core;
 using Web.Hosting;
 
 namespace Web.Tests.Organisation;

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;

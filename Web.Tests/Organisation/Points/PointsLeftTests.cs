@@ -1,8 +1,9 @@
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Study;
+using Grains.Members;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Study;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;

@@ -2,11 +2,10 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
-using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Web.Organisation;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;
@@ -331,7 +330,9 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Equal(2, posts.Count(static entry => entry == (Tenant.OfficerAbove.Id, "office.appoint")));
         Assert.Null(
             (
-                await new global::Storage.Audit.AuditVerifier(hub.Services.GetRequiredService<HubDatabase>()).RunAsync()
+                await new Platform.Storage.Audit.AuditVerifier(
+                    hub.Services.GetRequiredService<HubDatabase>()
+                ).RunAsync()
             ).Break
         );
     }

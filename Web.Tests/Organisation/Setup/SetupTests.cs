@@ -1,13 +1,12 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
-using Grains.Dues;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Dues;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Silo.Commands;
 using Silo.Import;
-using Storage;
-using Web.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;

@@ -1,7 +1,8 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
 using Grains.Gatherings;
+using Modules.Meetings;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;

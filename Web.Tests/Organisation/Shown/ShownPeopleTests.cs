@@ -1,7 +1,7 @@
-using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 using Testing;
 using Web.Tests.Live;
 using Web.Tests.Support;

@@ -1,5 +1,5 @@
 using System.Net;
-using Grains.Core;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;

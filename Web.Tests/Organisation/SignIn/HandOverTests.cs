@@ -1,4 +1,4 @@
-using Grains.Organisation;
+using Platform.Organisation;
 using Web.Tests.Support;
 using static System.Net.HttpStatusCode;
 

@@ -1,13 +1,12 @@
 using System.Collections.Concurrent;
 using System.Net;
-using Grains.Core;
-using Grains.Notifications;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Storage;
-using Web.Core;
-using Web.Organisation;
+using Platform.Core;
+using Platform.Http;
+using Platform.Notifications;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Notifications;
 using Web.Tests.Support;
 

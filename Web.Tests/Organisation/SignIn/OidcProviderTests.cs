@@ -1,6 +1,6 @@
 using System.Net;
 using System.Web;
-using Grains.Organisation;
+using Platform.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;
@@ -52,7 +52,7 @@ public sealed class OidcProviderTests : IAsyncLifetime
         string hubsSecret
     )
     {
-        var back = new Uri(new Grains.Core.InboxOptions().Url, "/api/sign-in/oidc/back");
+        var back = new Uri(new Platform.Core.InboxOptions().Url, "/api/sign-in/oidc/back");
         var issuer = (string)
             (
                 await server.AskAsync(

@@ -1,6 +1,5 @@
-using Grains.Core;
-using Grains.Organisation;
-using Web.Organisation;
+using Platform.Core;
+using Platform.Organisation;
 
 namespace Web.Tests.Organisation;
 

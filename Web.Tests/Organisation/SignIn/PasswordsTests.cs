@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Options;
-using Web.Organisation;
+using Platform.Organisation;
 
 namespace Web.Tests.Organisation;
 

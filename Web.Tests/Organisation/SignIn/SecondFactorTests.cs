@@ -1,8 +1,8 @@
 using System.Net;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Organisation;
+using Platform.Storage;
 using Silo.Commands;
-using Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;

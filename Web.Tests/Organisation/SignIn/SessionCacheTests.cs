@@ -1,8 +1,7 @@
 using System.Net;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Web.Organisation;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;

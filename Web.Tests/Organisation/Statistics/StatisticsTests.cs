@@ -2,9 +2,9 @@ using System.IO.Compression;
 using System.Net;
 using System.Text;
 using Dapper;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;
@@ -123,7 +123,7 @@ public sealed class StatisticsTests(HubServer hub) : IClassFixture<HubServer>
             $"/api/nodes/{Tenant.Branch}/duties?year=2020"
         );
         var entered = await database.First<long>($"select created_at from node where id = {Tenant.Branch}");
-        await hub.Services.GetRequiredService<Grains.Supervision.DutyBooks>().Settle();
+        await hub.Services.GetRequiredService<Modules.Supervision.DutyBooks>().Settle();
         await database.Execute($"update node set created_at = 1500000000000 where id = {Tenant.Branch}");
         await database.Execute(
             $"""

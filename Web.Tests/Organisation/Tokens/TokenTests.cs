@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
+using Platform.Core;
+using Platform.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;

@@ -1,10 +1,10 @@
 using System.Net;
-using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Supervision;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Matrix;
 using Web.Tests.Support;
 

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
-using Grains.Organisation;
+using Grains.VirtualBranches;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;

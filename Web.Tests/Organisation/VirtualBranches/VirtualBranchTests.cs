@@ -1,5 +1,5 @@
 using System.Net;
-using Web.Organisation;
+using Modules.Meetings;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;

@@ -1,5 +1,6 @@
 using System.Net;
-using Grains.Organisation;
+using Grains.VirtualBranches;
+using Platform.Organisation;
 using Web.Tests.Live;
 using Web.Tests.Support;
 

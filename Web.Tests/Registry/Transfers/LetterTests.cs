@@ -2,10 +2,10 @@ using System.Buffers.Text;
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Storage.Backups;
+using Platform.Core;
+using Platform.Storage;
+using Platform.Storage.Backups;
 using Web.Tests.Support;
 
 namespace Web.Tests.Registry;

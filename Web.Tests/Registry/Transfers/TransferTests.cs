@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
-using Grains.Registry;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Registry;
+using Platform.Core;
 using Web.Tests.Live;
 using Web.Tests.Support;
 

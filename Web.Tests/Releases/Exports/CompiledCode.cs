@@ -2,8 +2,7 @@ using System.Collections.Concurrent;
 using System.Reflection;
 using System.Reflection.Emit;
 using System.Runtime.CompilerServices;
-using Grains.Core;
-using Web.Core;
+using Platform.Core;
 using Web.Hosting;
 
 namespace Web.Tests.Releases;

@@ -1,13 +1,12 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Admin;
-using Grains.Core;
-using Grains.Dues;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Web.Organisation;
+using Modules.Admin;
+using Modules.Dues;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Matrix;
 using Web.Tests.Support;
 

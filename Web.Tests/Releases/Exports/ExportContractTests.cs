@@ -1,5 +1,5 @@
 using Bench.Releases;
-using Web.Registry;
+using Modules.Registry;
 
 namespace Web.Tests.Releases;
 

@@ -1,6 +1,6 @@
 using System.Reflection;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
+using Platform.Http;
 
 namespace Web.Tests.Releases;
 

@@ -1,7 +1,7 @@
 using System.Reflection;
-using Grains.Core;
-using Grains.Supervision;
-using Web.Core;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Http;
 
 namespace Web.Tests.Releases;
 

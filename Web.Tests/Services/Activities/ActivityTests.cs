@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Net;
-using Grains.Core;
-using Grains.Services;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Services;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Services;

@@ -2,8 +2,8 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Web.Cases;
+using Modules.Cases;
+using Platform.Storage;
 using Web.Tests.Matrix;
 using Web.Tests.Support;
 

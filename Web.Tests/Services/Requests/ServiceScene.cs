@@ -1,5 +1,5 @@
-using Grains.Services;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Services;
 using Web.Tests.Support;
 
 namespace Web.Tests.Services;

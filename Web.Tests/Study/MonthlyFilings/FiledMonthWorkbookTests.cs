@@ -1,6 +1,5 @@
-using Grains.Core;
-using Grains.Study;
-using Web.Study;
+using Modules.Study;
+using Platform.Core;
 
 namespace Web.Tests.Study;
 

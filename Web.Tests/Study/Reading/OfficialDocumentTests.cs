@@ -1,5 +1,5 @@
 using System.Text;
-using Web.Study;
+using Modules.Study;
 using static Web.Tests.Study.WordFiles;
 
 namespace Web.Tests.Study;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Study;
 using Web.Tests.Support;
 
 namespace Web.Tests.Study;

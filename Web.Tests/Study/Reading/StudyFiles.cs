@@ -1,4 +1,4 @@
-using Web.Study;
+using Modules.Study;
 
 namespace Web.Tests.Study;
 

@@ -92,7 +92,7 @@ public sealed partial class StudyTests
     {
         const int Width = 596;
         const int Margin = 90;
-        using var face = SKTypeface.FromStream(Web.Gatherings.SlideDrawer.OpenFont());
+        using var face = SKTypeface.FromStream(Modules.Meetings.SlideDrawer.OpenFont());
         using var file = new MemoryStream();
         using (var pdf = SKDocument.CreatePdf(file))
         {

@@ -1,9 +1,9 @@
 using System.Net;
 using Demo.Simulate;
-using Grains.Study;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Modules.Study;
 using Web.Tests.Support;
 
 namespace Web.Tests.Study;
@@ -33,13 +33,13 @@ public sealed partial class StudyTests
         Assert.Null(await TryReleaseAsync(item, "更正稿", open: true));
         Assert.Equal([PostState.Published, PostState.RemoveByHand, PostState.RemoveByHand], await SyncAsync(item));
         Assert.Equal(
-            Platform.WeChat,
+            ContentPlatform.WeChat,
             Assert.Single(Shown, static it => it.Text is { Body: "更正稿", Correction: "数字有误" }).Platform
         );
 
         await WithdrawAsync(item);
         Assert.Equal([PostState.Removed, PostState.Removed, PostState.RemoveByHand], await SyncAsync(item));
-        Assert.Equal(Platform.Video, Assert.Single(Shown).Platform);
+        Assert.Equal(ContentPlatform.Video, Assert.Single(Shown).Platform);
         Assert.NotNull(await officer.WaitingAsync("platform"));
         (await officer.PostAsync($"/api/study/items/{item}/platforms/removed", On("video"))).Expect(
             HttpStatusCode.NoContent

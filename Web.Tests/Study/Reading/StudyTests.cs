@@ -1,8 +1,8 @@
 using System.IO.Compression;
 using System.Net;
-using Grains.Core;
-using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Study;
+using Platform.Core;
 using Web.Live;
 using Web.Tests.Support;
 

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Modules.Study;
+using Platform.Http;
 using SkiaSharp;
-using Web.Core;
-using Web.Study;
 using Web.Tests.Support;
 using static Web.Tests.Study.WordFiles;
 

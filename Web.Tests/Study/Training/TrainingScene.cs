@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Grains.Core;
-using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
+using Modules.Study;
+using Platform.Core;
+using Platform.Http;
 using Web.Tests.Support;
 
 namespace Web.Tests.Study;

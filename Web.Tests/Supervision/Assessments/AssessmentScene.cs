@@ -1,7 +1,7 @@
-using Grains.Core;
-using Grains.Supervision;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Supervision;

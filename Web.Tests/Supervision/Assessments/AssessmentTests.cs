@@ -2,11 +2,11 @@ using System.Net;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Validation;
 using DocumentFormat.OpenXml.Wordprocessing;
-using Grains.Core;
-using Grains.Supervision;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Web.Core;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Http;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Supervision;

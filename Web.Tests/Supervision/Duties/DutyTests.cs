@@ -1,10 +1,10 @@
 using System.Net;
-using Grains.Admin;
-using Grains.Core;
-using Grains.Organisation;
-using Grains.Supervision;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Modules.Admin;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Supervision;

@@ -1,6 +1,6 @@
-using Grains.Core;
-using Grains.Supervision;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Supervision;
+using Platform.Core;
 using Web.Tests.Organisation;
 using Web.Tests.Support;
 

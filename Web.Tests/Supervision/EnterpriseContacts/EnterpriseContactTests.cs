@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Web.Core;
+using Platform.Http;
 using Web.Tests.Support;
 
 namespace Web.Tests.Supervision;

@@ -1,9 +1,8 @@
 using System.IO.Compression;
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Supervision;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Supervision;

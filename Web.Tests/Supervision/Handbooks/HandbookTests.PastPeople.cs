@@ -1,7 +1,6 @@
 using System.Net;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Supervision;

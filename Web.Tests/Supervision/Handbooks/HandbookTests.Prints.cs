@@ -1,11 +1,10 @@
 using System.IO.Compression;
 using System.Net;
-using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Meetings;
+using Modules.Supervision;
+using Platform.Storage;
 using SkiaSharp;
-using Storage;
-using Web.Gatherings;
-using Web.Supervision;
 using Web.Tests.Gatherings;
 using Web.Tests.Support;
 

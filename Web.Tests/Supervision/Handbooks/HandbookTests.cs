@@ -1,10 +1,10 @@
 using System.IO.Compression;
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
-using Web.Supervision;
+using Modules.Supervision;
+using Platform.Core;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Supervision;
@@ -139,12 +139,12 @@ public sealed partial class HandbookTests(HubServer hub) : IClassFixture<HubServ
         await hub.DoAsync(Above, path, new { requestId = Moves.Request() });
         await hub.Services.SettleAsync();
         await hub
-            .Services.GetRequiredService<Storage.HubDatabase>()
+            .Services.GetRequiredService<Platform.Storage.HubDatabase>()
             .Execute(
                 $"update handbook_job set state = 'Running', done = 0, media = null, alive_at = alive_at - 120000 where node = {committee}"
             );
         await hub
-            .Services.GetRequiredService<Storage.HubDatabase>()
+            .Services.GetRequiredService<Platform.Storage.HubDatabase>()
             .Execute(
                 $"""
                 insert into unfinished_work (id, job, attempts, alive_at)
@@ -225,7 +225,7 @@ public sealed partial class HandbookTests(HubServer hub) : IClassFixture<HubServ
         await database.Execute(
             $"insert into dues_month (member, month, node, fen, policy, due, paid) values ({chair.Id}, {month.First}, {chair.Node}, 100, 0, {month.Last}, 0)"
         );
-        await hub.Services.GetRequiredService<Grains.Supervision.DutyBooks>().Settle(chair.Node);
+        await hub.Services.GetRequiredService<Modules.Supervision.DutyBooks>().Settle(chair.Node);
         await database.Execute(
             $"update node set created_at = {last.Begins(new HubCalendar())} where id = {chair.Node}"
         );

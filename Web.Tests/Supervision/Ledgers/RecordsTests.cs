@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Grains.Core;
+using Platform.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Supervision;

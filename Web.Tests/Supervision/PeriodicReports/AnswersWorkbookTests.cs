@@ -1,6 +1,5 @@
-using Grains.Core;
-using Grains.Supervision;
-using Web.Supervision;
+using Modules.Supervision;
+using Platform.Core;
 
 namespace Web.Tests.Supervision;
 

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
+using Platform.Core;
+using Platform.Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Supervision;

@@ -1,4 +1,4 @@
-using Web.Core;
+using Platform.Http;
 
 namespace Web.Live;
 

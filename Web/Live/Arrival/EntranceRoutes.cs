@@ -1,8 +1,8 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
 namespace Web.Live;
 
@@ -16,7 +16,7 @@ public sealed class EntranceRoutes : IRoutes
 
     // A whole office without sessions taps from one address, and each has to be led to the sign-in.
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapGet("/gatherings/{id}/entrance", Wait).Shows(Shown.Office).DisableRateLimiting();
+        api.MapLazyGet("/gatherings/{id}/entrance", Wait).Shows(Shown.Office).DisableRateLimiting();
 
     private static async Task<Answer<TurnView>> Wait(
         string id,

@@ -1,7 +1,7 @@
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
 
 namespace Web.Live;
 

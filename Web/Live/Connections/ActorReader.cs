@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using Grains.Organisation;
-using Storage.Queries;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage.Queries;
 
 namespace Web.Live;
 

@@ -3,9 +3,9 @@ using Grains.Gatherings;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Logging;
-using Storage;
-using Web.Core;
-using Web.Organisation;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Web.Live;
 

@@ -1,8 +1,8 @@
 using System.IO.Pipelines;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http.Features;
+using Platform.Organisation;
 
 namespace Web.Live;
 

@@ -1,8 +1,8 @@
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
-using Web.Core;
-using Web.Gatherings;
-using Web.Organisation;
+using Modules.Meetings;
+using Platform.Http;
+using Platform.Organisation;
 
 namespace Web.Live;
 

@@ -1,7 +1,7 @@
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
-using Storage;
+using Platform.Storage;
 
 namespace Web.Live;
 

@@ -3,8 +3,8 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Net.Http.Headers;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
 
 namespace Web.Live;
 
@@ -17,9 +17,11 @@ public sealed class FilmFileRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/films/{film}/file", ForCaller).Produces<Stream>(contentType: Binary);
-        api.MapGet("/guest/{id}/films/{film}/file", ForCaller).Produces<Stream>(contentType: Binary).AllowAnonymous();
-        api.MapGet("/hall/films/{film}/file", ForScreen).Produces<Stream>(contentType: Binary).AllowAnonymous();
+        api.MapLazyGet("/gatherings/{id}/films/{film}/file", ForCaller).Produces<Stream>(contentType: Binary);
+        api.MapLazyGet("/guest/{id}/films/{film}/file", ForCaller)
+            .Produces<Stream>(contentType: Binary)
+            .AllowAnonymous();
+        api.MapLazyGet("/hall/films/{film}/file", ForScreen).Produces<Stream>(contentType: Binary).AllowAnonymous();
     }
 
     private static async Task<IResult> ForCaller(

@@ -1,5 +1,5 @@
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
 
 namespace Web.Live;
 

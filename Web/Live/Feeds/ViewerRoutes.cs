@@ -1,8 +1,8 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
 
 namespace Web.Live;
 
@@ -13,10 +13,10 @@ public sealed class ViewerRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        Viewing(api.MapGet("/gatherings/{id}/pictures", ForMember));
-        Viewing(api.MapGet("/gatherings/{id}/hall/pictures", ForOfficer));
-        Viewing(api.MapGet("/guest/{id}/pictures", ForGuest)).AllowAnonymous();
-        Viewing(api.MapGet("/hall/pictures", ForScreen)).AllowAnonymous();
+        Viewing(api.MapLazyGet("/gatherings/{id}/pictures", ForMember));
+        Viewing(api.MapLazyGet("/gatherings/{id}/hall/pictures", ForOfficer));
+        Viewing(api.MapLazyGet("/guest/{id}/pictures", ForGuest)).AllowAnonymous();
+        Viewing(api.MapLazyGet("/hall/pictures", ForScreen)).AllowAnonymous();
     }
 
     private static RouteHandlerBuilder Viewing(RouteHandlerBuilder route) =>

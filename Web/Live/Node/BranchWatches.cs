@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using Grains.Organisation;
 using Microsoft.Extensions.Logging;
-using Storage;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Web.Live;
 

@@ -1,7 +1,7 @@
-using Grains.Cases;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Web.Gatherings;
+using Modules.Cases;
+using Modules.Meetings;
+using Platform.Organisation;
 
 namespace Web.Live;
 

@@ -1,8 +1,8 @@
 using System.Runtime;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
 namespace Web.Live;
 

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Grains.Gatherings;
-using Storage.Queries;
+using Modules.Meetings;
+using Platform.Storage.Queries;
 
 namespace Web.Live;
 

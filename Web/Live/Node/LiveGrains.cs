@@ -1,5 +1,6 @@
 using Grains.Gatherings;
-using Grains.Organisation;
+using Grains.Members;
+using Platform.Organisation;
 
 namespace Web.Live;
 

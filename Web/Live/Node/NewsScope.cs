@@ -1,5 +1,5 @@
 using Grains.Gatherings;
-using Web.Gatherings;
+using Modules.Meetings;
 
 namespace Web.Live;
 

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 using Microsoft.Extensions.Logging;
-using Storage;
+using Platform.Storage;
 
 namespace Web.Live;
 

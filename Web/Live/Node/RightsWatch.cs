@@ -1,4 +1,4 @@
-using Grains.Organisation;
+using Platform.Organisation;
 
 namespace Web.Live;
 

@@ -1,7 +1,6 @@
-using Grains.Organisation;
 using Microsoft.Extensions.Logging;
-using Storage;
-using Web.Organisation;
+using Platform.Organisation;
+using Platform.Storage;
 
 namespace Web.Live;
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using Microsoft.Extensions.Logging;
-using Storage;
+using Platform.Storage;
 
 namespace Web.Live;
 

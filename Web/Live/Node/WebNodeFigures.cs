@@ -1,6 +1,5 @@
-using Grains.Gatherings;
-using Storage.Journal;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage.Journal;
 
 namespace Web.Live;
 

@@ -1,11 +1,10 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
-using Grains.Organisation;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Orleans.Runtime;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
 namespace Web.Live;
 

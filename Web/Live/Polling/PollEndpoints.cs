@@ -1,7 +1,7 @@
-using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Core;
+using Platform.Http;
+using Platform.Organisation;
 
 namespace Web.Live;
 

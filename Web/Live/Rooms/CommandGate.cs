@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
 namespace Web.Live;
 

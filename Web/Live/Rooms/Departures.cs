@@ -1,5 +1,6 @@
 using Grains.Gatherings;
-using Web.Organisation;
+using Modules.Meetings;
+using Platform.Organisation;
 
 namespace Web.Live;
 

@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
-using Storage;
+using Platform.Storage;
 
 namespace Web.Live;
 

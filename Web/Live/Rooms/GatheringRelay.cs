@@ -1,7 +1,7 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
 namespace Web.Live;
 

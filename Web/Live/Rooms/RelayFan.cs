@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using Web.Core;
+using Platform.Http;
 
 namespace Web.Live;
 

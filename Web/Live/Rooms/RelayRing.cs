@@ -1,4 +1,5 @@
 using Grains.Gatherings;
+using Modules.Meetings;
 
 namespace Web.Live;
 

@@ -1,5 +1,6 @@
 using System.Buffers;
 using Grains.Gatherings;
+using Modules.Meetings;
 
 namespace Web.Live;
 

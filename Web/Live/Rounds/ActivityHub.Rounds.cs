@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Grains.Gatherings;
-using Web.Core;
+using Platform.Http;
 
 namespace Web.Live;
 

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text.Json;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Storage.Queries;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
+using Platform.Organisation;
+using Platform.Storage.Queries;
 
 namespace Web.Live;
 

@@ -1,4 +1,4 @@
-using Grains.Study;
+using Modules.Study;
 
 namespace Web.Live;
 

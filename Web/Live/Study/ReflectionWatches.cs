@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Grains.Study;
+using Modules.Study;
 
 namespace Web.Live;
 

@@ -1,5 +1,5 @@
-using Grains.Study;
-using Storage;
+using Modules.Study;
+using Platform.Storage;
 
 namespace Web.Live;
 

@@ -1,5 +1,5 @@
 using Grains.Gatherings;
-using Web.Core;
+using Platform.Http;
 
 namespace Web.Live;
 

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
 
 namespace Web.Live;
 

@@ -1,7 +1,7 @@
 using System.Buffers.Text;
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http.Features;
-using Web.Core;
+using Platform.Http;
 
 namespace Web.Live;
 

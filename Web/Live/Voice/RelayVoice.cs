@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Web.Core;
 
 namespace Web.Live;
 

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Web.Gatherings;
+using Modules.Meetings;
+using Platform.Organisation;
 
 namespace Web.Live;
 
@@ -64,7 +64,7 @@ public sealed record Ack(
 ) : IHubAnswer
 {
     public static Ack Of(RoomAnswer answer, string? clientId) =>
-        answer.Repeat == Grains.Core.Repeat.Changed
+        answer.Repeat == Platform.Core.Repeat.Changed
             ? new(answer.Refusal ?? Rulebook.ContentChanged, ClientId: answer.ClientId ?? clientId)
             : new(answer.Refusal, answer.Seq, answer.At, answer.ClientId ?? clientId, answer.Worth, answer.Repeat);
 
@@ -91,7 +91,7 @@ public sealed record Ack(
             writer.WriteString("worth"u8, EnumNames.Of(worth));
         }
 
-        if (Repeat is { } repeat and not Grains.Core.Repeat.Same)
+        if (Repeat is { } repeat and not Platform.Core.Repeat.Same)
         {
             writer.WriteString("repeat"u8, EnumNames.Of(repeat));
         }

@@ -1,7 +1,6 @@
-using System.Text.Json;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Web.Core;
+using Grains.VirtualBranches;
+using Platform.Http;
 
 namespace Web.Live;
 

@@ -1,7 +1,7 @@
 using System.Numerics;
 using System.Text.Json;
 using Grains.Gatherings;
-using Web.Core;
+using Platform.Http;
 
 namespace Web.Live;
 

@@ -1,12 +1,11 @@
 using System.Globalization;
 using System.Text.Json;
-using Grains.Cases;
 using Grains.Gatherings;
-using Grains.Organisation;
-using Grains.Study;
-using Web.Cases;
-using Web.Core;
-using Web.Gatherings;
+using Modules.Cases;
+using Modules.Meetings;
+using Modules.Study;
+using Platform.Http;
+using Platform.Organisation;
 
 namespace Web.Live;
 

@@ -1,6 +1,6 @@
-using Grains.Cases;
-using Grains.Core;
 using Grains.Gatherings;
+using Modules.Cases;
+using Platform.Core;
 using static Demo.Seed.DemoMeetings;
 using static Demo.Seed.DemoSummons;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
-using Grains.Core;
 using Grains.Gatherings;
+using Platform.Core;
 using static Demo.Seed.DemoMeetings;
 
 namespace Demo.Seed;

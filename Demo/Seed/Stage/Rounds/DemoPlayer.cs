@@ -1,5 +1,5 @@
-using Grains.Core;
 using Grains.Gatherings;
+using Platform.Core;
 
 namespace Demo.Seed;
 

@@ -1,5 +1,5 @@
-using Grains.Core;
 using Grains.Gatherings;
+using Platform.Core;
 using static Demo.Seed.DemoMeetings;
 
 namespace Demo.Seed;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Dapper;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>An upload whose bytes are gone or changed.</summary>
 /// <param name="Name">The file's name. It may be private, so only commands on the server show it.</param>

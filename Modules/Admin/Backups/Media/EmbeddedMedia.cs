@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Backups;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// The media inside a backup file: each is its hash, its length and its bytes. Reading them in the order of

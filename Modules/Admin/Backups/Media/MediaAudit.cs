@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Compares the hub's media with their hashes, and mends them from backups. Hubs may be serving meanwhile.</summary>
 /// <remarks>Each check answers whether a medium is whole, by its hash, for those that it read.</remarks>

@@ -1,9 +1,9 @@
 using System.Data;
 using System.Data.Common;
 using Dapper;
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>
 /// Checks each medium of one moment against its hash, and puts a whole copy into the backup or its pool. Where the

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>The damage that checks have found. It alarms operators until it is repaired or given up.</summary>
 public sealed class MediaDamage(HubDatabase database) : IFeature, IWatch

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
-using Storage;
-using Storage.Backups;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>One copy of each medium, shared by all of a hub's backups in one store.</summary>
 /// <param name="key">Disguises the names, because a plain hash would show that the hub has a known file.</param>

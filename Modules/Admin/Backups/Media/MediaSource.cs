@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Opens what some place holds under a hash, as a stream that can seek. Null: it holds nothing.</summary>
 public delegate Task<Stream?> MediaSource(string sha256, CancellationToken cancellation);

@@ -1,4 +1,4 @@
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Backups in an S3 bucket.</summary>
 internal sealed class BucketStore(Bucket bucket) : IBackupStore

@@ -1,7 +1,7 @@
-using Storage;
-using Storage.Backups;
+using Platform.Storage;
+using Platform.Storage.Backups;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Encrypts whatever goes into another store.</summary>
 /// <param name="root">Its folder in that store: empty, or ending with a slash.</param>

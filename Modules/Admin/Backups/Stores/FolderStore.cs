@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Backups on a disk. It never makes its root, which may be missing because the disk is not mounted.</summary>
 /// <param name="freeMegabytes">What a write has to leave free.</param>

@@ -1,4 +1,4 @@
-namespace Grains.Admin;
+namespace Modules.Admin;
 
 /// <summary>Files in a folder or a bucket. Names use slashes, and under a name there is a whole file or none.</summary>
 internal interface IBackupStore

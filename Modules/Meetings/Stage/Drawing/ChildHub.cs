@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Logging;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>The hub's own program, started once more to work on a file that could crash it or fill its memory.</summary>
 public sealed class ChildHub(int atOnce, ILogger log) : IDisposable

@@ -1,6 +1,6 @@
 using System.IO.Compression;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A DOCX with a blue SVG that links to a picture on the disk, to find out whether a converter fetches it.</summary>
 internal static class LinkingDocument

@@ -1,6 +1,6 @@
 using SkiaSharp;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Where a 长图 is cut into pages: between its lines, so that none is split.</summary>
 internal static class LongPicture

@@ -1,9 +1,9 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Saves PowerPoint and Word files in other formats with LibreOffice, where it is installed.</summary>
 public sealed class OfficeConverter(IOptions<UploadOptions> options, ILogger<OfficeConverter> log)

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>A printed line. Its measures are in points, from the left edge of the page.</summary>
 /// <param name="Size">The height of most of its characters.</param>

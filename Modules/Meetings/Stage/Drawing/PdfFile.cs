@@ -3,7 +3,7 @@ using System.Text;
 using Grains.Gatherings;
 using SkiaSharp;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// A PDF in PDFium, for a <see cref="ChildHub"/>: nothing but pages is closed. It calls PDFium itself

@@ -1,10 +1,10 @@
 using System.Globalization;
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
-using Storage;
-using Web.Core;
+using Platform.Http;
+using Platform.Storage;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Turns a file into the pages of a deck. Each page is stored as soon as it is drawn, which is the progress.</summary>
 public sealed class SlideConverter(

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Reflection;
 using Grains.Gatherings;
+using Platform.Http;
 using SkiaSharp;
-using Web.Core;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// The child process that turns a file into pages, so that no file can crash the hub or fill its memory. In its working folder

@@ -1,9 +1,9 @@
 using System.IO.Compression;
 using System.Text;
 using Grains.Gatherings;
-using Web.Core;
+using Platform.Http;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 public enum SlideFormat
 {

@@ -1,9 +1,9 @@
 using Microsoft.Extensions.Logging;
+using Platform.Http;
+using Platform.Storage;
 using SkiaSharp;
-using Storage;
-using Web.Core;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>Converts samples as an upload would be, for <c>hub check</c>. The caller removes the spool.</summary>
 public sealed class SlideTrial(Spool spool, OfficeConverter office, ILogger log) : IDisposable

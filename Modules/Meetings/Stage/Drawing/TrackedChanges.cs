@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Xml;
 using System.Xml.Linq;
 
-namespace Web.Gatherings;
+namespace Modules.Meetings;
 
 /// <summary>
 /// The child process that accepts the tracked changes of a DOCX (ECMA-376 part 1, 17.13.5), which LibreOffice would print.

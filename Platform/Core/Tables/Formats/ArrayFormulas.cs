@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// In an XLS, the text that a formula gave follows it, after the record ShrFmla, Array or Table if there is one (MS-XLS,

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>The records of an XLS, for what ExcelDataReader does not tell. It trusts no number in the file.</summary>
 internal sealed class BinaryRecords(byte[] file)

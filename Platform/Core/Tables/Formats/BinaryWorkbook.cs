@@ -3,7 +3,7 @@ using System.Text;
 using ExcelDataReader;
 using ExcelDataReader.Exceptions;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// XLS of Excel 97 to 2003 and older, and WPS's ET, which has the same records in the same container.

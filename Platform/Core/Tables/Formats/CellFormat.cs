@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using ExcelNumberFormat;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// How a cell shows a number: 2005.1 as 2005.10, 123 as 000123. Dates come out as <c>2016-03-01</c> whatever their format,

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Finds where the bytes of a stream lie in a compound file (MS-CFB). It trusts no number in the file.</summary>
 internal sealed class CompoundFile

@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>The text of a file, decoded piece by piece each time it is read, so that none of it has to be held.</summary>
 internal sealed class DecodedText(Stream stream, int start, Encoding encoding, string name)

@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Delimited text, RFC 4180: quotes double inside quotes, and quoted cells may hold separators and line ends.
@@ -81,7 +81,7 @@ public static class DelimitedText
                     ? position + rest
                     : text.Length;
                 cell.Append(text, position, end - position);
-                if (cells.Count < Core.Table.ColumnsMost)
+                if (cells.Count < Platform.Core.Table.ColumnsMost)
                 {
                     cells.Add(cell.ToString());
                 }

@@ -5,7 +5,7 @@ using AngleSharp.Html.Parser.Tokens;
 using AngleSharp.Text;
 using MimeKit;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// A web page that is named .xls, as web systems export. All its tables are one sheet, because such pages often keep title,

@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>A cell that is merged downwards. One that is merged to the right stays in its first column.</summary>
 internal readonly record struct MergedCell(int Column, int FirstLine, int LastLine)

@@ -1,6 +1,6 @@
-using Storage;
+using Platform.Storage;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Gathers the cells of one row after another, for every form of workbook.</summary>
 internal sealed class RowBuilder

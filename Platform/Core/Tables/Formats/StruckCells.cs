@@ -1,4 +1,4 @@
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>Finds the cells of an XLS whose font strikes through (MS-XLS: Font, XF and the cells' records). Single runs are not seen.</summary>
 internal static class StruckCells

@@ -4,7 +4,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using System.Xml;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <param name="Struck">The numbers of those in which something is struck through. There may be millions of the others.</param>
 internal sealed record SharedTexts(List<string> All, HashSet<int> Struck);
@@ -212,7 +212,7 @@ internal sealed class WorkbookSheet(ZipArchiveEntry part, SharedTexts shared, Li
         var column = 0;
         foreach (var sign in reference)
         {
-            if (sign is < 'A' or > 'Z' || column > Core.Table.ColumnsMost)
+            if (sign is < 'A' or > 'Z' || column > Platform.Core.Table.ColumnsMost)
             {
                 break;
             }

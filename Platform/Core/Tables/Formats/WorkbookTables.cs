@@ -3,7 +3,7 @@ using System.IO.Compression;
 using System.Text;
 using System.Xml;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// The sheets of an XLSX file, read forwards through its parts: a row is held at a time, besides the table of shared

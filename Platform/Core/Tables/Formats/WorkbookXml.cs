@@ -1,7 +1,7 @@
 using System.Text;
 using System.Xml;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>
 /// Reads the XML of a workbook's part, one element at a time, and never holds more than a roster needs: what unpacks to

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Xml;
 
-namespace Grains.Core;
+namespace Platform.Core;
 
 /// <summary>The XML spreadsheet of Excel 2003, which web systems export under the name .xls.</summary>
 internal static class XmlWorkbook

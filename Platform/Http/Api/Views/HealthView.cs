@@ -1,4 +1,4 @@
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Whether the process runs.</summary>
 public sealed record LiveView(string Status);

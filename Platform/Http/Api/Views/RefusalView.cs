@@ -1,4 +1,4 @@
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>A refusal on the wire; <paramref name="Fields"/> names the fields where several are wrong.</summary>
 /// <param name="FaultId">Where a fault in the hub is the cause: the id that finds it in the log.</param>

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Hides files from a tool where the kernel has no Landlock, by giving it a file system of its own: bwrap(1). The network

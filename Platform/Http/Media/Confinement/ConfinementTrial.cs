@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>What a tool cannot reach.</summary>
 [Flags]

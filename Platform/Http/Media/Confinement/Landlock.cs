@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>Takes files away from the calling thread and all that it starts. Needs Linux 5.13, and no privilege: landlock(7).</summary>
 internal static class Landlock

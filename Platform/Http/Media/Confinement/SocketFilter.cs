@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// Takes the network away from the calling thread and all that it starts, with seccomp(2). Landlock would leave UDP and, on

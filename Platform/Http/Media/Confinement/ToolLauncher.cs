@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Web.Core;
+namespace Platform.Http;
 
 /// <summary>
 /// The child process that confines itself to its working folder and then becomes the tool. The hub cannot do this on a thread
