@@ -8,7 +8,7 @@ namespace Testing;
 public sealed class ServerProcess : IAsyncDisposable
 {
     private const string Ready = "listening on ";
-    private static readonly TimeSpan StartMost = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan MaxStart = TimeSpan.FromMinutes(3);
 
     /// <summary>Kernel ticks a second in /proc, fixed on Linux.</summary>
     private const double Ticks = 100;
@@ -63,7 +63,7 @@ public sealed class ServerProcess : IAsyncDisposable
 
         var process = Process.Start(start) ?? throw new InvalidOperationException("The server did not start.");
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        patience.CancelAfter(StartMost);
+        patience.CancelAfter(MaxStart);
         var called = $"{program} {Path.GetFileName(arguments.FirstOrDefault())}";
         try
         {
@@ -90,7 +90,7 @@ public sealed class ServerProcess : IAsyncDisposable
         {
             await new ServerProcess(process, "").DisposeAsync();
             throw fault is OperationCanceledException && !cancellation.IsCancellationRequested
-                ? new TimeoutException($"{called} did not listen within {StartMost.TotalSeconds:F0} s.", fault)
+                ? new TimeoutException($"{called} did not listen within {MaxStart.TotalSeconds:F0} s.", fault)
                 : fault;
         }
     }

@@ -16,7 +16,7 @@ internal sealed class Contender(
 {
     /// <summary>Seconds in which the new connections of a later turn settle.</summary>
     private const int WarmupAgain = 3;
-    private const int GlancesMost = 20;
+    private const int MaxGlances = 20;
     private const double IdleShare = 0.05;
     private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(250);
 
@@ -46,7 +46,7 @@ internal sealed class Contender(
     /// <summary>Closing connections and catching up on timers belong to no turn.</summary>
     private static async Task SettleAsync(ServerProcess server, CancellationToken cancellation)
     {
-        for (var glance = 0; glance < GlancesMost; glance++)
+        for (var glance = 0; glance < MaxGlances; glance++)
         {
             var before = server.Cpu();
             await Task.Delay(Glance, cancellation);

@@ -148,7 +148,7 @@ internal static class FanoutRun
     {
         var server = await peer.StartAsync(plan.Tls, cancellation);
         owned.Add(server);
-        var warmed = plan with { Warmup = Math.Min(plan.Warmup, peer.WarmupMost) };
+        var warmed = plan with { Warmup = Math.Min(plan.Warmup, peer.MaxWarmup) };
         return new Contender(warmed, server.Url, [], "g-bench", server, tally => peer.Member(tally, server.Url));
     }
 }

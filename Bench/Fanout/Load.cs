@@ -17,7 +17,7 @@ internal sealed class Load(
 {
     private const int ConnectingAtOnce = 48;
     private const string Padding = "同志们好，今天我们学习文件精神，谈谈各自的体会。";
-    private static readonly TimeSpan DrainMost = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxDrain = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Beat = TimeSpan.FromMilliseconds(10);
 
     private readonly Tally _tally = new();
@@ -136,10 +136,10 @@ internal sealed class Load(
     )
     {
         var (clock, posted, answers) = (Stopwatch.StartNew(), 0L, new List<Task>());
-        var most = (long)plan.Rate * seconds;
-        while (posted < most)
+        var max = (long)plan.Rate * seconds;
+        while (posted < max)
         {
-            var due = Math.Min(most, (long)(clock.Elapsed.TotalSeconds * plan.Rate) + 1);
+            var due = Math.Min(max, (long)(clock.Elapsed.TotalSeconds * plan.Rate) + 1);
             for (; posted < due; posted++)
             {
                 answers.Add(PostAsync(clients[Random.Shared.Next(clients.Length)], $"{prefix}{Round}-{posted}"));
@@ -181,7 +181,7 @@ internal sealed class Load(
     {
         var patience = Stopwatch.StartNew();
         var last = Interlocked.Read(ref _last);
-        while (patience.Elapsed < DrainMost && clients.Any(c => c.Head < last))
+        while (patience.Elapsed < MaxDrain && clients.Any(c => c.Head < last))
         {
             await Task.Delay(Beat);
         }

@@ -13,7 +13,7 @@ internal static class BrokenWires
 
     /// <summary>Longer than the silence after which either side closes (protocol §3).</summary>
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(40);
-    private static readonly TimeSpan SettleMost = TimeSpan.FromSeconds(45);
+    private static readonly TimeSpan MaxSettle = TimeSpan.FromSeconds(45);
     private const int SocketsLeft = 0;
 
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
@@ -50,7 +50,7 @@ internal static class BrokenWires
         var reckoning = await crowd.ReckonAsync(stage, cancellation);
         proxy.ResetAll();
         clock.Restart();
-        while (stage.Server.Sockets() - before > SocketsLeft && clock.Elapsed < SettleMost)
+        while (stage.Server.Sockets() - before > SocketsLeft && clock.Elapsed < MaxSettle)
         {
             await Task.Delay(100, cancellation);
         }

@@ -9,7 +9,7 @@ namespace Bench.Faults;
 internal static class ClockSet
 {
     private const int Members = 300;
-    private const double AnswerMost = 5;
+    private const double MaxAnswer = 5;
 
     /// <summary>
     /// The library looks at its file once a second; devices that a room has lost count as gone after 15 s.
@@ -76,7 +76,7 @@ internal static class ClockSet
                 $"{Jumps.Length} jumps of an hour under {members} clients, {plan.Rate} posts/s",
                 slowest,
                 $"{refused} posts refused; {reckoning.Snapshots} clients had to take a snapshot",
-                refused == 0 && slowest <= AnswerMost
+                refused == 0 && slowest <= MaxAnswer
             );
         }
         finally

@@ -5,7 +5,7 @@ namespace Bench.Faults;
 /// <summary>Members of a stage who live through whatever happens, and what they were promised.</summary>
 internal sealed class Crowd : IAsyncDisposable
 {
-    private static readonly TimeSpan FollowMost = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan MaxFollow = TimeSpan.FromMinutes(2);
     private const int Spread = 64;
     private readonly Survivor[] _members;
     private readonly CancellationTokenSource _stop;
@@ -66,7 +66,7 @@ internal sealed class Crowd : IAsyncDisposable
         Array.ForEach(_members, static m => m.Finish());
         await _living;
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        patience.CancelAfter(FollowMost);
+        patience.CancelAfter(MaxFollow);
         var last = Acknowledged.Texts.Keys.Max();
         await Parallel.ForEachAsync(
             _members,

@@ -5,8 +5,8 @@ namespace Bench.Faults;
 /// <summary>R7: the database is stopped for a while, then stands still for a while with its sockets open.</summary>
 internal static class DatabaseAway
 {
-    private const double BackMost = 15;
-    private const long GrowthMostKb = 64 * 1024;
+    private const double MaxBack = 15;
+    private const long MaxGrowthKb = 64 * 1024;
     private const int Burst = 60;
 
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
@@ -31,7 +31,7 @@ internal static class DatabaseAway
         await crowd.MoreAsync(Burst, cancellation);
         var reckoning = await crowd.ReckonAsync(stage, cancellation);
         var holds = new[] { stopped, frozen }.All(static a =>
-            a.Back <= BackMost && a.GrowthKb <= GrowthMostKb && a.Refused > 0
+            a.Back <= MaxBack && a.GrowthKb <= MaxGrowthKb && a.Refused > 0
         );
         return reckoning.Find(
             "R7",

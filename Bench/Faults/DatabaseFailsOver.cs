@@ -6,7 +6,7 @@ namespace Bench.Faults;
 internal static class DatabaseFailsOver
 {
     private const int Burst = 60;
-    private const double BackMost = 10;
+    private const double MaxBack = 10;
 
     /// <summary>What a failover manager takes to decide. The standby answers meanwhile, but cannot be written.</summary>
     private static readonly TimeSpan Deciding = TimeSpan.FromSeconds(3);
@@ -36,7 +36,7 @@ internal static class DatabaseFailsOver
             $"one failover under {members} clients, {plan.Rate} posts/s",
             back,
             $"{crowd.Acknowledged.Refused} posts were refused meanwhile",
-            back <= BackMost
+            back <= MaxBack
         );
     }
 }

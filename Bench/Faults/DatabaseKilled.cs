@@ -5,13 +5,13 @@ namespace Bench.Faults;
 /// <summary>R6: the database dies in a burst and comes back at once. Nobody is told what is not stored.</summary>
 internal static class DatabaseKilled
 {
-    private const int RoundsMost = 5;
-    private const double BackMost = 10;
+    private const int MaxRounds = 5;
+    private const double MaxBack = 10;
     private const int Burst = 60;
 
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
     {
-        var (members, rounds) = (Math.Min(plan.Members, 500), Math.Min(plan.Rounds, RoundsMost));
+        var (members, rounds) = (Math.Min(plan.Members, 500), Math.Min(plan.Rounds, MaxRounds));
         await using var stage = await Stage.SetAsync(plan, members, postgres: true, cancellation);
         await using var crowd = await Crowd.EnterAsync(stage, members, plan.Rate, cancellation);
         var back = 0.0;
@@ -33,7 +33,7 @@ internal static class DatabaseKilled
             $"{rounds} restarts -m immediate under {members} clients, {plan.Rate} posts/s",
             back,
             $"{crowd.Acknowledged.Refused} posts were refused meanwhile",
-            back <= BackMost
+            back <= MaxBack
         );
     }
 }

@@ -10,7 +10,7 @@ namespace Bench.Faults;
 /// </summary>
 internal static class FaultsRun
 {
-    private static readonly TimeSpan ScenarioMost = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan MaxScenario = TimeSpan.FromMinutes(30);
     private const int TableWidth = 220;
     private static readonly JsonSerializerOptions Readable = new()
     {
@@ -55,7 +55,7 @@ internal static class FaultsRun
     private static async Task<Finding> PlayAsync(Scenario scenario, FaultPlan plan, CancellationToken cancellation)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        patience.CancelAfter(ScenarioMost);
+        patience.CancelAfter(MaxScenario);
         try
         {
             return await scenario.Run(

@@ -7,7 +7,7 @@ namespace Bench.Faults;
 /// </summary>
 internal static class HostKilled
 {
-    private const int BurstMost = 120;
+    private const int MaxBurst = 120;
 
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
     {
@@ -17,7 +17,7 @@ internal static class HostKilled
         var (first, all) = (0.0, 0.0);
         for (var round = 1; round <= plan.Rounds; round++)
         {
-            await crowd.MoreAsync(random.Next(BurstMost / 4, BurstMost), cancellation);
+            await crowd.MoreAsync(random.Next(MaxBurst / 4, MaxBurst), cancellation);
             await stage.KillAsync();
             var clock = Stopwatch.StartNew();
             await stage.StartAsync();

@@ -8,16 +8,16 @@ namespace Bench.Faults;
 internal static class NeverRead
 {
     private const int Seconds = 40;
-    private const int LeastRate = 40;
-    private const double ClosedMost = 15;
+    private const int MinRate = 40;
+    private const double MaxClosed = 15;
     private const double Tolerance = 0.2;
 
     /// <summary>Below this much, a difference of milliseconds is the machine's noise.</summary>
     private const int NoiseMs = 25;
 
     /// <summary>The floor for the worst send while some are stuck.</summary>
-    private const double RoundMostMs = 100;
-    private const long MemoryMostKb = 64 * 1024;
+    private const double MaxRoundMs = 100;
+    private const long MaxMemoryKb = 64 * 1024;
     private static readonly TimeSpan Beat = TimeSpan.FromMilliseconds(100);
 
     // Long texts, so that the hub's writes fill the sockets within seconds.
@@ -26,7 +26,7 @@ internal static class NeverRead
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
     {
         var members = Math.Min(plan.Members, 400);
-        var (silent, rate) = (members / 10, Math.Max(plan.Rate, LeastRate));
+        var (silent, rate) = (members / 10, Math.Max(plan.Rate, MinRate));
         await using var stage = await Stage.SetAsync(plan, members + silent, postgres: false, cancellation);
         var tally = new Tally();
         var clients = stage.Tokens[silent..].Select(_ => new LeanClient(tally)).ToArray();
@@ -52,12 +52,12 @@ internal static class NeverRead
             var holds =
                 cut == 0
                 && log == 0
-                && growth <= MemoryMostKb
+                && growth <= MaxMemoryKb
                 && new[] { few, many }.All(m =>
                     m.P99 <= calm.P99 * (1 + Tolerance) + NoiseMs
-                    && m.Round <= RoundMostMs
+                    && m.Round <= MaxRoundMs
                     && m.Closed == m.Silent
-                    && m.ClosedAfter <= ClosedMost
+                    && m.ClosedAfter <= MaxClosed
                 );
             return new Finding(
                 "R10",
@@ -138,7 +138,7 @@ internal static class NeverRead
         var clock = Stopwatch.StartNew();
         var last = silent.Select(static _ => (Waiting: -1L, At: 0.0)).ToArray();
         var (open, longest) = (Enumerable.Range(0, silent.Length).ToHashSet(), 0.0);
-        while (open.Count > 0 && clock.Elapsed.TotalSeconds < Seconds + ClosedMost)
+        while (open.Count > 0 && clock.Elapsed.TotalSeconds < Seconds + MaxClosed)
         {
             var held = SilentClient.HeldBy(server);
             foreach (var i in open.ToArray())

@@ -12,7 +12,7 @@ internal static class PaymentsKilled
 {
     private const int Members = 1_000;
     private const int Kills = 2;
-    private const int RoundsMost = 10;
+    private const int MaxRounds = 10;
 
     private static readonly PaymentFault[] Faults =
     [
@@ -32,7 +32,7 @@ internal static class PaymentsKilled
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
     {
         var rounds = new List<Round>();
-        for (var round = 0; round < Math.Min(plan.Rounds, RoundsMost); round++)
+        for (var round = 0; round < Math.Min(plan.Rounds, MaxRounds); round++)
         {
             using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
             patience.CancelAfter(TimeSpan.FromMinutes(5));

@@ -6,7 +6,7 @@ namespace Bench.Faults;
 internal static class StageKilled
 {
     private const int Members = 60;
-    private const double LostSecondsMost = 5;
+    private const double MaxLostSeconds = 5;
 
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
     {
@@ -74,7 +74,7 @@ internal static class StageKilled
             moved,
             null,
             $"the recording lacks {missing:F1} s",
-            lost + moved == 0 && missing <= LostSecondsMost
+            lost + moved == 0 && missing <= MaxLostSeconds
         );
 
         async Task KillAsync()

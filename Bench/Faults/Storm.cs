@@ -8,8 +8,8 @@ namespace Bench.Faults;
 internal static class Storm
 {
     private const int Times = 3;
-    private const double BackMost = 30;
-    private const int ReadsMost = 10;
+    private const double MaxBack = 30;
+    private const int MaxReads = 10;
 
     /// <summary>Members for each read of sessions and standings: those who come together are read together.</summary>
     private const int MembersARead = 10;
@@ -46,7 +46,7 @@ internal static class Storm
             $"{plan.Storm} clients, {Times} storms, {plan.Rate} posts/s",
             back,
             $"at most {log} reads of the log in a storm, {session} of sessions and standings, {other} others; {reckoning.Snapshots} snapshots",
-            back <= BackMost && log <= ReadsMost && session <= plan.Storm / MembersARead
+            back <= MaxBack && log <= MaxReads && session <= plan.Storm / MembersARead
         );
     }
 }

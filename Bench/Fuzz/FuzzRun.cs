@@ -6,7 +6,7 @@ namespace Bench.Fuzz;
 public static class FuzzRun
 {
     /// <summary>An input that takes longer is a fault, like one that throws.</summary>
-    public static readonly TimeSpan InputMost = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan MaxInput = TimeSpan.FromSeconds(1);
 
     /// <summary>What went wrong with which input; null where all went well.</summary>
     public sealed record Failure(string Target, int Seed, long Round, byte[] Input, string Fault)
@@ -50,6 +50,6 @@ public static class FuzzRun
     {
         var started = Stopwatch.GetTimestamp();
         target.Try(input);
-        return Stopwatch.GetElapsedTime(started) > InputMost;
+        return Stopwatch.GetElapsedTime(started) > MaxInput;
     }
 }

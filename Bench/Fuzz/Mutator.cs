@@ -6,8 +6,8 @@ namespace Bench.Fuzz;
 /// </summary>
 public sealed class Mutator(IReadOnlyList<byte[]> corpus, int seed)
 {
-    private const int StepsMost = 8;
-    private const int LengthMost = 64 * 1024;
+    private const int MaxSteps = 8;
+    private const int MaxLength = 64 * 1024;
 
     // What parsers trip over: separators, quotes, ends, signs of other encodings.
     private static readonly byte[][] Words =
@@ -39,12 +39,12 @@ public sealed class Mutator(IReadOnlyList<byte[]> corpus, int seed)
     public byte[] Next()
     {
         var input = corpus[_random.Next(corpus.Count)].ToList();
-        for (var steps = _random.Next(1, StepsMost + 1); steps > 0; steps--)
+        for (var steps = _random.Next(1, MaxSteps + 1); steps > 0; steps--)
         {
             Step(input);
         }
 
-        return input.Count > LengthMost ? [.. input.Take(LengthMost)] : [.. input];
+        return input.Count > MaxLength ? [.. input.Take(MaxLength)] : [.. input];
     }
 
     private void Step(List<byte> input)

@@ -10,7 +10,7 @@ internal static class SocketFuzz
     private const int Attackers = 8;
     private const int Bystanders = 20;
     private const int Rate = 10;
-    private const long GrowthMostKb = 96 * 1024;
+    private const long MaxGrowthKb = 96 * 1024;
 
     public static async Task<Finding> RunAsync(FaultPlan plan, int seconds, CancellationToken cancellation)
     {
@@ -33,7 +33,7 @@ internal static class SocketFuzz
             $"{sent.Sum()} frames down {Attackers} sockets in {seconds} s, seed {plan.Seed}, {Bystanders} bystanders",
             null,
             $"memory {growth / 1024:+0;-0;0} MB",
-            growth <= GrowthMostKb
+            growth <= MaxGrowthKb
         );
     }
 

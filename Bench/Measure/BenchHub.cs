@@ -13,7 +13,7 @@ internal sealed class BenchHub : IAsyncDisposable
         "Room__MemberRate=0, Room__RoomRate=0, Live__HandshakesPerCore=0, Live__ConnectionsPerAddress=0, Live__WholeRoomMost=0";
 
     /// <summary>Whoever is to be called later is left out: a phone is silent until the morning.</summary>
-    private static readonly TimeSpan CallMost = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxCall = TimeSpan.FromMinutes(1);
     internal static readonly Dictionary<string, string> Settings = Lifted
         .Split(", ")
         .Select(static s => s.Split('='))
@@ -144,7 +144,7 @@ internal sealed class BenchHub : IAsyncDisposable
         await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = Folder }, cancellation);
         while (
             await database.First<long>(
-                $"select count(*) from inbox where next_at <= {TestDate.Now + CallMost}",
+                $"select count(*) from inbox where next_at <= {TestDate.Now + MaxCall}",
                 cancellation
             ) > 0
         )

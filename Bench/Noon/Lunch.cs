@@ -51,7 +51,7 @@ internal sealed class Lunch(string url, Uplink uplink, TimeSpan length, Cancella
             BaseAddress = new Uri(url),
         };
     public Tally Room { get; } = new() { From = 0 };
-    public int MostReaders { get; private set; }
+    public int MaxReaders { get; private set; }
     public int Failed => _failed.Count;
 
     public async Task PlayAsync(Phone[] phones, Func<Task<string>> summon)
@@ -170,7 +170,7 @@ internal sealed class Lunch(string url, Uplink uplink, TimeSpan length, Cancella
     {
         lock (_gate)
         {
-            (MostReaders, _lastRead) = (Math.Max(MostReaders, _readers += more), _clock.Elapsed);
+            (MaxReaders, _lastRead) = (Math.Max(MaxReaders, _readers += more), _clock.Elapsed);
         }
     }
 }

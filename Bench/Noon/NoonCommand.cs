@@ -177,7 +177,7 @@ internal static class NoonCommand
             pages.Values.Select(static page => page.P95Ms).DefaultIfEmpty().Max(),
             lost,
             lunch.Failed,
-            lunch.MostReaders,
+            lunch.MaxReaders,
             Math.Round(busy.Share, 3),
             beats,
             hub.PeakResident() / 1024,

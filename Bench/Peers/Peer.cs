@@ -27,7 +27,7 @@ internal abstract class Peer
     /// The most seconds of warming up that it has use for. One that can't keep up would take minutes over the posts of
     /// a longer time.
     /// </summary>
-    public virtual int WarmupMost => 3;
+    public virtual int MaxWarmup => 3;
 
     /// <summary>Starts it on core 0.</summary>
     /// <exception cref="InvalidOperationException">It is not installed here; the message says what to do.</exception>
@@ -40,7 +40,7 @@ internal abstract class Peer
     {
         public override string Name => "plain SignalR";
 
-        public override int WarmupMost => int.MaxValue;
+        public override int MaxWarmup => int.MaxValue;
 
         public override Task<ServerProcess> StartAsync(bool tls, CancellationToken cancellation) =>
             ServerProcess.StartAsync(
@@ -57,7 +57,7 @@ internal abstract class Peer
         private const string Module = "/usr/lib/nginx/modules/ngx_nchan_module.so";
 
         /// <summary>A peer that answers later than this counts as one that did not.</summary>
-        private static readonly TimeSpan AnswerMost = TimeSpan.FromSeconds(30);
+        private static readonly TimeSpan MaxAnswer = TimeSpan.FromSeconds(30);
         private HttpClient? _publish;
 
         public override string Name => "nginx + nchan";
@@ -105,7 +105,7 @@ internal abstract class Peer
             new PlainMember(
                 tally,
                 "/sub",
-                _publish ??= new HttpClient(LoopbackTls.Handler()) { BaseAddress = new Uri(url), Timeout = AnswerMost }
+                _publish ??= new HttpClient(LoopbackTls.Handler()) { BaseAddress = new Uri(url), Timeout = MaxAnswer }
             );
     }
 

@@ -6,7 +6,7 @@ internal sealed class Crowd(Loop loop, Visit visit)
     public const int PatienceMs = 300_000;
 
     /// <summary>Idle connections stay until the server closes them, unless this process would run short of ports and handles.</summary>
-    public const int ConnectionsMost = 13_000;
+    public const int MaxConnections = 13_000;
     private const int LookMs = 20,
         OpenEveryMs = 4;
 

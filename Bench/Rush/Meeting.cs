@@ -15,7 +15,7 @@ internal sealed partial class Meeting(Loop loop, Uri url, string room)
 
     /// <summary>As in <c>useLiveLine.ts</c>: a speaker drops packets while a second of them is unanswered.</summary>
     private const int AskEvery = 10,
-        UnansweredMost = 5;
+        MaxUnanswered = 5;
     private readonly List<LiveSocket> _inside = [];
     private readonly Dictionary<int, double> _spokenAt = [];
     private readonly HashSet<(int Listener, string Text)> _read = [];
@@ -188,7 +188,7 @@ internal sealed partial class Meeting(Loop loop, Uri url, string room)
                 _spokenAt[(ushort)nth] = Loop.Now;
             }
 
-            if (_microphone is { } microphone && _unanswered < UnansweredMost)
+            if (_microphone is { } microphone && _unanswered < MaxUnanswered)
             {
                 BinaryPrimitives.WriteUInt16BigEndian(packet, (ushort)microphone);
                 _ = SayAsync($"[\"{Convert.ToBase64String(packet)}\"]", asks: nth % AskEvery == 0);

@@ -64,7 +64,7 @@ internal sealed class Meter(RushPlan plan, Loop loop, ServerProcess server, Samp
                 .CountBy(static it => it)
                 .ToDictionary(),
             SeatsPerSecond = Math.Round(seats.Length * 1_000 / took, 1),
-            BestSeatsPerSecond = Math.Round(Ranks.MostWithin(seats, WindowMs) * 1_000 / Math.Min(WindowMs, took), 1),
+            BestSeatsPerSecond = Math.Round(Ranks.MaxWithin(seats, WindowMs) * 1_000 / Math.Min(WindowMs, took), 1),
             SeatsInEachSecond =
             [
                 .. Enumerable.Range(0, (int)(took / 1_000) + 1).Select(it => bySecond.GetValueOrDefault(it)),

@@ -10,9 +10,9 @@ internal static class Ranks
     }
 
     /// <summary>The most of these moments that fall into any span of this length.</summary>
-    public static int MostWithin(double[] sorted, double span)
+    public static int MaxWithin(double[] sorted, double span)
     {
-        var (first, most) = (0, 0);
+        var (first, max) = (0, 0);
         foreach (var (last, at) in sorted.Index())
         {
             while (at - sorted[first] > span)
@@ -20,9 +20,9 @@ internal static class Ranks
                 first++;
             }
 
-            most = Math.Max(most, last - first + 1);
+            max = Math.Max(max, last - first + 1);
         }
 
-        return most;
+        return max;
     }
 }

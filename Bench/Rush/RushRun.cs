@@ -97,7 +97,7 @@ internal sealed class RushRun(
         var visit = await InRoomAsync(async meeting =>
         {
             var recorded = await Task.Run(() => Recorder.RecordAsync(plan.Way, Url, meeting.Room, _people[1], company));
-            recorded = plan.Connections is { } most ? recorded.Over(most) : recorded;
+            recorded = plan.Connections is { } max ? recorded.Over(max) : recorded;
             await Console.Error.WriteLineAsync(
                 $"Chromium's visit, with a round trip of {Recorder.RoundTripMs} ms:\n{string.Join('\n', recorded.Lines())}"
             );

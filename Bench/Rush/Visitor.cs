@@ -230,7 +230,7 @@ internal sealed class Visitor(Crowd crowd, Device device, Person person)
         }
 
         (_hasNewSound, socket.Dawdles) = (false, _heard.Task.IsCompleted && !socket.IsAsking);
-        if (IsFinished && device.Loop.Connections.Count > Crowd.ConnectionsMost)
+        if (IsFinished && device.Loop.Connections.Count > Crowd.MaxConnections)
         {
             _requests.Close();
         }

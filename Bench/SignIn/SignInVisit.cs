@@ -9,7 +9,7 @@ namespace Bench.SignIn;
 internal sealed record SignInVisit(bool IsIn, int Repeated, int Milliseconds)
 {
     /// <summary>As in SignIn.vue.</summary>
-    private const int RepeatsMost = 20;
+    private const int MaxRepeats = 20;
     private static readonly string[] ReadByPage = ["/api/me", "/api/setup", "/api/sign-in/providers"];
 
     public static async Task<SignInVisit> MakeAsync(
@@ -40,7 +40,7 @@ internal sealed record SignInVisit(bool IsIn, int Repeated, int Milliseconds)
                     "\"hub.busy\"",
                     StringComparison.Ordinal
                 );
-            if (!isCrowded || repeated == RepeatsMost)
+            if (!isCrowded || repeated == MaxRepeats)
             {
                 return new SignInVisit(answer.IsSuccessStatusCode, repeated, (int)tapped.ElapsedMilliseconds);
             }

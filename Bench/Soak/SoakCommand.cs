@@ -38,7 +38,7 @@ internal sealed record SoakFigures(
 internal static class SoakCommand
 {
     private const int AtOnce = 48;
-    private const double GrowthMost = 0.10;
+    private const double MaxGrowth = 0.10;
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(5);
 
     public static Command Create()
@@ -161,7 +161,7 @@ internal static class SoakCommand
             growths[1],
             growths[2],
             growths[3],
-            growths.All(static growth => growth <= GrowthMost)
+            growths.All(static growth => growth <= MaxGrowth)
         );
         Report.Show($"{clients} members, {rate} posts/s, {minutes} min; lifted: {BenchHub.Lifted}", [("hub", figures)]);
         await Report.WriteAsync(

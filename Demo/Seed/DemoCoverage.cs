@@ -16,7 +16,7 @@ internal static class DemoCoverage
 
     /// <summary>One branch in so many is a demonstration unit.</summary>
     private const int Every = 90;
-    private const int UnitsMost = 5;
+    private const int MaxUnits = 5;
 
     public static async Task RecordAsync(HubDatabase database, RosterPlan plan, TimeProvider clock)
     {
@@ -56,7 +56,7 @@ internal static class DemoCoverage
         var branches = plan
             .Nodes.Where(static node => node.Kind == NodeKind.Branch)
             .Where(static (_, nth) => nth % Every == 0);
-        foreach (var (nth, node) in branches.Take(UnitsMost).Index())
+        foreach (var (nth, node) in branches.Take(MaxUnits).Index())
         {
             changes.Must(
                 CoverageService.Awarded(

@@ -104,7 +104,7 @@ internal static class DemoVirtual
                             [.. roster.Select((member, i) => (member, at.AddHours(i)))],
                             rules: 1,
                             pledge: 1,
-                            most: 10
+                            max: 10
                         ),
                         .. kind == NodeKind.LifeGroup && !talks
                             ? [ClubService.Linked(id, home, at, roster[0])]

@@ -15,8 +15,8 @@ internal sealed class DirectoryPlayed
     public const string Password = "demo";
     public const string Base = "dc=example,dc=cn";
     private const string Paged = "1.2.840.113556.1.4.319";
-    private const int PageMost = 1_000;
-    private const int TotalMost = 500;
+    private const int MaxPage = 1_000;
+    private const int MaxTotal = 500;
     private static readonly Asn1Tag Controls = new(TagClass.ContextSpecific, 0, isConstructed: true);
 
     private readonly Simulator _company;
@@ -110,13 +110,13 @@ internal sealed class DirectoryPlayed
 
     private void Search(Stream answer, int id, KeyValuePair<string, Employee>[] staff, (int Size, int From)? page)
     {
-        var (from, most) = (
+        var (from, max) = (
             page?.From ?? 0,
-            _company.Faults.Stops ? TotalMost
-            : page is null ? PageMost
+            _company.Faults.Stops ? MaxTotal
+            : page is null ? MaxPage
             : int.MaxValue
         );
-        var until = Math.Min(Math.Min(staff.Length, most), from + Math.Min(page?.Size ?? PageMost, PageMost));
+        var until = Math.Min(Math.Min(staff.Length, max), from + Math.Min(page?.Size ?? MaxPage, MaxPage));
         foreach (var (user, employee) in staff[from..until])
         {
             Write(answer, id, Operation.Entry, entry =>
@@ -143,7 +143,7 @@ internal sealed class DirectoryPlayed
             });
         }
 
-        var isCut = until == most && until < staff.Length;
+        var isCut = until == max && until < staff.Length;
         Finish(
             answer,
             id,

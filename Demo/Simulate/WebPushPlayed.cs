@@ -16,7 +16,7 @@ namespace Demo.Simulate;
 internal sealed class WebPushPlayed : IDisposable
 {
     public const string Path = "/push";
-    private const int BytesMost = 3 << 10;
+    private const int MaxBytes = 3 << 10;
     private const int KeyBytes = 65;
     private const int Header = 16 + 4 + 1;
     private const int Tag = 16;
@@ -60,7 +60,7 @@ internal sealed class WebPushPlayed : IDisposable
 
                 var seconds = int.Parse(request.Headers["TTL"].ToString(), CultureInfo.InvariantCulture);
                 Told.Add((seconds, request.Headers["Topic"].ToString()));
-                if (body.Length > BytesMost)
+                if (body.Length > MaxBytes)
                 {
                     return Results.StatusCode(StatusCodes.Status413PayloadTooLarge);
                 }

@@ -18,10 +18,10 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(30);
 
     /// <summary>Nodes that a recount names; more are counted.</summary>
-    private const int NamedMost = 20;
+    private const int MaxNamed = 20;
 
     /// <summary>Nodes watched at once; a page beyond them is read, and not pushed.</summary>
-    private const int WatchedMost = 10_000;
+    private const int MaxWatched = 10_000;
 
     /// <summary>Bytes of one node: its figures, its row, its place in the dictionary.</summary>
     private static readonly int NodeBytes = (Cells.All * sizeof(int)) + 320;
@@ -52,7 +52,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     public Task<bool> IsBelow(string node, string[] above, Line line)
     {
         var at = _tree.Find(node) is { Row.Dissolved: false } found ? found : null;
-        for (var step = 0; at is not null && step < CountsTree.DepthMost; step++)
+        for (var step = 0; at is not null && step < CountsTree.MaxDepth; step++)
         {
             if (above.Contains(at.Row.Id, StringComparer.Ordinal))
             {
@@ -69,7 +69,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
 
     public Task Watch(string node)
     {
-        if (_tree.Find(node) is { } found && (_watched.Count < WatchedMost || _watched.ContainsKey(node)))
+        if (_tree.Find(node) is { } found && (_watched.Count < MaxWatched || _watched.ContainsKey(node)))
         {
             found.Watched = true;
             _watched[node] = clock.Now() + Lease;
@@ -211,7 +211,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
             Nodes = _tree.Count,
             People = CountsReading.People(_tree),
             Differences = found.Count,
-            Where = [.. found.Distinct().Take(NamedMost)],
+            Where = [.. found.Distinct().Take(MaxNamed)],
         };
     }
 

@@ -39,11 +39,11 @@ public interface IRoomGrain : IGrainWithStringKey
 public interface IGatheringGrain : IRoomGrain
 {
     /// <summary>Plans or opens the gathering. Idempotent by id: the same charter again answers the same.</summary>
-    [Alias("summon"), ResponseTimeout(LongCalls.Most)]
+    [Alias("summon"), ResponseTimeout(LongCalls.Max)]
     Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length, Proceedings? plan = null);
 
     /// <summary>Opens a planned meeting now. One that is open already stays as it is.</summary>
-    [Alias("start"), ResponseTimeout(LongCalls.Most)]
+    [Alias("start"), ResponseTimeout(LongCalls.Max)]
     Task<Refusal?> Start(Actor by);
 
     /// <summary>Lets a meeting go on that has just ended. One that is open stays as it is.</summary>

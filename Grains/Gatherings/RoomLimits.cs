@@ -10,7 +10,7 @@ public static class RoomLimits
     public const int PlaceCodePoints = 100;
     public const int DecisionCodePoints = 500;
     public const int ReasonCodePoints = 200;
-    public const int SlowSecondsMost = 60;
+    public const int MaxSlowSeconds = 60;
     public const int BatchCommands = 256;
 
     /// <summary>Messages that a snapshot carries.</summary>
@@ -22,26 +22,26 @@ public static class RoomLimits
     public const int RosterPage = 200;
 
     /// <summary>Polls of one gathering, prepared ones included.</summary>
-    public const int PollsMost = 50;
+    public const int MaxPolls = 50;
     public const int PollTitleCodePoints = 100;
-    public const int PollOptionsMost = 20;
+    public const int MaxPollOptions = 20;
     public const int PollOptionCodePoints = 60;
 
     /// <summary>
     /// Ballots below which an anonymous poll tells no result; also by how many members two polls under one title must
     /// differ, if at all.
     /// </summary>
-    public const int BallotsLeast = 5;
+    public const int MinBallots = 5;
 
     /// <summary>Flags of one member that wait for an officer of the room.</summary>
-    public const int FlagsMost = 20;
+    public const int MaxFlags = 20;
     public const int RulesCodePoints = 1_000;
     public const int AppealCodePoints = 500;
-    public const int HandsMost = 200;
-    public const int FloorSecondsMost = 900;
+    public const int MaxHands = 200;
+    public const int MaxFloorSeconds = 900;
 
     /// <summary>Questions that wait for an answer. Merged, hidden and recalled ones do not count.</summary>
-    public const int QuestionsMost = 10_000;
+    public const int MaxQuestions = 10_000;
     public const int QuestionCodePoints = 200;
     public const int AnswerCodePoints = 500;
 

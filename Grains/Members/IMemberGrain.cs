@@ -16,7 +16,7 @@ public interface IMemberGrain : IGrainWithStringKey
 
     /// <summary>
     /// Pushes that a device missed: entries after <paramref name="seq"/>, at most
-    /// <see cref="MemberLimits.ReplayMost"/>.
+    /// <see cref="MemberLimits.MaxReplay"/>.
     /// </summary>
     [Alias("replay")]
     Task<PointsPush[]> Replay(long seq);
@@ -25,5 +25,5 @@ public interface IMemberGrain : IGrainWithStringKey
 /// <summary>Limits of a member's live state.</summary>
 public static class MemberLimits
 {
-    public const int ReplayMost = 100;
+    public const int MaxReplay = 100;
 }

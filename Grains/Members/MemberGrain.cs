@@ -35,7 +35,7 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
     {
         var ledger = await Open();
         var pushes = new List<PointsPush>();
-        foreach (var entry in await store.After(Id, seq, MemberLimits.ReplayMost, CancellationToken.None))
+        foreach (var entry in await store.After(Id, seq, MemberLimits.MaxReplay, CancellationToken.None))
         {
             if (await ledger.Push(entry) is { } push)
             {

@@ -33,7 +33,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
         var drafts =
             text.Length == 0
                 ? others
-                : others.Append(new OwnDraft(place, text, clock.Now())).TakeLast(OwnLimits.DraftsMost);
+                : others.Append(new OwnDraft(place, text, clock.Now())).TakeLast(OwnLimits.MaxDrafts);
         return Keep(held.State with { Drafts = [.. drafts] }, "drafts");
     }
 
@@ -53,7 +53,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
             : Keep(
                 held.State with
                 {
-                    Muted = muted ? [.. others.Append(place).TakeLast(OwnLimits.MutedMost)] : [.. others],
+                    Muted = muted ? [.. others.Append(place).TakeLast(OwnLimits.MaxMuted)] : [.. others],
                 },
                 "muted"
             );
@@ -74,7 +74,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
             var others = held.State.Read.Where(mark => mark.Place != chat);
             held.State = held.State with
             {
-                Read = [.. others.Append(new OwnMark(chat, seq)).TakeLast(OwnLimits.MarksMost)],
+                Read = [.. others.Append(new OwnMark(chat, seq)).TakeLast(OwnLimits.MaxMarks)],
             };
             _hasUnstoredMarks = true;
             GrainFactory.Tell(this.GetPrimaryKeyString(), new Notice(NoticeKinds.ChatRead, $"{chat}/{seq}"));

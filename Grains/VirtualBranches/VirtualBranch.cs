@@ -84,7 +84,7 @@ public sealed record VirtualElection(
     IReadOnlyDictionary<string, int> Places
 )
 {
-    internal SecretTally EmptyTally() => new(Id, VirtualBranchLimits.CandidatesMost);
+    internal SecretTally EmptyTally() => new(Id, VirtualBranchLimits.MaxCandidates);
 }
 
 /// <summary>How far a running election has got.</summary>
@@ -107,7 +107,7 @@ public static class VirtualBranchLimits
     public const int NameCodePoints = 40;
     public const int TopicCodePoints = 40;
     public const int AboutCodePoints = 500;
-    public const int CandidatesMost = 50;
+    public const int MaxCandidates = 50;
 
     /// <summary>How rarely a sign of life of the secretary is written down.</summary>
     public static readonly TimeSpan SeenEvery = TimeSpan.FromHours(12);

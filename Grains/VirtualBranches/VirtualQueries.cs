@@ -95,7 +95,7 @@ public sealed record Signers(long Members, long Secretaries);
 public sealed class VirtualQueries(HubDatabase database) : IFeature
 {
     /// <summary>Unix milliseconds at the end of the year 9999: later ones are no moments.</summary>
-    public const long MomentMost = 253_402_300_799_000;
+    public const long MaxMoment = 253_402_300_799_000;
 
     private static readonly Sql Select = $"""
         select v.node as id, n.kind, n.name, v.topic, c.id as county, c.name as county_name, v.founded_at, v.members,
@@ -302,7 +302,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
             cancellation
         );
 
-    /// <summary>Those the member is in or has asked to join, at most <see cref="Paging.Most"/>.</summary>
+    /// <summary>Those the member is in or has asked to join, at most <see cref="Paging.Max"/>.</summary>
     public Task<IReadOnlyList<OwnVirtual>> OfMember(string member, CancellationToken cancellation = default) =>
         database.Query<OwnVirtual>(
             $"""
@@ -319,7 +319,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
                 select node, at, 1, 0 from join_request where member = {member}) mine
             join virtual_branch v on v.node = mine.node join node n on n.id = v.node
             where n.dissolved_at is null
-            order by mine.requested desc, mine.at, v.node limit {Paging.Most}
+            order by mine.requested desc, mine.at, v.node limit {Paging.Max}
             """,
             cancellation
         );

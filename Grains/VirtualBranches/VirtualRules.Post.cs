@@ -31,7 +31,7 @@ internal sealed partial class VirtualRules
         var free = Enumerable.Range(0, election.Places.Count + 1).Except(election.Places.Values).First();
         return election.Candidates.Contains(by.Member) ? new Changes().Answer("stands")
             : (AskLeader(row.Kind, by) ?? AskPledge(pledge)) is { } refusal ? refusal
-            : free >= VirtualBranchLimits.CandidatesMost ? VirtualRefusals.Candidates
+            : free >= VirtualBranchLimits.MaxCandidates ? VirtualRefusals.Candidates
             : Done(by, "stands", VirtualActions.Stand, election.Id)
                 .Save(row, row)
                 .Must(

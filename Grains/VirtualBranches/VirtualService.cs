@@ -29,7 +29,7 @@ public sealed class VirtualService(
     public const string NoticeKind = "virtual-branch";
 
     /// <summary>Woken at one turn of the clock; the others wait for the next.</summary>
-    private const int WokenMost = 200;
+    private const int MaxWoken = 200;
 
     public Job Job { get; } =
         new("virtual-branches", "处理虚拟党支部的到期事项", "Act on deadlines of virtual branches");
@@ -37,7 +37,7 @@ public sealed class VirtualService(
     /// <summary>Wakes those whose secretary may be silent or whose election is over.</summary>
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        foreach (var node in await queries.Due(now, WokenMost, cancellation))
+        foreach (var node in await queries.Due(now, MaxWoken, cancellation))
         {
             await JobTurn.Beside(grains.GetGrain<IVirtualBranchGrain>(node).Tick);
         }
@@ -61,7 +61,7 @@ public sealed class VirtualService(
         }
 
         var from = Math.Max(
-            asked.EffectiveAt is { } at and < VirtualQueries.MomentMost ? at : 0,
+            asked.EffectiveAt is { } at and < VirtualQueries.MaxMoment ? at : 0,
             now.ToUnixTimeMilliseconds()
         );
         var refusal = await commands.Run(
@@ -88,7 +88,7 @@ public sealed class VirtualService(
         IReadOnlyList<(string Member, DateTimeOffset At)> roster,
         long rules,
         long pledge,
-        int most
+        int max
     )
     {
         var changes = new Changes()
@@ -110,7 +110,7 @@ public sealed class VirtualService(
             );
         foreach (var (member, at) in roster)
         {
-            changes.Join(row.Node, row.Kind, member, at, most).Sign(row, member, SignedText.Rules, rules, at);
+            changes.Join(row.Node, row.Kind, member, at, max).Sign(row, member, SignedText.Rules, rules, at);
         }
 
         return changes
@@ -121,7 +121,7 @@ public sealed class VirtualService(
 
     internal async Task<Changes> Found(string id, Actor by, FoundVirtual found, DateTimeOffset now)
     {
-        var (kind, me, most) = (OutsideTree.KindOf(id), by.Member, options.Value.Most);
+        var (kind, me, max) = (OutsideTree.KindOf(id), by.Member, options.Value.Most);
         var (name, topic, about) = VirtualRules.Cleaned(found.Name, found.Topic, found.About);
         var texts = await queries.Texts(now);
         bool Signs(string document, long version) =>
@@ -132,7 +132,7 @@ public sealed class VirtualService(
             ?? (
                 !Signs(SignedText.Rules, found.Rules) || !Signs(SignedText.Pledge, found.Pledge) ? VirtualRefusals.Texts
                 : found.County is { } county && !await IsCounty(county) ? VirtualRefusals.County
-                : (await queries.Place(id, me)).Memberships >= most ? VirtualRefusals.TooMany
+                : (await queries.Place(id, me)).Memberships >= max ? VirtualRefusals.TooMany
                 : null
             );
         if (refusal is not null)
@@ -163,7 +163,7 @@ public sealed class VirtualService(
             1
         );
         return new Changes()
-            .Write(Founded(row, [(me, now)], found.Rules, found.Pledge, most))
+            .Write(Founded(row, [(me, now)], found.Rules, found.Pledge, max))
             .Audit(VirtualActions.Found, id, $"rules {found.Rules}, pledge {found.Pledge}")
             .Tell(me, NoticeKind, id)
             .Answer("founded");

@@ -16,7 +16,7 @@ internal static class VirtualWrites
         changes.Write(new ApplicationEnded(node, member));
 
     /// <summary>
-    /// A membership begins, unless the member is in <paramref name="most"/> of the kind already. A request is settled
+    /// A membership begins, unless the member is in <paramref name="max"/> of the kind already. A request is settled
     /// by it.
     /// </summary>
     public static Changes Join(
@@ -25,7 +25,7 @@ internal static class VirtualWrites
         NodeKind kind,
         string member,
         DateTimeOffset at,
-        int most
+        int max
     ) =>
         changes
             .Must(
@@ -33,7 +33,7 @@ internal static class VirtualWrites
                 insert into membership (member, node, since, kind)
                 select {member}, {node}, {at}, {OutsideTree.MembershipOf(kind)}
                 where (select count(*) from membership where member = {member}
-                    and kind = {OutsideTree.MembershipOf(kind)} and until is null) < {most}
+                    and kind = {OutsideTree.MembershipOf(kind)} and until is null) < {max}
                 """
             )
             .DropRequest(node, member);

@@ -111,15 +111,15 @@ public static class PrivateFiles
 
     private static void Close(FileSystemInfo entry)
     {
-        var most = entry is DirectoryInfo ? Folder : File;
-        if (OperatingSystem.IsWindows() || (entry.UnixFileMode & ~most) == 0 || entry.LinkTarget is not null)
+        var max = entry is DirectoryInfo ? Folder : File;
+        if (OperatingSystem.IsWindows() || (entry.UnixFileMode & ~max) == 0 || entry.LinkTarget is not null)
         {
             return;
         }
 
         try
         {
-            entry.UnixFileMode &= most;
+            entry.UnixFileMode &= max;
         }
         catch (Exception fault) when (fault is UnauthorizedAccessException or IOException)
         {

@@ -61,8 +61,8 @@ public sealed class Spool(string data)
         return new DirectoryInfo(PrivateFiles.Create(Path.Combine(_folder, $"work-{Path.GetRandomFileName()}")));
     }
 
-    /// <summary>Copies at most <paramref name="most"/> bytes; false where they are more.</summary>
-    public static async Task<bool> CopyAsync(Stream source, FileStream file, long most, CancellationToken cancellation)
+    /// <summary>Copies at most <paramref name="max"/> bytes; false where they are more.</summary>
+    public static async Task<bool> CopyAsync(Stream source, FileStream file, long max, CancellationToken cancellation)
     {
         var chunk = new byte[Chunk];
         long taken = 0;
@@ -70,7 +70,7 @@ public sealed class Spool(string data)
         while ((read = await source.ReadAsync(chunk, cancellation)) > 0)
         {
             taken += read;
-            if (taken > most)
+            if (taken > max)
             {
                 return false;
             }

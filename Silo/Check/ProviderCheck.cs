@@ -10,7 +10,7 @@ namespace Silo.Check;
 /// <summary>Calls each provider that is set up. Nobody gets a message.</summary>
 internal sealed class ProviderCheck(IServiceProvider services, ServerSettings server)
 {
-    private static readonly TimeSpan CallMost = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxCall = TimeSpan.FromSeconds(10);
 
     /// <summary>How far this machine's clock is ahead of each server's that told its time.</summary>
     public List<(Bilingual Other, TimeSpan Ahead)> Clocks { get; } = [];
@@ -151,7 +151,7 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
             : address.Scheme == "ldaps" ? Ldaps
             : Syslog;
         using var socket = new TcpClient();
-        using var patience = new CancellationTokenSource(CallMost);
+        using var patience = new CancellationTokenSource(MaxCall);
         try
         {
             await socket.ConnectAsync(address.IdnHost, port, patience.Token);
@@ -177,7 +177,7 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
     private async Task<Finding> ReachAsync(Bilingual subject, Uri address)
     {
         var origin = new UriBuilder(address.Scheme, address.Host, address.Port).Uri;
-        using var http = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false }) { Timeout = CallMost };
+        using var http = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false }) { Timeout = MaxCall };
         try
         {
             using var answer = await http.GetAsync(origin, HttpCompletionOption.ResponseHeadersRead);

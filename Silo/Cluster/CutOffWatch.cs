@@ -26,7 +26,7 @@ internal sealed partial class CutOffWatch(
     private const int Witnesses = 6;
 
     /// <summary>Looks without an answer from any silo.</summary>
-    private const int UnansweredMost = 8;
+    private const int MaxUnanswered = 8;
 
     /// <summary>One look is not enough: a connection that broke is made again at once.</summary>
     private const int LooksNeeded = 2;
@@ -41,7 +41,7 @@ internal sealed partial class CutOffWatch(
         {
             _ = AskAsync(turn % Witnesses);
             var reach = database.Reach;
-            var isAlone = Interlocked.Increment(ref _unanswered) > UnansweredMost;
+            var isAlone = Interlocked.Increment(ref _unanswered) > MaxUnanswered;
             var doSilosLive = heartbeats is { IsCompletedSuccessfully: true, Result: true };
             heartbeats = !isAlone ? Task.FromResult(false) : DoSilosLiveAsync();
             looks = (reach == Reach.Lost && _isAnySteady) || (isAlone && doSilosLive) ? looks + 1 : 0;

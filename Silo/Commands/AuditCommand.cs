@@ -11,7 +11,7 @@ namespace Silo.Commands;
 /// </summary>
 internal static class AuditCommand
 {
-    private const int DaysLeast = 184;
+    private const int MinDays = 184;
 
     public static Command Create() =>
         new("audit", "verify the audit, and say how long its content is kept") { Verify(), Retention() };
@@ -80,9 +80,9 @@ internal static class AuditCommand
         });
         days.Validators.Add(static result =>
         {
-            if (result.Tokens.Count > 0 && (!int.TryParse(result.Tokens[0].Value, out var told) || told < DaysLeast))
+            if (result.Tokens.Count > 0 && (!int.TryParse(result.Tokens[0].Value, out var told) || told < MinDays))
             {
-                result.AddError($"--days is at least {DaysLeast}: 网络安全法 asks for six months");
+                result.AddError($"--days is at least {MinDays}: 网络安全法 asks for six months");
             }
         });
         command.SetAction(

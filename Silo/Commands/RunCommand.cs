@@ -37,7 +37,7 @@ internal static class RunCommand
         Func<RunSettings, ParseResult, CancellationToken, Task<int>> action
     )
     {
-        var port = Port("--port", DefaultPort, "port of pages, API and hub; 0 takes a free one", least: 0);
+        var port = Port("--port", DefaultPort, "port of pages, API and hub; 0 takes a free one", min: 0);
         var listen = Address("--listen", "address to serve on; 0.0.0.0 for every one of this machine's");
         var url = Address<Uri>(
             "--url",
@@ -100,13 +100,13 @@ internal static class RunCommand
             "--cluster-silo-port",
             ClusterSettings.UsualSiloPort,
             "port between silos of a cluster; 0: the usual one",
-            least: 0
+            min: 0
         );
         var gatewayPort = Port(
             "--cluster-gateway-port",
             ClusterSettings.UsualGatewayPort,
             "port from web nodes to silos of a cluster; 0: the usual one",
-            least: 0
+            min: 0
         );
         var join = new Option<bool>("--cluster-join") { Description = "meet other silos in the PostgreSQL database" };
         var command = new Command(name, description)
@@ -176,7 +176,7 @@ internal static class RunCommand
         return command;
     }
 
-    internal static Option<int> Port(string name, int standard, string description, int least)
+    internal static Option<int> Port(string name, int standard, string description, int min)
     {
         var option = new Option<int>(name)
         {
@@ -188,10 +188,10 @@ internal static class RunCommand
         {
             if (
                 result.Tokens.Count > 0
-                && (!int.TryParse(result.Tokens[0].Value, out var port) || port < least || port > IPEndPoint.MaxPort)
+                && (!int.TryParse(result.Tokens[0].Value, out var port) || port < min || port > IPEndPoint.MaxPort)
             )
             {
-                result.AddError($"{name} lies between {least} and {IPEndPoint.MaxPort}");
+                result.AddError($"{name} lies between {min} and {IPEndPoint.MaxPort}");
             }
         });
         return option;

@@ -25,7 +25,7 @@ internal static class SimulateCommand
             "--port",
             DefaultPort,
             "port of the providers and of the page with everybody's phone; 0 takes a free one",
-            least: 0
+            min: 0
         );
         var command = new Command(Name, "play the providers that carry messages and take payments") { port };
         command.SetAction(

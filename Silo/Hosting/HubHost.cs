@@ -25,7 +25,7 @@ internal static class HubHost
     /// <summary>
     /// From the signal to the end of the process: sockets are told to return elsewhere, then grains leave.
     /// </summary>
-    private static readonly TimeSpan StopMost = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan MaxStop = TimeSpan.FromSeconds(8);
 
     /// <summary>
     /// The host logs why a start failed, with its whole trace; the command's one line says it already.
@@ -211,7 +211,7 @@ internal static class HubHost
 
         // Orleans places grains through it, and it would log each time that nothing went wrong.
         builder.Logging.AddFilter("Polly", level => level >= settings.Log && level >= LogLevel.Warning);
-        builder.Services.Configure<HostOptions>(static host => host.ShutdownTimeout = StopMost);
+        builder.Services.Configure<HostOptions>(static host => host.ShutdownTimeout = MaxStop);
         return builder;
     }
 

@@ -16,7 +16,7 @@ internal sealed class InitialCodes : IDisposable
     public const string TimeFormat = "yyyyMMdd-HHmmss";
 
     /// <summary>Imports of one second into one folder that get a name.</summary>
-    private const int SameSecondMost = 1_000;
+    private const int MaxSameSecond = 1_000;
 
     private readonly StreamWriter _file;
     private bool _kept;
@@ -45,7 +45,7 @@ internal sealed class InitialCodes : IDisposable
             {
                 return new InitialCodes(path);
             }
-            catch (CommandException) when (nth < SameSecondMost && File.Exists(path))
+            catch (CommandException) when (nth < MaxSameSecond && File.Exists(path))
             {
                 // Another import took the name; whoever creates the next one first has it.
             }

@@ -188,11 +188,11 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         try
         {
             var file = new FileInfo(request.File);
-            if (file is { Exists: true, Length: > TableFile.BytesMost })
+            if (file is { Exists: true, Length: > TableFile.MaxBytes })
             {
                 throw new CommandException(
                     ExitCode.FileFault,
-                    $"{request.File} is larger than {TableFile.BytesMost >> 20} MB"
+                    $"{request.File} is larger than {TableFile.MaxBytes >> 20} MB"
                 );
             }
             return file.OpenRead();

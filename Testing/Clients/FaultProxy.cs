@@ -27,8 +27,8 @@ public enum Wire
 /// </summary>
 public sealed class FaultProxy : IAsyncDisposable
 {
-    private const int StallLeastMs = 200;
-    private const int StallMostMs = 800;
+    private const int MinStallMs = 200;
+    private const int MaxStallMs = 800;
     private readonly Socket _listener = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
     private readonly ConcurrentDictionary<Pair, Task> _pairs = new();
     private readonly CancellationTokenSource _stop = new();
@@ -164,7 +164,7 @@ public sealed class FaultProxy : IAsyncDisposable
     {
         if (_wire == Wire.Stalls && Random.Shared.Next(10) == 0)
         {
-            await Task.Delay(Random.Shared.Next(StallLeastMs, StallMostMs), _stop.Token);
+            await Task.Delay(Random.Shared.Next(MinStallMs, MaxStallMs), _stop.Token);
         }
 
         while (!bytes.IsEmpty)

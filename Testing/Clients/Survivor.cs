@@ -19,7 +19,7 @@ public sealed record Habitat(string Url, string Gathering, Acknowledged Acknowle
 public sealed class Survivor(Habitat home, string token, int index)
 {
     private const string Unreachable = "client.unreachable";
-    private static readonly TimeSpan AnswerMost = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxAnswer = TimeSpan.FromSeconds(30);
     private readonly Lock _gate = new();
     private readonly List<int> _seen = [];
     private readonly RoomLog _log = new(home.Gathering);
@@ -125,7 +125,7 @@ public sealed class Survivor(Habitat home, string token, int index)
     {
         try
         {
-            return RuleOf(await _hub!.Ask(method, arguments).WaitAsync(AnswerMost));
+            return RuleOf(await _hub!.Ask(method, arguments).WaitAsync(MaxAnswer));
         }
         catch (Exception)
         {
@@ -184,7 +184,7 @@ public sealed class Survivor(Habitat home, string token, int index)
         var (text, started) = ($"{index}/{_posted}", Stopwatch.GetTimestamp());
         var ack = await _hub!
             .Ask("Post", home.Gathering, new { clientId = $"c-{index}-{_posted}", text })
-            .WaitAsync(AnswerMost);
+            .WaitAsync(MaxAnswer);
         home.Acknowledged.Took(started);
         if (ack.GetProperty("ok").GetBoolean())
         {
@@ -262,7 +262,7 @@ public sealed class Survivor(Habitat home, string token, int index)
         }
 
         Task<JsonElement> JoinAsync() =>
-            hub.Ask("Join", home.Gathering, _log.Epoch, _log.Position).WaitAsync(AnswerMost, patience);
+            hub.Ask("Join", home.Gathering, _log.Epoch, _log.Position).WaitAsync(MaxAnswer, patience);
     }
 
     private async Task GreetAsync(HubConnection hub, CancellationToken patience)
@@ -274,7 +274,7 @@ public sealed class Survivor(Habitat home, string token, int index)
         });
         await hub.StartAsync(patience).WaitAsync(PageHabits.FirstAnswer, patience);
         var hello = await hub.Ask("Hello", new { pointsSeq = home.IsPage ? 0 : (int?)null })
-            .WaitAsync(AnswerMost, patience);
+            .WaitAsync(MaxAnswer, patience);
         _attempt = RuleOf(hello) is null ? 0 : throw new IOException("The hub is busy.");
         if (hello.TryGetProperty("pulseMs", out var pulse))
         {
@@ -352,7 +352,7 @@ public sealed class Survivor(Habitat home, string token, int index)
         var more = true;
         while (more)
         {
-            var page = await _hub!.Ask("Replay", home.Gathering, Last, 300).WaitAsync(AnswerMost);
+            var page = await _hub!.Ask("Replay", home.Gathering, Last, 300).WaitAsync(MaxAnswer);
             lock (_gate)
             {
                 more = _log.Replayed(page);

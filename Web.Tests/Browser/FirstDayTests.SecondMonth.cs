@@ -6,7 +6,7 @@ namespace Web.Tests.Browser;
 /// <summary>The mistakes of a second month, each mended from the page where it shows.</summary>
 public sealed partial class FirstDayTests
 {
-    private const int MendingClicksMost = 6;
+    private const int MaxMendingClicks = 6;
 
     [Fact]
     public async Task A_secretary_mends_each_mistake_on_the_roster_in_a_few_steps()
@@ -132,7 +132,7 @@ public sealed partial class FirstDayTests
             await steps();
             await Expect(secretary.Page.GetByRole(AriaRole.Dialog)).ToHaveCountAsync(0);
             await Expect(secretary.At("roster-row")).ToHaveCountAsync(rows);
-            Assert.InRange(_clicks, 1, MendingClicksMost);
+            Assert.InRange(_clicks, 1, MaxMendingClicks);
         }
     }
 

@@ -8,7 +8,7 @@ namespace Web.Tests.Browser;
 public sealed partial class FirstDayTests
 {
     private const int Payers = 120;
-    private const int DuesClicksMost = 9;
+    private const int MaxDuesClicks = 9;
 
     [Fact]
     public async Task A_branch_brings_in_eleven_months_holds_a_meeting_takes_its_dues_and_downloads_the_handbook()
@@ -102,7 +102,7 @@ public sealed partial class FirstDayTests
         await LookAsync(finance, "dues-sheet");
         await PressAsync(finance.At("sheet-confirm"));
         await Expect(finance.At("sheet-done")).ToContainTextAsync($"{Payers}");
-        Assert.InRange(_clicks, 1, DuesClicksMost);
+        Assert.InRange(_clicks, 1, MaxDuesClicks);
     }
 
     private async Task ImportTableAsync(Visitor visitor, string heads, IEnumerable<string> rows)

@@ -16,7 +16,7 @@ namespace Web.Tests.Browser;
 [Trait("Category", "Browser")]
 public sealed partial class FirstDayTests : IAsyncLifetime
 {
-    private const int ClicksMost = 25;
+    private const int MaxClicks = 25;
     private const string Password = "lantern walnut harbour 47";
 
     private readonly TemporaryFolder _folder = new();
@@ -219,7 +219,7 @@ public sealed partial class FirstDayTests : IAsyncLifetime
         await Expect(Navigation.EntriesOf(second)).ToHaveCountAsync(_studies ? 5 : 4);
 
         await MeetAsync(secretary, [first, second], expected);
-        Assert.InRange(_clicks, 1, ClicksMost);
+        Assert.InRange(_clicks, 1, MaxClicks);
         Assert.True(_faults.Count == 0, string.Join("\n", _faults));
     }
 

@@ -9,7 +9,7 @@ namespace Web.Tests.Browser;
 [Trait("Category", "Browser")]
 public sealed class NavigationTests(DemoHub hub) : IClassFixture<DemoHub>
 {
-    private const int TapsMost = 3;
+    private const int MaxTaps = 3;
     private const string Planned = "g-planned000000000000001";
 
     [Theory]
@@ -181,7 +181,7 @@ public sealed class NavigationTests(DemoHub hub) : IClassFixture<DemoHub>
 
     private static async Task ReachAsync(Visitor visitor, string arrival, params ILocator[] taps)
     {
-        Assert.InRange(taps.Length, 1, TapsMost);
+        Assert.InRange(taps.Length, 1, MaxTaps);
         await visitor.Page.GotoAsync("/");
         await visitor.At("study-feature").WaitForAsync();
         foreach (var tap in taps)

@@ -15,7 +15,7 @@ namespace Web.Tests.Faults;
 public sealed class FailoverTests
 {
     private const int Clients = 300;
-    private const int ReadsMost = 10;
+    private const int MaxReads = 10;
     private const string Gathering = "g-0000000000000000000002";
 
     [Fact]
@@ -65,7 +65,7 @@ public sealed class FailoverTests
             )
         );
 
-        Assert.InRange(((Reads)(object)store).Count - before, 1, ReadsMost);
+        Assert.InRange(((Reads)(object)store).Count - before, 1, MaxReads);
         Assert.All(back, came =>
         {
             Assert.True(came.Joined.Recovered);

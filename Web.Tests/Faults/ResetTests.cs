@@ -84,7 +84,7 @@ public sealed class ResetTests : IAsyncLifetime
         using var patience = new CancellationTokenSource(Patience);
         for (var done = 0; done < Pinged; )
         {
-            var idle = await OpenAsync(HubConnections.ConnectionsMost * Members, patience.Token);
+            var idle = await OpenAsync(HubConnections.MaxConnections * Members, patience.Token);
             // A second goes by with each; in one of them they are pinged, and while that goes on they break.
             var pinged = Task.WhenAny(idle.Select(client => client.HearAsync(patience.Token)));
             var beating = Task.Run(() =>
@@ -135,7 +135,7 @@ public sealed class ResetTests : IAsyncLifetime
             }
         });
         // The bystander speaks all along, but never so much that the hub would close the connection as a flood.
-        var (turns, resetsPerTurn) = (Channel.CreateUnbounded<int>(), 1 + (2 * resets / ErrorBudget.MessagesMost));
+        var (turns, resetsPerTurn) = (Channel.CreateUnbounded<int>(), 1 + (2 * resets / ErrorBudget.MaxMessages));
         var talking = Task.Run(async () =>
         {
             await foreach (var turn in turns.Reader.ReadAllAsync())

@@ -33,11 +33,11 @@ public sealed class RollingRestartTests(HubServer hub) : IClassFixture<HubServer
 
         var living = Task.WhenAll(members.Select(m => m.LiveAsync(patience.Token)));
         await Task.WhenAll(members.Select(static m => m.Inside)).WaitAsync(patience.Token);
-        var (least, told) = (Members, 0);
+        var (min, told) = (Members, 0);
         Array.ForEach(members, m => m.Hear(counts =>
             {
                 Interlocked.Increment(ref told);
-                Lower(ref least, counts);
+                Lower(ref min, counts);
             }));
         for (var turn = 0; turn < 2; turn++)
         {
@@ -67,17 +67,17 @@ public sealed class RollingRestartTests(HubServer hub) : IClassFixture<HubServer
 
         Assert.Equal(0, acknowledged.Doubled);
         Assert.NotEqual(0, told);
-        Assert.Equal(Members, least);
+        Assert.Equal(Members, min);
         await nodes[0].DisposeAsync();
         await nodes[1].DisposeAsync();
     }
 
-    private static void Lower(ref int least, JsonElement counts)
+    private static void Lower(ref int min, JsonElement counts)
     {
         var inside = counts.GetProperty("inside").GetInt32();
-        for (var seen = Volatile.Read(ref least); inside < seen; seen = Volatile.Read(ref least))
+        for (var seen = Volatile.Read(ref min); inside < seen; seen = Volatile.Read(ref min))
         {
-            Interlocked.CompareExchange(ref least, inside, seen);
+            Interlocked.CompareExchange(ref min, inside, seen);
         }
     }
 }

@@ -16,7 +16,7 @@ public sealed partial class DeployTests
     [InlineData("deploy/Caddyfile", 2)]
     [InlineData("deploy/kubernetes.yaml", 5)]
     [InlineData("Silo/Container.targets", 2)]
-    public void What_is_shipped_asks_for_options_that_there_are(string file, int least)
+    public void What_is_shipped_asks_for_options_that_there_are(string file, int min)
     {
         var known = RunCommand
             .Create(new())
@@ -32,7 +32,7 @@ public sealed partial class DeployTests
             .Select(static match => Plain(match.Groups[1].Value))
             .Distinct()
             .ToList();
-        Assert.True(asked.Count >= least, "The file was not read.");
+        Assert.True(asked.Count >= min, "The file was not read.");
         Assert.All(asked, option => Assert.Contains(option, known));
     }
 

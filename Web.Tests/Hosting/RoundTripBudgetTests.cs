@@ -59,13 +59,13 @@ public sealed class RoundTripBudgetTests : IAsyncLifetime
     /// <summary>The hub's background work is counted too. It can only add, so the least of several tries decides.</summary>
     private static async Task WithinAsync(Work budget, Func<int, Task<Work>> count)
     {
-        var least = await count(1);
-        for (var nth = 2; nth <= Tries && !least.IsWithin(budget); nth++)
+        var min = await count(1);
+        for (var nth = 2; nth <= Tries && !min.IsWithin(budget); nth++)
         {
-            least = least.Min(await count(nth));
+            min = min.Min(await count(nth));
         }
 
-        Assert.True(least.RoundTrips > 0 && least.IsWithin(budget), $"{least} is over {budget}");
+        Assert.True(min.RoundTrips > 0 && min.IsWithin(budget), $"{min} is over {budget}");
     }
 
     private async Task<Work> CountAsync(Func<Task> act)

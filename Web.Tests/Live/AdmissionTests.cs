@@ -16,32 +16,32 @@ public sealed class AdmissionTests(HubServer server) : IClassFixture<HubServer>
     public void Handshakes_of_a_second_are_bounded_and_come_back_with_time()
     {
         var clock = new FakeClock();
-        var most = 3 * Environment.ProcessorCount;
+        var max = 3 * Environment.ProcessorCount;
         var admission = new SocketAdmission(new LiveOptions { HandshakesPerCore = 3 }, clock);
 
-        Assert.Equal(most, Members(admission, most * 3));
+        Assert.Equal(max, Members(admission, max * 3));
         clock.Advance(TimeSpan.FromMilliseconds(500));
-        Assert.InRange(Members(admission, most * 3), (most / 2) - 1, (most / 2) + 1);
+        Assert.InRange(Members(admission, max * 3), (max / 2) - 1, (max / 2) + 1);
         clock.Advance(TimeSpan.FromMinutes(1));
-        Assert.Equal(most, Members(admission, most * 3));
+        Assert.Equal(max, Members(admission, max * 3));
     }
 
     [Fact]
     public void Strangers_spend_what_their_address_has_and_nothing_of_what_members_share()
     {
         var clock = new FakeClock();
-        var most = 300 * Environment.ProcessorCount;
+        var max = 300 * Environment.ProcessorCount;
         var admission = new SocketAdmission(new LiveOptions { HandshakesPerCore = 300 }, clock);
 
         for (var address = 0; address < 10; address++)
         {
             Assert.Equal(
-                SocketAdmission.StrangersMost,
+                SocketAdmission.MaxStrangers,
                 Enumerable.Range(0, 1_000).Count(_ => admission.TryKnock($"{address}"))
             );
         }
 
-        Assert.Equal(most, Members(admission, most * 2));
+        Assert.Equal(max, Members(admission, max * 2));
         clock.Advance(TimeSpan.FromSeconds(1));
         Assert.True(admission.TryKnock("0"));
     }

@@ -43,7 +43,7 @@ public sealed class FanTests : IDisposable
     [Fact]
     public void What_is_said_during_a_round_goes_along_to_those_whom_it_has_not_reached()
     {
-        var outlets = Enumerable.Range(0, RelayFan.PartMost + 1).Select(nth => Seat($"{nth}")).ToArray();
+        var outlets = Enumerable.Range(0, RelayFan.MaxPart + 1).Select(nth => Seat($"{nth}")).ToArray();
         Publish("一");
         Assert.Equal(0, _fan.Round());
         Publish("二");
@@ -169,7 +169,7 @@ public sealed class FanTests : IDisposable
         slow.Hold();
         Publish("0");
         Turn();
-        for (var i = 0; i <= RelayRing.EntriesMost; i++)
+        for (var i = 0; i <= RelayRing.MaxEntries; i++)
         {
             _gathering.Say("x");
         }
@@ -260,7 +260,7 @@ public sealed class FanTests : IDisposable
                 Seat(fan, room, new FakeOutlet($"{i}") { Keeps = false });
             }
 
-            var least = long.MaxValue;
+            var min = long.MaxValue;
             for (var round = 0; round < 50; round++)
             {
                 var after = room.Head;
@@ -270,10 +270,10 @@ public sealed class FanTests : IDisposable
                 var before = GC.GetAllocatedBytesForCurrentThread();
                 while (fan.Round() == 0) { }
 
-                least = Math.Min(least, GC.GetAllocatedBytesForCurrentThread() - before);
+                min = Math.Min(min, GC.GetAllocatedBytesForCurrentThread() - before);
             }
 
-            return least;
+            return min;
         }
 
         // Seqs of as many digits throughout: a longer frame is one larger array.

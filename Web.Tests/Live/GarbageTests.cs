@@ -34,12 +34,12 @@ public sealed class GarbageTests : IDisposable
 
     [Fact]
     public void A_round_with_entries_and_changed_counts_allocates_nothing_per_connection() =>
-        AssertNothing(members => Least(members, stuck: false));
+        AssertNothing(members => Min(members, stuck: false));
 
     [Fact]
     [Trait("Category", "Slow")]
     public void Merged_frames_for_readers_that_fell_behind_allocate_nothing_per_connection() =>
-        AssertNothing(members => Least(members, stuck: true));
+        AssertNothing(members => Min(members, stuck: true));
 
     [Fact]
     public void A_message_becomes_a_websocket_frame_without_garbage()
@@ -78,7 +78,7 @@ public sealed class GarbageTests : IDisposable
     }
 
     // What the cheapest of many equal rounds allocates.
-    private long Least(int members, bool stuck)
+    private long Min(int members, bool stuck)
     {
         // As in the hub, where a write that ends goes on on the thread that ended it: the test framework's own context
         // would hand each of two thousand to another thread, which takes a second and is no part of a round.
@@ -102,7 +102,7 @@ public sealed class GarbageTests : IDisposable
             );
         }
 
-        var least = long.MaxValue;
+        var min = long.MaxValue;
         for (var round = 0; round < Rounds; round++)
         {
             Array.ForEach(outlets, o => o.Sticks = stuck);
@@ -116,11 +116,11 @@ public sealed class GarbageTests : IDisposable
             clock.Advance(TimeSpan.FromMilliseconds(600));
             var before = GC.GetAllocatedBytesForCurrentThread();
             Run(fan);
-            least = Math.Min(least, GC.GetAllocatedBytesForCurrentThread() - before);
+            min = Math.Min(min, GC.GetAllocatedBytesForCurrentThread() - before);
             Assert.All(outlets, o => Assert.True(o.Writes > round));
         }
 
-        return least;
+        return min;
     }
 
     private static void Run(RelayFan fan)

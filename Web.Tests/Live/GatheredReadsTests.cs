@@ -12,7 +12,7 @@ public sealed class GatheredReadsTests
     private const int Storm = 5_000;
 
     /// <summary>5,000 in batches of at most 500, and the first who comes alone.</summary>
-    private const int ReadsMost = 12;
+    private const int MaxReads = 12;
 
     [Fact]
     public async Task R11_five_thousand_who_return_at_once_cost_a_dozen_reads_of_standings()
@@ -25,7 +25,7 @@ public sealed class GatheredReadsTests
         var standings = await Task.WhenAll(Enumerable.Range(0, Storm).Select(i => reader.Of($"m-{i}").AsTask()));
 
         Assert.Equal(Enumerable.Range(0, Storm).Select(static i => $"m-{i}"), standings.Select(static s => s!.Member));
-        Assert.InRange(store.Reads, Storm / GatheredReads<Actor>.KeysMost, ReadsMost);
+        Assert.InRange(store.Reads, Storm / GatheredReads<Actor>.MaxKeys, MaxReads);
     }
 
     [Fact]

@@ -34,7 +34,7 @@ internal sealed class ModelClient
         if (
             Log.Position is { } last
             && room.Knows(Log.Epoch, last)
-            && room.Replay(last, RelayRoom.ResumeMost, whole: true, _seat.Reader) is { } page
+            && room.Replay(last, RelayRoom.MaxResume, whole: true, _seat.Reader) is { } page
         )
         {
             (_seat.Cursor, _seat.Generation) = (page.Last, page.Generation);

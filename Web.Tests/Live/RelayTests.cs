@@ -120,7 +120,7 @@ public sealed class RelayTests : IDisposable
     [Fact]
     public async Task R14_a_position_too_far_back_is_answered_with_a_snapshot()
     {
-        for (var i = 0; i < RelayRoom.ResumeMost + 10; i++)
+        for (var i = 0; i < RelayRoom.MaxResume + 10; i++)
         {
             _gathering.Say($"{i}");
         }

@@ -22,8 +22,8 @@ public sealed class SendBatchTests : IDisposable
 
     [Theory]
     [InlineData(20)]
-    [InlineData(SendBatch.FrameMost)]
-    [InlineData(SendBatch.FrameMost + 1)]
+    [InlineData(SendBatch.MaxFrame)]
+    [InlineData(SendBatch.MaxFrame + 1)]
     public async Task Each_of_more_clients_than_a_batch_holds_gets_its_own_bytes(int length)
     {
         var shared = Bytes(length);

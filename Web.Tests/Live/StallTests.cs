@@ -33,7 +33,7 @@ public sealed class StallTests
         accepted.SendBufferSize = Buffer;
         var frames = new OutboundFrames(new NetworkStream(accepted));
         var connection = Someone.Connection(new FramesOutlet(frames), TestDate.Clock);
-        using var room = new SemaphoreSlim(LiveConnection.WaitingMost);
+        using var room = new SemaphoreSlim(LiveConnection.MaxWaiting);
 
         var reading = Task.Run(() => ReadAsync(client, room));
         await Task.WhenAll(reading, Task.Run(Tell), Task.Run(TellOneAsync), Task.Run(AnswerAsync), Task.Run(PongAsync))

@@ -75,7 +75,7 @@ public sealed class TlsShortcutTests
         }
 
         // A batched write counts as done, and only the next one waits for its rest.
-        var last = new byte[SendBatch.FrameMost];
+        var last = new byte[SendBatch.MaxFrame];
         await _sent.WriteAsync(last);
         await wire.WriteAsync(last);
     }

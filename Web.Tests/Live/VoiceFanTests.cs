@@ -176,7 +176,7 @@ public sealed class VoiceFanTests : IDisposable
     [Fact]
     public void Sound_is_late_while_its_round_drags_on()
     {
-        Settle([.. Enumerable.Range(0, 3 * RelayFan.PartMost).Select(_ => Seat(SoundForm.Binary))]);
+        Settle([.. Enumerable.Range(0, 3 * RelayFan.MaxPart).Select(_ => Seat(SoundForm.Binary))]);
         _fan.Voice.Add(new SoundRun(++_runs, Packet(7)));
 
         _fan.Round();

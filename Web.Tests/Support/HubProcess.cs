@@ -10,7 +10,7 @@ namespace Web.Tests.Support;
 internal sealed partial class HubProcess : IAsyncDisposable
 {
     /// <summary>A start on a machine that is busy with other things.</summary>
-    private static readonly TimeSpan StartMost = Timing.Hang;
+    private static readonly TimeSpan MaxStart = Timing.Hang;
     public const int Interrupt = 2;
     public const int Terminate = 15;
 
@@ -71,14 +71,14 @@ internal sealed partial class HubProcess : IAsyncDisposable
     /// <summary>Waits for its end; answers exit code and the lines of stderr.</summary>
     public async Task<(int Code, string[] Errors)> EndAsync()
     {
-        await _process.WaitForExitAsync().WaitAsync(StartMost);
+        await _process.WaitForExitAsync().WaitAsync(MaxStart);
         return (_process.ExitCode, (await _errors).Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries));
     }
 
     /// <summary>All that it says until its end.</summary>
-    public Task<string> ReadAllAsync() => _process.StandardOutput.ReadToEndAsync().WaitAsync(StartMost);
+    public Task<string> ReadAllAsync() => _process.StandardOutput.ReadToEndAsync().WaitAsync(MaxStart);
 
-    public async Task<string?> ReadLineAsync() => await _process.StandardOutput.ReadLineAsync().WaitAsync(StartMost);
+    public async Task<string?> ReadLineAsync() => await _process.StandardOutput.ReadLineAsync().WaitAsync(MaxStart);
 
     /// <summary>Sends a signal and answers the exit code and how long the end took.</summary>
     public async Task<(int Code, TimeSpan Took)> SignalAsync(int signal)
@@ -86,7 +86,7 @@ internal sealed partial class HubProcess : IAsyncDisposable
         Tools.RequireUnix();
         var clock = Stopwatch.StartNew();
         Assert.Equal(0, Kill(_process.Id, signal));
-        await _process.WaitForExitAsync().WaitAsync(StartMost);
+        await _process.WaitForExitAsync().WaitAsync(MaxStart);
         return (_process.ExitCode, clock.Elapsed);
     }
 

@@ -162,7 +162,7 @@ internal sealed class StoredHub : IAsyncDisposable
     /// <summary>Uploads so many random bytes.</summary>
     public async Task<MediaRow> UploadAsync(int length) =>
         await Media.SaveAsync(
-            new NewMedia("m", null, MediaPurpose.Sound, null, "audio/ogg", 0, 0) { Most = length },
+            new NewMedia("m", null, MediaPurpose.Sound, null, "audio/ogg", 0, 0) { Max = length },
             new MemoryStream(RandomNumberGenerator.GetBytes(length))
         );
 

@@ -27,14 +27,14 @@ namespace Web.Hosting;
 public static class WebHosting
 {
     /// <summary>Most bytes of a request body; only pictures may be larger.</summary>
-    private const long BodyMost = 64 * 1024;
-    private const int HeadersMost = 16 * 1024;
+    private const long MaxBody = 64 * 1024;
+    private const int MaxHeaders = 16 * 1024;
 
     /// <summary>What the API answers in text; the client's files come compressed, pictures and sheets are.</summary>
     private static readonly string[] Compressed = ["application/json", "text/csv"];
 
     /// <summary>How long a connection may stay without a request, or with half of one.</summary>
-    private static readonly TimeSpan IdleMost = TimeSpan.FromSeconds(12);
+    private static readonly TimeSpan MaxIdle = TimeSpan.FromSeconds(12);
 
     /// <summary>The modules' assemblies, and this one.</summary>
     public static IEnumerable<Assembly> Assemblies => [.. HubModules.Assemblies, typeof(WebHosting).Assembly];
@@ -76,10 +76,10 @@ public static class WebHosting
         services.Configure<KestrelServerOptions>(static options =>
         {
             options.AddServerHeader = false;
-            options.Limits.MaxRequestBodySize = BodyMost;
-            options.Limits.MaxRequestHeadersTotalSize = HeadersMost;
-            options.Limits.RequestHeadersTimeout = IdleMost;
-            options.Limits.KeepAliveTimeout = IdleMost;
+            options.Limits.MaxRequestBodySize = MaxBody;
+            options.Limits.MaxRequestHeadersTotalSize = MaxHeaders;
+            options.Limits.RequestHeadersTimeout = MaxIdle;
+            options.Limits.KeepAliveTimeout = MaxIdle;
         });
         return services;
     }

@@ -34,7 +34,7 @@ public sealed partial class ActivityHub(
 ) : Hub
 {
     /// <summary>Entries that one Replay answers.</summary>
-    public const int ReplayMost = 300;
+    public const int MaxReplay = 300;
 
     public async Task<IHubAnswer> Hello(HelloAsk? ask)
     {
@@ -60,12 +60,12 @@ public sealed partial class ActivityHub(
     private async Task<IHubAnswer> Enter(string? gathering, string? epoch, long? lastSeq, bool watching)
     {
         var me = Me();
-        if (!Shape.Id(gathering) || epoch?.Length > Shape.IdMost)
+        if (!Shape.Id(gathering) || epoch?.Length > Shape.MaxId)
         {
             return new Joined { Refusal = Rulebook.Invalid };
         }
 
-        if (me.Seats.Count >= LiveConnection.RoomsMost && me.Seats.Find(gathering) is null)
+        if (me.Seats.Count >= LiveConnection.MaxRooms && me.Seats.Find(gathering) is null)
         {
             return new Joined { Refusal = Rulebook.TooMany };
         }
@@ -420,7 +420,7 @@ public sealed partial class ActivityHub(
             return new Replayed { Refusal = GatheringRefusals.NotInside };
         }
 
-        return await relay.Replay(seat, after, Math.Clamp(count, 1, ReplayMost))
+        return await relay.Replay(seat, after, Math.Clamp(count, 1, MaxReplay))
             ?? new Replayed { Refusal = Rulebook.NotFound };
     }
 

@@ -18,16 +18,16 @@ namespace Web.Live;
 /// <summary>Wires the live path: everything between a grain's frame and a socket.</summary>
 public static class LiveServices
 {
-    public const int InboundFrameMost = 32 * 1024;
-    public static readonly TimeSpan HandshakeMost = TimeSpan.FromSeconds(15);
+    public const int MaxInboundFrame = 32 * 1024;
+    public static readonly TimeSpan MaxHandshake = TimeSpan.FromSeconds(15);
     public static readonly TimeSpan KeepAlive = TimeSpan.FromSeconds(15);
-    public static readonly TimeSpan SilenceMost = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(30);
 
     /// <summary>In a cluster no connection is left without a message for longer.</summary>
     public static readonly TimeSpan Pulse = TimeSpan.FromSeconds(2);
 
     /// <summary>A socket that asks for nothing is closed after this; also between two requests.</summary>
-    public static readonly TimeSpan SilentMost = TimeSpan.FromSeconds(12);
+    public static readonly TimeSpan MaxSilent = TimeSpan.FromSeconds(12);
 
     /// <summary>A request's headers are whole within this.</summary>
     public static readonly TimeSpan HeadersWithin = TimeSpan.FromSeconds(10);
@@ -84,7 +84,7 @@ public static class LiveServices
         services.Configure<KestrelServerOptions>(static server =>
         {
             server.Limits.MaxResponseBufferSize = OutboundWaiting;
-            server.Limits.KeepAliveTimeout = SilentMost;
+            server.Limits.KeepAliveTimeout = MaxSilent;
             server.Limits.RequestHeadersTimeout = HeadersWithin;
         });
         // A frame is sent by the thread that wrote it: handing it to another costs more than sending it. Whatever runs
@@ -95,10 +95,10 @@ public static class LiveServices
             .AddSignalR(static hub =>
             {
                 hub.EnableDetailedErrors = false;
-                hub.HandshakeTimeout = HandshakeMost;
+                hub.HandshakeTimeout = MaxHandshake;
                 hub.KeepAliveInterval = KeepAlive;
-                hub.ClientTimeoutInterval = SilenceMost;
-                hub.MaximumReceiveMessageSize = InboundFrameMost;
+                hub.ClientTimeoutInterval = MaxSilence;
+                hub.MaximumReceiveMessageSize = MaxInboundFrame;
                 hub.MaximumParallelInvocationsPerClient = CallsAtOnce;
                 hub.StreamBufferCapacity = 1;
                 hub.DisableImplicitFromServicesParameters = true;

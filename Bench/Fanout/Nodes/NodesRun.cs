@@ -13,14 +13,14 @@ internal static class NodesRun
     private const int OtherFiles = 800;
 
     /// <summary>Well below the ports that one address has.</summary>
-    private const int AudienceMost = 10_000;
+    private const int MaxAudience = 10_000;
 
     /// <summary>Seconds of warming up for a second room on the same processes.</summary>
     private const int WarmAgain = 5;
 
     public static async Task<int> RunAsync(FanoutPlan plan, int[] counts, int smaller, CancellationToken cancellation)
     {
-        var sockets = OpenFilesMost() - OtherFiles;
+        var sockets = MaxOpenFiles() - OtherFiles;
         if (Objection(plan, counts, smaller, sockets) is { } objection)
         {
             AnsiConsole.WriteLine(objection);
@@ -52,7 +52,7 @@ internal static class NodesRun
                     Provision.NodeOf(branch, branches)
                 );
                 var tickets = tokens[branch].Select((token, nth) => new Ticket(stage.UrlOf(nth), token));
-                await using var room = new SpreadRoom(stage, [.. tickets.Chunk(Math.Min(AudienceMost, sockets))]);
+                await using var room = new SpreadRoom(stage, [.. tickets.Chunk(Math.Min(MaxAudience, sockets))]);
                 rooms.Add(
                     await room.MeasureAsync(
                         gathering,
@@ -92,14 +92,14 @@ internal static class NodesRun
         : null;
 
     // The runtime has raised the soft limit to the hard one, as it does in every process that is started from here.
-    private static int OpenFilesMost() =>
+    private static int MaxOpenFiles() =>
         int.TryParse(
             File.ReadLines("/proc/self/limits")
                 .First(static line => line.StartsWith("Max open files", StringComparison.Ordinal))
                 .Split(' ', StringSplitOptions.RemoveEmptyEntries)[3],
             CultureInfo.InvariantCulture,
-            out var most
+            out var max
         )
-            ? most
+            ? max
             : int.MaxValue;
 }

@@ -15,7 +15,7 @@ internal sealed class SpreadRoom(ClusterStage stage, Ticket[][] parts) : IAsyncD
 
     /// <summary>The share of a core below which the silo is at rest, and the seconds that it gets for that.</summary>
     private const double Settled = 0.06,
-        SettlingMost = 120;
+        MaxSettling = 120;
 
     private readonly AudienceProcess[] _audiences = [.. parts.Select(static (_, nth) => new AudienceProcess(nth + 1))];
 
@@ -111,7 +111,7 @@ internal sealed class SpreadRoom(ClusterStage stage, Ticket[][] parts) : IAsyncD
     // What arriving causes goes on for a while, and is no cost of a post.
     private async Task SettleAsync(CancellationToken cancellation)
     {
-        for (var (second, used) = (0, 1.0); used > Settled && second < SettlingMost; second++)
+        for (var (second, used) = (0, 1.0); used > Settled && second < MaxSettling; second++)
         {
             var before = Silo.Cpu();
             await Task.Delay(TimeSpan.FromSeconds(1), cancellation);

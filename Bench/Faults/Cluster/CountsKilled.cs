@@ -12,16 +12,16 @@ namespace Bench.Faults.Cluster;
 /// </summary>
 internal static class CountsKilled
 {
-    private const int MembersMost = 100;
-    private const int RoundsMost = 5;
+    private const int MaxMembers = 100;
+    private const int MaxRounds = 5;
     private const int Burst = 10;
-    private const double BackMost = 20;
-    private static readonly TimeSpan CaughtUpMost = TimeSpan.FromSeconds(20);
+    private const double MaxBack = 20;
+    private static readonly TimeSpan MaxCaughtUp = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
     {
-        var (members, rounds) = (Math.Min(plan.Members, MembersMost), Math.Min(plan.Rounds, RoundsMost));
+        var (members, rounds) = (Math.Min(plan.Members, MaxMembers), Math.Min(plan.Rounds, MaxRounds));
         await using var stage = await ClusterStage.SetAsync(
             plan,
             members,
@@ -61,7 +61,7 @@ internal static class CountsKilled
             0,
             back,
             $"counted again after {read:F1} s at most; a recount found {differences} figures wrong",
-            lost == 0 && doubled == 0 && differences == 0 && back <= BackMost
+            lost == 0 && doubled == 0 && differences == 0 && back <= MaxBack
         );
     }
 
@@ -100,7 +100,7 @@ internal static class CountsKilled
         string[] groups = [];
         for (
             var (clock, attempt) = (Stopwatch.StartNew(), 0);
-            clock.Elapsed < CaughtUpMost && groups.Length < count;
+            clock.Elapsed < MaxCaughtUp && groups.Length < count;
             attempt++
         )
         {

@@ -8,18 +8,18 @@ namespace Bench.Faults.Cluster;
 /// </summary>
 internal static class SiloKilled
 {
-    private const int MembersMost = 500;
-    private const int RoundsMost = 5;
+    private const int MaxMembers = 500;
+    private const int MaxRounds = 5;
     private const int Burst = 60;
 
     /// <summary>More than what may have been under way when the silo died.</summary>
     private const int Anew = 20;
-    private const double BackMost = 20;
-    private static readonly TimeSpan EndMost = TimeSpan.FromSeconds(60);
+    private const double MaxBack = 20;
+    private static readonly TimeSpan MaxEnd = TimeSpan.FromSeconds(60);
 
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
     {
-        var (members, rounds) = (Math.Min(plan.Members, MembersMost), Math.Min(plan.Rounds, RoundsMost));
+        var (members, rounds) = (Math.Min(plan.Members, MaxMembers), Math.Min(plan.Rounds, MaxRounds));
         await using var stage = await ClusterStage.SetAsync(
             plan,
             members,
@@ -44,7 +44,7 @@ internal static class SiloKilled
             {
                 clock.Restart();
                 using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-                patience.CancelAfter(EndMost);
+                patience.CancelAfter(MaxEnd);
                 await host.ThawAsync(patience.Token);
                 say(
                     $"round {round} of {rounds}: the silo that was declared dead ended by itself after {clock.Elapsed.TotalSeconds:F1} s"
@@ -62,7 +62,7 @@ internal static class SiloKilled
             $"{rounds} deaths of the gathering's silo, 2 silos, 2 web nodes, {members} clients, {plan.Rate} posts/s",
             back,
             $"{crowd.Acknowledged.Refused} posts were refused meanwhile; {reckoning.Snapshots} clients had to take a snapshot",
-            back <= BackMost
+            back <= MaxBack
         );
     }
 }

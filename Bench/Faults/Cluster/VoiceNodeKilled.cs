@@ -6,7 +6,7 @@ namespace Bench.Faults.Cluster;
 /// <summary>R30: a speaker and a listener in Chromium are on two web nodes, and each node is killed in turn.</summary>
 internal static class VoiceNodeKilled
 {
-    private const double BackMost = 5;
+    private const double MaxBack = 5;
     private static readonly TimeSpan Listening = TimeSpan.FromSeconds(10);
 
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
@@ -48,7 +48,7 @@ internal static class VoiceNodeKilled
             0,
             back.Max(),
             $"the speaker's node {back[0]:F1} s, the listener's {back[1]:F1} s",
-            back.Max() <= BackMost
+            back.Max() <= MaxBack
         );
     }
 }

@@ -7,13 +7,13 @@ namespace Bench.Faults.Cluster;
 /// </summary>
 internal static class WebNodeKilled
 {
-    private const int RoundsMost = 5;
+    private const int MaxRounds = 5;
     private const int Burst = 60;
-    private const double BackMost = 30;
+    private const double MaxBack = 30;
 
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
     {
-        var rounds = Math.Min(plan.Rounds, RoundsMost);
+        var rounds = Math.Min(plan.Rounds, MaxRounds);
         await using var stage = await ClusterStage.SetAsync(
             plan,
             plan.Members,
@@ -47,7 +47,7 @@ internal static class WebNodeKilled
             $"{rounds} kills of a web node, 2 silos, 2 web nodes, {plan.Members} clients, {plan.Rate} posts/s",
             back,
             $"{reckoning.Snapshots} clients had to take a snapshot",
-            back <= BackMost && reckoning.Snapshots == 0
+            back <= MaxBack && reckoning.Snapshots == 0
         );
     }
 }

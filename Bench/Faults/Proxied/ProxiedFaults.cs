@@ -7,12 +7,12 @@ namespace Bench.Faults.Proxied;
 internal sealed record ProxiedFaults(string Name, string[] Roles, params (string What, Func<Round, Task> Play)[] Faults)
 {
     /// <summary>A full branch. The handshakes of more would take a fifth of two cores from nodes that are starting.</summary>
-    private const int MembersMost = 50;
-    private const int RoundsMost = 3;
+    private const int MaxMembers = 50;
+    private const int MaxRounds = 3;
 
     /// <summary>Longer than a node takes to find out that it is alone.</summary>
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(4);
-    private static readonly TimeSpan RoundMost = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan MaxRound = TimeSpan.FromMinutes(4);
     private static readonly string[] Two = ["silo,web", "silo,web"];
     private static readonly string[] Split = ["silo", "silo", "web", "web"];
 
@@ -21,7 +21,7 @@ internal sealed record ProxiedFaults(string Name, string[] Roles, params (string
             new ProxiedFaults("R33", Two, ("the primary dies", static it => it.KillPrimaryAsync())).Scenario,
             new ProxiedFaults("R34", Two, ("all nodes die and move", static it => it.KillAllAsync()))
             {
-                WaitMost = 15,
+                MaxWait = 15,
             }.Scenario,
             new ProxiedFaults("R35", Two, ("a node freezes", static it => it.FreezeHostAsync())).Scenario,
             new ProxiedFaults(
@@ -52,7 +52,7 @@ internal sealed record ProxiedFaults(string Name, string[] Roles, params (string
                 ("a node restarts while the other's link is silent", static it => it.RestartBesideSilentLinkAsync())
             )
             {
-                WaitMost = 30,
+                MaxWait = 30,
             }.Scenario,
             new ProxiedFaults(
                 "R42",
@@ -63,7 +63,7 @@ internal sealed record ProxiedFaults(string Name, string[] Roles, params (string
         ];
 
     /// <summary>In seconds.</summary>
-    private double WaitMost { get; init; } = 10;
+    private double MaxWait { get; init; } = 10;
 
     private bool IsMeshed { get; init; }
 
@@ -73,7 +73,7 @@ internal sealed record ProxiedFaults(string Name, string[] Roles, params (string
 
     private async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
     {
-        var (members, rounds) = (Math.Min(plan.Members, MembersMost), Math.Min(plan.Rounds, RoundsMost));
+        var (members, rounds) = (Math.Min(plan.Members, MaxMembers), Math.Min(plan.Rounds, MaxRounds));
         await using var stage = new ProxiedStage();
         await stage.SetAsync(plan.Hub, Roles, members, IsMeshed);
         // Everybody posts about once a second, so a wait is at most that much longer than the fault.
@@ -82,7 +82,7 @@ internal sealed record ProxiedFaults(string Name, string[] Roles, params (string
         foreach (var (nth, (what, play)) in Faults.SelectMany(fault => Enumerable.Repeat(fault, rounds)).Index())
         {
             using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-            patience.CancelAfter(RoundMost);
+            patience.CancelAfter(MaxRound);
             var vote = new SecretVote(stage, crowd, $"vote-{nth}");
             var wait = await PlayAsync(plan, stage, crowd, vote, play, patience.Token);
             var isExact = await vote.CloseAsync(patience.Token);
@@ -99,7 +99,7 @@ internal sealed record ProxiedFaults(string Name, string[] Roles, params (string
             $"{What}; {rounds} times, {string.Join(" + ", Roles)}, {members} members",
             longest,
             $"{spoilt} of {rounds * Faults.Length} votes spoilt; {retapped} ballots needed a second tap",
-            longest <= WaitMost && spoilt == 0
+            longest <= MaxWait && spoilt == 0
         );
     }
 

@@ -56,7 +56,7 @@ internal static partial class Libc
     public static partial int ControlPoll(int poll, int operation, int handle, ReadOnlySpan<uint> wanted);
 
     [LibraryImport("libc", EntryPoint = "epoll_wait")]
-    public static partial int Wait(int poll, Span<uint> events, int most, int milliseconds);
+    public static partial int Wait(int poll, Span<uint> events, int max, int milliseconds);
 
     [LibraryImport("libc", EntryPoint = "socket", SetLastError = true)]
     private static partial int Socket(int family, int type, int protocol);

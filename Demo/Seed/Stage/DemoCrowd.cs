@@ -60,13 +60,13 @@ internal sealed class DemoCrowd(IServiceProvider services, IReadOnlyList<string>
             stopping
         );
         // Free talk ends above fifty, and the newcomers' microphones with it.
-        var most = await LookAsync(id, stopping) is { Voice: VoiceMode.Free }
+        var max = await LookAsync(id, stopping) is { Voice: VoiceMode.Free }
             ? VoiceLimits.MaxFreeRoom - called.Intersect(newcomers).Count()
             : MaxPeople;
         var coming = called
             .Except(newcomers)
             .Where((who, nth) => who != _seats.Lecturer && (nth + 1) % OneStaysAwayOf != 0);
-        return await _seats.ActorsAsync(coming.Take(most));
+        return await _seats.ActorsAsync(coming.Take(max));
     }
 
     /// <summary>Ends with the gathering.</summary>

@@ -296,7 +296,7 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
     [Fact]
     public async Task Limits_refuse_with_a_sentence()
     {
-        for (var n = 0; n < ConsultationLimits.OpenMost; n++)
+        for (var n = 0; n < ConsultationLimits.MaxOpen; n++)
         {
             await OpenAsync();
         }

@@ -33,13 +33,13 @@ public sealed class LongCallTests
     [Fact]
     public void Each_of_them_is_waited_for_a_minute()
     {
-        var most = TimeSpan.Parse(LongCalls.Most, CultureInfo.InvariantCulture);
-        Assert.Equal(TimeSpan.FromMinutes(1), most);
+        var max = TimeSpan.Parse(LongCalls.Max, CultureInfo.InvariantCulture);
+        Assert.Equal(TimeSpan.FromMinutes(1), max);
         Assert.All(
             Contracts
                 .Methods.Select(static m => m.GetCustomAttribute<ResponseTimeoutAttribute>())
                 .OfType<ResponseTimeoutAttribute>(),
-            attribute => Assert.Equal(most, attribute.Timeout)
+            attribute => Assert.Equal(max, attribute.Timeout)
         );
     }
 }

@@ -60,8 +60,8 @@ public abstract class MediaSuite(DatabaseFixture fixture)
     [Fact]
     public async Task More_than_ten_megabytes_are_refused_and_exactly_ten_are_taken()
     {
-        await Assert.ThrowsAsync<MediaTooLargeException>(() => SaveAsync(new byte[MediaStore.MostBytes + 1]));
-        Assert.Equal(MediaStore.MostBytes, (await SaveAsync(new byte[MediaStore.MostBytes])).Bytes);
+        await Assert.ThrowsAsync<MediaTooLargeException>(() => SaveAsync(new byte[MediaStore.MaxBytes + 1]));
+        Assert.Equal(MediaStore.MaxBytes, (await SaveAsync(new byte[MediaStore.MaxBytes])).Bytes);
     }
 
     [Fact]

@@ -9,7 +9,7 @@ public sealed class CompanyTests
     {
         var (clock, wait) = (new FakeClock(), TimeSpan.FromMilliseconds(50));
         var company = new Company(wait, clock);
-        for (var i = 0; i < Company.VainMost; i++)
+        for (var i = 0; i < Company.MaxVain; i++)
         {
             Assert.True(company.IsLikely);
             company.Found(1);

@@ -33,7 +33,7 @@ public abstract class JournalRateSuite(DatabaseFixture fixture, ITestOutputHelpe
 {
     private const int Batches = 200;
     private const int Warm = 20;
-    private const long MostBytesPerEntry = 2_048;
+    private const long MaxBytesPerEntry = 2_048;
 
     [Theory]
     [InlineData(1)]
@@ -67,7 +67,7 @@ public abstract class JournalRateSuite(DatabaseFixture fixture, ITestOutputHelpe
         );
         if (size >= 64)
         {
-            Assert.InRange(perEntry, 0, MostBytesPerEntry);
+            Assert.InRange(perEntry, 0, MaxBytesPerEntry);
         }
     }
 

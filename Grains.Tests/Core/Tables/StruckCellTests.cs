@@ -54,7 +54,7 @@ public sealed class StruckCellTests
 
     private static IEnumerable<string> StruckIn(TableFile file) =>
         from row in file.Tables[0].Rows
-        from column in Enumerable.Range(0, Table.ColumnsMost)
+        from column in Enumerable.Range(0, Table.MaxColumns)
         where row.Struck.Has(column)
         select $"{row.Line}:{column}";
 }

@@ -65,8 +65,8 @@ public sealed class ElectionRulesTests
     [Theory]
     [InlineData(10, 3)]
     [InlineData(2, 0)]
-    public void At_most_a_third_are_excellent(int graded, int most) =>
-        Assert.Equal(most, EvaluationRules.MaxExcellent(graded));
+    public void At_most_a_third_are_excellent(int graded, int max) =>
+        Assert.Equal(max, EvaluationRules.MaxExcellent(graded));
 
     private static string Sorted(string names) =>
         string.Join(' ', StrokeOrder.Sort(names.Split(' '), static name => name));

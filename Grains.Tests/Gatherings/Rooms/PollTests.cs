@@ -113,9 +113,9 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
     [InlineData(2, new[] { 0, 0 })]
     [InlineData(2, new[] { 3 })]
     [InlineData(2, new[] { -1 })]
-    public async Task A_ballot_that_the_form_does_not_allow_is_refused(int most, int[] choices)
+    public async Task A_ballot_that_the_form_does_not_allow_is_refused(int max, int[] choices)
     {
-        var gathering = await With(Form with { Most = most }, 1);
+        var gathering = await With(Form with { Most = max }, 1);
         Assert.Equal("poll.choice", (await Vote(gathering, "m-1", choices)).Refusal!.Rule);
         Assert.Empty(gathering.Stored.Ballots);
     }
@@ -378,7 +378,7 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
             Assert.Equal("poll.form", (await gathering.Do(new PreparePoll(HubFixture.Secretary, form))).Refusal!.Rule);
         }
 
-        for (var n = 0; n < RoomLimits.PollsMost; n++)
+        for (var n = 0; n < RoomLimits.MaxPolls; n++)
         {
             Assert.Null(
                 (await gathering.Do(new PreparePoll(HubFixture.Secretary, Form with { Id = $"p-{n}" }))).Refusal

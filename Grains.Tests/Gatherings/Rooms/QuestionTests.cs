@@ -163,7 +163,7 @@ public sealed class QuestionTests(HubFixture hub) : IClassFixture<HubFixture>
             (await gathering.Do(new AskQuestion(me, "q-0", new string('问', 201)))).Refusal!.Rule
         );
         var asked = new List<long>();
-        foreach (var batch in Enumerable.Range(0, RoomLimits.QuestionsMost).Chunk(RoomLimits.BatchCommands))
+        foreach (var batch in Enumerable.Range(0, RoomLimits.MaxQuestions).Chunk(RoomLimits.BatchCommands))
         {
             var answers = await gathering.Grain.Submit(
                 "n-1",

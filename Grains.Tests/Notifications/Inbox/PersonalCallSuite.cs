@@ -119,7 +119,7 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task One_person_rings_anothers_phone_three_times_a_day()
     {
         var said = await SayAsync(_people.Member, "在吗");
-        for (var nth = 1; nth <= PersonalCall.RingsMost; nth++)
+        for (var nth = 1; nth <= PersonalCall.MaxRings; nth++)
         {
             await SayAsync(_people.Officer, "在", said);
             Assert.Equal(1, await DueAsync());
@@ -137,7 +137,7 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         hub.Clock.Advance(TimeSpan.FromDays(1));
         await SayAsync(_people.Officer, "早", said);
         Assert.Equal(1, await DueAsync());
-        Assert.Equal(PersonalCall.RingsMost + 3, (await LinesAsync(Branch)).Count);
+        Assert.Equal(PersonalCall.MaxRings + 3, (await LinesAsync(Branch)).Count);
 
         Task<long> DueAsync() =>
             hub.Database.First<long>($"select count(*) from inbox where place = {Branch} and next_at is not null");

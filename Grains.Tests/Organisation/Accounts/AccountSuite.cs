@@ -108,13 +108,13 @@ public abstract class AccountSuite(DatabaseFixture fixture)
     {
         var member = await MemberAsync();
         var ended = new List<string>();
-        for (var i = 0; i < AccountLimits.SessionsMost + 2; i++)
+        for (var i = 0; i < AccountLimits.MaxSessions + 2; i++)
         {
             ended.AddRange((await _store.Open(member, Session(member, i), "h", "h", Scene.None))!);
         }
 
         Assert.Equal([Id(member, 0), Id(member, 1)], ended);
-        Assert.Equal(AccountLimits.SessionsMost, (await _store.SessionsOf(member, Scene.Noon)).Count);
+        Assert.Equal(AccountLimits.MaxSessions, (await _store.SessionsOf(member, Scene.Noon)).Count);
         Assert.Null(await SessionAsync(Id(member, 0), Scene.Noon));
     }
 

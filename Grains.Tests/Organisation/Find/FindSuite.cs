@@ -75,7 +75,7 @@ public abstract class FindSuite(DatabaseFixture fixture) : IAsyncLifetime
             await _scene.NodeAsync(i % 2 == 0 ? _east : _west, i % 3 == 0 ? "码头" : "码头支部");
         }
 
-        var whole = (await _find.Organisations(Search(words) with { Count = Paging.Most }))
+        var whole = (await _find.Organisations(Search(words) with { Count = Paging.Max }))
             .Select(static hit => hit.Id)
             .ToList();
         var paged = new List<string>();

@@ -28,13 +28,13 @@ public sealed class OwnStateTests(SqliteGrains hub) : IClassFixture<SqliteGrains
     {
         Assert.Equal(Rulebook.PostTooLong, await _own.Draft("g-1", new string('长', OwnLimits.DraftCodePoints + 1)));
         Assert.Equal(Rulebook.Invalid, await _own.Draft("b-1", "不是可以发言的地方"));
-        for (var i = 0; i <= OwnLimits.DraftsMost; i++)
+        for (var i = 0; i <= OwnLimits.MaxDrafts; i++)
         {
             Assert.Null(await _own.Draft($"g-{i}", "草稿"));
         }
 
         var held = (await _own.Read()).Drafts;
-        Assert.Equal((OwnLimits.DraftsMost, "g-1"), (held.Length, held[0].Place));
+        Assert.Equal((OwnLimits.MaxDrafts, "g-1"), (held.Length, held[0].Place));
         hub.Clock.Advance(OwnLimits.DraftAge);
         Assert.Empty((await _own.Read()).Drafts);
     }

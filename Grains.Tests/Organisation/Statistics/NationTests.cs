@@ -138,9 +138,9 @@ public sealed class NationTests
         Assert.InRange(Math.Pow(Nation.Members + Nation.Organisations, 2) / Math.Pow(2, bits + 1), 0, 1e-20);
 
         // Four organisations below each are enough to hold them all.
-        Assert.InRange(Nation.Organisations, 0, Math.Pow(4, TreeRules.DepthMost) / 3);
+        Assert.InRange(Nation.Organisations, 0, Math.Pow(4, TreeRules.MaxDepth) / 3);
         List<string> paths = ["/"];
-        while (TreeRules.Depth(paths[^1]) < TreeRules.DepthMost)
+        while (TreeRules.Depth(paths[^1]) < TreeRules.MaxDepth)
         {
             paths.Add($"{paths[^1]}{Ids.New("b-")}/");
         }

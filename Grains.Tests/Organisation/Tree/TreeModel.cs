@@ -40,7 +40,7 @@ internal sealed class TreeModel
         {
             FoundNode c => Nodes.TryGetValue(c.Parent!, out var parent)
                 && RosterPath.MayStand(c.Kind!.Value, parent.Kind)
-                && Depth(c.Parent!) < TreeRules.DepthMost
+                && Depth(c.Parent!) < TreeRules.MaxDepth
                 && IsFree(c.Parent!, c.Name!, ""),
             RenameNode c => Nodes.TryGetValue(asked.On, out var node)
                 && node.Name != c.Name
@@ -51,7 +51,7 @@ internal sealed class TreeModel
                 && node.Parent != to
                 && !Subtree(asked.On).Contains(to)
                 && RosterPath.MayStand(node.Kind, parent.Kind)
-                && Depth(to) + Height(asked.On) <= TreeRules.DepthMost
+                && Depth(to) + Height(asked.On) <= TreeRules.MaxDepth
                 && (node.Sector is not null || !SectorLine(to).Contains(asked.On))
                 && IsFree(to, node.Name, asked.On),
             MergeNode c => Folds(asked.On, c.Into!),
@@ -113,7 +113,7 @@ internal sealed class TreeModel
         && (!SectorChildren(from).Any() || TreeRules.LeadsSector(into.Kind))
         && (into.Kind != NodeKind.Group || node.Kind == NodeKind.Group)
         && Children(from).All(child => RosterPath.MayStand(Nodes[child].Kind, into.Kind))
-        && Depth(to) + Height(from) - 1 <= TreeRules.DepthMost
+        && Depth(to) + Height(from) - 1 <= TreeRules.MaxDepth
         && !Children(from)
             .Any(child =>
                 child != to && Children(to).Any(other => other != from && Nodes[other].Name == Nodes[child].Name)

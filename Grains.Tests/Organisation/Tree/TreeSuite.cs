@@ -248,7 +248,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         await _tree.RefuseAsync(TreeRefusals.Cycle, new Asked(committee, new SetSector(Id(), below)));
         var alliance = await _tree.FoundAsync(committee, "联盟", NodeKind.Alliance);
         await _tree.RefuseAsync(TreeRefusals.Target, new Asked(branch, new MergeNode(Id(), alliance)));
-        for (var depth = 4; depth <= TreeRules.DepthMost; depth++)
+        for (var depth = 4; depth <= TreeRules.MaxDepth; depth++)
         {
             below = await Found(below, $"第{depth}级党委");
         }

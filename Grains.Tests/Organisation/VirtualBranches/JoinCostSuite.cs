@@ -44,7 +44,7 @@ public abstract class JoinCostSuite(MeteredGrains hub, ITestOutputHelper output)
 
         var query = new VirtualQueries(hub.Database);
         var (seen, since, after) = (0, 0L, "");
-        while (await query.Roster(large, null, since, after, Paging.Most) is { Count: > 0 } page)
+        while (await query.Roster(large, null, since, after, Paging.Max) is { Count: > 0 } page)
         {
             (seen, since, after) = (seen + page.Count, page[^1].Since, page[^1].Member);
         }

@@ -10,8 +10,8 @@ namespace Grains.Tests.Registry;
 /// <summary>Transfers, cards, virtual branches, posts and the clock.</summary>
 internal sealed partial class WholeOrganisation
 {
-    private const int VirtualsMost = 4;
-    private const int LeapDaysMost = 75;
+    private const int MaxVirtuals = 4;
+    private const int MaxLeapDays = 75;
 
     private CardService Cards => _hub.Services.GetRequiredService<CardService>();
 
@@ -146,7 +146,7 @@ internal sealed partial class WholeOrganisation
     /// <summary>Days go by; then everything that is due is woken, as the clock does.</summary>
     private async Task<string> LeapAsync()
     {
-        _hub.Clock.Advance(TimeSpan.FromDays(_random.Next(1, LeapDaysMost)));
+        _hub.Clock.Advance(TimeSpan.FromDays(_random.Next(1, MaxLeapDays)));
         var now = _hub.Clock.GetUtcNow();
         foreach (var id in await _town.Queries.Due(now, 10_000))
         {
@@ -202,7 +202,7 @@ internal sealed partial class WholeOrganisation
     private async Task<string> VirtualAsync()
     {
         var member = Member();
-        if (_virtuals.Count < VirtualsMost)
+        if (_virtuals.Count < MaxVirtuals)
         {
             var founding = VirtualWorld.NewId();
             var (founder, found) = (await _town.ActorAsync(member), VirtualWorld.Founding(open: _random.Next(3) != 0));

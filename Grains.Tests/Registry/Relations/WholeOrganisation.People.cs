@@ -11,7 +11,7 @@ namespace Grains.Tests.Registry;
 /// </summary>
 internal sealed partial class WholeOrganisation
 {
-    private const int ImportsMost = 40;
+    private const int MaxImports = 40;
 
     /// <summary>
     /// The next step of somebody who is on the way, or the first of somebody new; refused while its time has not come.
@@ -98,7 +98,7 @@ internal sealed partial class WholeOrganisation
     /// <summary>A roster is imported beside the journal, as the import does; readers count anew.</summary>
     private async Task<string> ImportAsync()
     {
-        if (Imported >= ImportsMost)
+        if (Imported >= MaxImports)
         {
             return "nothing to import";
         }

@@ -18,13 +18,13 @@ internal sealed partial class WholeOrganisation
     private const int Committees = 3;
     private const int BranchesEach = 3;
     private const int PeopleEach = 4;
-    private const int NodesMost = 45;
-    private const int TriesMost = 8;
+    private const int MaxNodes = 45;
+    private const int MaxTries = 8;
 
     /// <summary>
     /// How often each has to happen in a thousand steps, at least; a short walk may lack what is rare.
     /// </summary>
-    public static readonly IReadOnlyList<(string What, int Least)> Least =
+    public static readonly IReadOnlyList<(string What, int Least)> Min =
     [
         ("found", 10),
         ("rename", 2),
@@ -171,7 +171,7 @@ internal sealed partial class WholeOrganisation
     /// </summary>
     private async Task<bool> DoAsync(string what, Func<Task<Refusal?>> send)
     {
-        for (var turn = 0; turn < TriesMost; turn++)
+        for (var turn = 0; turn < MaxTries; turn++)
         {
             var refusal = await send();
             if (refusal is null)
@@ -207,7 +207,7 @@ internal sealed partial class WholeOrganisation
     private Asked TreeCommand()
     {
         var (id, name) = (TreeScene.Request(), $"组织{++_names}");
-        return _random.Next(_nodes.Count < NodesMost ? 16 : 10) switch
+        return _random.Next(_nodes.Count < MaxNodes ? 16 : 10) switch
         {
             0 => new Asked(Node(), new RenameNode(id, name)),
             1 or 2 or 3 or 4 => new Asked(Node(), new MoveNode(id, Node())),

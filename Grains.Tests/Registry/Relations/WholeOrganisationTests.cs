@@ -57,6 +57,6 @@ public abstract class WholeOrganisationSuite(GrainsOverStorage hub, int steps)
 
     private string? Lacking(WholeOrganisation organisation) =>
         WholeOrganisation
-            .Least.FirstOrDefault(l => organisation.Done.GetValueOrDefault(l.What) < steps * l.Least / 1_000)
+            .Min.FirstOrDefault(l => organisation.Done.GetValueOrDefault(l.What) < steps * l.Least / 1_000)
             .What;
 }

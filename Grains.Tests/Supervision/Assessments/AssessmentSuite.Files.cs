@@ -91,7 +91,7 @@ public abstract partial class AssessmentSuite
         Reach(new DateOnly(year, 1, 31));
         Assert.Equal("propose", Assert.Single(await DeskAsync(holder, MatterKind.SecretaryFile)).Variant);
         Assert.Equal(
-            [SecretaryFileRefusals.GoalsMost],
+            [SecretaryFileRefusals.MaxGoals],
             (await Task.WhenAll(Enumerable.Range(0, 6).Select(_ => ProposeAsync(year)))).OfType<Refusal>()
         );
         Assert.Contains(await DeskAsync(_above, MatterKind.SecretaryFile), static it => it.Variant == "agree");

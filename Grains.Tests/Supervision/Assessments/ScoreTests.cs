@@ -37,7 +37,7 @@ public sealed class ScoreTests
         Assert.Equal(
             rule,
             SchemeRules
-                .Ask([new("运转", measured, ["duties"]), new("口碑", judged, [])], SchemeRules.SectorMost, static _ =>
+                .Ask([new("运转", measured, ["duties"]), new("口碑", judged, [])], SchemeRules.MaxSector, static _ =>
                     true
                 )
                 ?.Rule
@@ -53,7 +53,7 @@ public sealed class ScoreTests
                         .Range(0, 7)
                         .Select(static nth => new Criterion($"{nth}", nth == 0 ? 40 : 10, ["duties"])),
                 ],
-                SchemeRules.SectorMost,
+                SchemeRules.MaxSector,
                 static _ => true
             )
         );

@@ -93,7 +93,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
             .Of(year.Secretary, (await year.Get<GatheringQueries>().One(id))!.Charter);
         Assert.Equal((4, 3), (proof.Duties.Count(static it => it.Proves), proof.Duties.Count(static it => it.Chosen)));
 
-        Assert.Equal(DutyRefusals.DutiesMost, await year.Sign(id, [.. proof.Duties.Select(static it => it.Id)]));
+        Assert.Equal(DutyRefusals.MaxDuties, await year.Sign(id, [.. proof.Duties.Select(static it => it.Id)]));
         Assert.Equal(DutyRefusals.NotNamed, await year.Sign(id, [DutyIds.Life]));
         Assert.Null(await year.Sign(id, [DutyIds.ThemeDay, DutyIds.Lesson, DutyIds.Debrief]));
         Assert.Equal((Done, Done, Done, Open), await States());

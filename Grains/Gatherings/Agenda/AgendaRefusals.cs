@@ -52,8 +52,8 @@ public static class AgendaRefusals
 
     public static readonly Refusal Agenda = new(
         "agenda.form",
-        $"议程最多 {AgendaItem.Most} 项，每项 1 到 {AgendaItem.TitleCodePoints} 个字。",
-        $"An agenda has up to {AgendaItem.Most} items of 1 to {AgendaItem.TitleCodePoints} characters each.",
+        $"议程最多 {AgendaItem.Max} 项，每项 1 到 {AgendaItem.TitleCodePoints} 个字。",
+        $"An agenda has up to {AgendaItem.Max} items of 1 to {AgendaItem.TitleCodePoints} characters each.",
         400
     );
 

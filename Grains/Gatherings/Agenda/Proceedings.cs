@@ -109,7 +109,7 @@ public sealed record AgendaItem(
     [property: Id(2)] bool? AboutPerson = null
 )
 {
-    public const int Most = 20;
+    public const int Max = 20;
     public const int TitleCodePoints = 100;
     public const int GistCodePoints = 2_000;
 
@@ -119,10 +119,10 @@ public sealed record AgendaItem(
         AgendaItem[] cleaned =
         [
             .. items
-                .Take(Most + 1)
+                .Take(Max + 1)
                 .Select(static item => new AgendaItem(PlainText.Clean(item?.Title), item?.Study, item?.AboutPerson)),
         ];
-        return cleaned.Length <= Most && cleaned.All(static item => Texts.Required(() => item.Title) is not null)
+        return cleaned.Length <= Max && cleaned.All(static item => Texts.Required(() => item.Title) is not null)
             ? cleaned
             : null;
     }

@@ -41,7 +41,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
     private const long Minute = 60_000;
 
     /// <summary>A gathering lasts four hours at most; a day is a bound nobody meets.</summary>
-    private const int MostMinutes = 24 * 60;
+    private const int MaxMinutes = 24 * 60;
 
     /// <summary>
     /// Lines of a frozen roster after the first <paramref name="after"/>, and where the next page starts.
@@ -163,7 +163,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
             join gathering g on g.id = r.gathering
             left join excuse e on e.gathering = g.id and e.member = r.member
             where r.member = {member} and r.unmarked = 0 and g.trial = 0 and g.voided = 0
-            order by g.opens_at desc, g.id limit {Paging.Most}
+            order by g.opens_at desc, g.id limit {Paging.Max}
             """,
             cancellation
         );
@@ -241,7 +241,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
             )
         ).ToDictionary(static row => row.Minute);
         var first = span.Opened / Minute;
-        var last = Math.Min(Math.Max((span.Closed ?? span.Alive) / Minute, first), first + MostMinutes - 1);
+        var last = Math.Min(Math.Max((span.Closed ?? span.Alive) / Minute, first), first + MaxMinutes - 1);
         var inside = moves.Values.Where(row => row.Minute < first).Sum(static row => row.Joined - row.Gone);
         var minutes = new TimelineMinute[last - first + 1];
         for (var i = 0; i < minutes.Length; i++)

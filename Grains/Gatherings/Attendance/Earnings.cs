@@ -60,7 +60,7 @@ public sealed class Earnings(Room room)
             author.Earns
             && room.Charter.Type.EarnsPoints()
             && room.Attendance.MembersInside >= PointRules.Company
-            && _earned.GetValueOrDefault(author.Member) < PointRules.SpokeMost
+            && _earned.GetValueOrDefault(author.Member) < PointRules.MaxSpoke
             && SaysSomething(message)
             && NoteIfNew(author.Member, message)
         )

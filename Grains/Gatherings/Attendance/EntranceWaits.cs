@@ -8,7 +8,7 @@ namespace Grains.Gatherings;
 public sealed class EntranceWaits(CommandRunner commands, TimeProvider clock) : IFeature
 {
     /// <summary>A shorter wait is not worth a write in the middle of a rush.</summary>
-    public static readonly TimeSpan Least = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan Min = TimeSpan.FromSeconds(1);
 
     // Waits that overlap, as on two devices or nodes, count once. One that began after the first seat does not count.
     private static readonly RowStatement Add = new(
@@ -30,7 +30,7 @@ public sealed class EntranceWaits(CommandRunner commands, TimeProvider clock) : 
 
     /// <summary>A wait has just ended. The member need not wait for this too.</summary>
     public Task Note(string gathering, string member, DateTimeOffset since) =>
-        clock.Now() is var now && now - since >= Least
+        clock.Now() is var now && now - since >= Min
             ? commands.Run(new Changes().Row(Add, gathering, member, since, now))
             : Task.CompletedTask;
 }

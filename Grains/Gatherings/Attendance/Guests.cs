@@ -23,7 +23,7 @@ public sealed record GuestHere(Actor By) : RoomCommand(By)
 /// </summary>
 public sealed class Guests(HubDatabase database) : IFeature
 {
-    public const int Most = 500;
+    public const int Max = 500;
     public const int NameCodePoints = 20;
     private const string Prefix = "x-";
 

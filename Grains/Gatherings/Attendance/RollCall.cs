@@ -217,7 +217,7 @@ public sealed class RollCall(Room room)
 
         var guest = admit.By;
         if (
-            room.Attendance.People.Count(who => Guests.IsGuest(who.Member) && who.Member != guest.Member) >= Guests.Most
+            room.Attendance.People.Count(who => Guests.IsGuest(who.Member) && who.Member != guest.Member) >= Guests.Max
         )
         {
             return Refuse(GatheringRefusals.GuestsFull);

@@ -226,7 +226,7 @@ public sealed class Conversation : ITalk
 
     public RoomAnswer SetSlowMode(SetSlowMode slow, Draft draft)
     {
-        if (slow.Seconds is < 0 or > RoomLimits.SlowSecondsMost)
+        if (slow.Seconds is < 0 or > RoomLimits.MaxSlowSeconds)
         {
             return Refuse(GatheringRefusals.SlowOutOfRange);
         }

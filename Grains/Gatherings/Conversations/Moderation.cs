@@ -44,7 +44,7 @@ public sealed class Moderation(ITalk talk)
             || talk.Posting.IsHidden(flag.Seq)
             || author == flag.By.Member
                 ? ModerationRefusals.FlagTarget
-            : Flags.FlagsBy(flag.By.Member) >= RoomLimits.FlagsMost ? ModerationRefusals.FlagTooMany
+            : Flags.FlagsBy(flag.By.Member) >= RoomLimits.MaxFlags ? ModerationRefusals.FlagTooMany
             : null;
         if (refusal is not null)
         {

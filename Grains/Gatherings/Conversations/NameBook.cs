@@ -10,7 +10,7 @@ namespace Grains.Gatherings;
 public sealed partial class NameBook
 {
     /// <summary>Members whom one message can mention by name.</summary>
-    public const int Most = 10;
+    public const int Max = 10;
     private static readonly SearchValues<char> Signs = SearchValues.Create("@＠");
     private readonly Dictionary<string, string[]>.AlternateLookup<ReadOnlySpan<char>> _members;
     private readonly int _longest;
@@ -31,7 +31,7 @@ public sealed partial class NameBook
     public List<string> Find(string text, params string[] meant)
     {
         var found = new List<string>();
-        for (var rest = text.AsSpan(); found.Count < Most && rest.IndexOfAny(Signs) is >= 0 and var sign; )
+        for (var rest = text.AsSpan(); found.Count < Max && rest.IndexOfAny(Signs) is >= 0 and var sign; )
         {
             var isAddress =
                 sign > 0 && char.IsAsciiLetterOrDigit(rest[sign - 1]) && Domain().IsMatch(rest[(sign + 1)..]);
@@ -41,7 +41,7 @@ public sealed partial class NameBook
                 if (_members.TryGetValue(rest[..length], out var members))
                 {
                     var chosen = members.Any(meant.Contains) ? members.Intersect(meant) : members;
-                    found.AddRange(chosen.Except(found).Take(Most - found.Count));
+                    found.AddRange(chosen.Except(found).Take(Max - found.Count));
                     rest = rest[length..];
                     break;
                 }

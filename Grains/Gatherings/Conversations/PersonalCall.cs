@@ -10,7 +10,7 @@ namespace Grains.Gatherings;
 public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, string Member) : IRoomFact
 {
     /// <summary>So many messages of one author ring somebody's phone within a day, from one place.</summary>
-    public const int RingsMost = 3;
+    public const int MaxRings = 3;
 
     /// <summary>Seq of the message that a line <c>i</c> tells of; null: it tells of none.</summary>
     public static Sql Message =>
@@ -39,7 +39,7 @@ public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, st
         Sql turn = $"""
             case when (select count(*) from inbox i join message x on x.gathering = i.place and x.seq = {Message}
                 where i.member = {Member} and i.place = {gathering} and i.rang_at > {At.AddDays(-1)}
-                and x.author = {Author}) >= {RingsMost}
+                and x.author = {Author}) >= {MaxRings}
             then null else {At} end
             """;
         return Sql.May(InboxLines.Add(members, line, Urgency.Soon, gathering, At, turn));

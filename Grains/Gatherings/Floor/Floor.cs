@@ -26,7 +26,7 @@ public sealed class Floor(Room room)
             return Done with { Seq = hand.Seq, At = draft.At };
         }
 
-        if (hand is null && room.Log.Fold.Floor.Hands.Length >= RoomLimits.HandsMost)
+        if (hand is null && room.Log.Fold.Floor.Hands.Length >= RoomLimits.MaxHands)
         {
             return Refuse(FloorRefusals.HandsFull);
         }
@@ -168,7 +168,7 @@ public sealed class Floor(Room room)
 
     public RoomAnswer DecideFloorRules(SetFloorRules rules, Draft draft)
     {
-        if (rules.Seconds is < 0 or > RoomLimits.FloorSecondsMost)
+        if (rules.Seconds is < 0 or > RoomLimits.MaxFloorSeconds)
         {
             return Refuse(FloorRefusals.Seconds);
         }

@@ -65,7 +65,7 @@ public sealed record SetFloorRules(Actor By, [property: Id(0)] bool Fair, [prope
 /// <summary>
 /// Who has the floor and who waits for it: folded from the log, so that everyone sees the same queue.
 /// </summary>
-/// <param name="Hands">In the order in which they were raised (≤<see cref="RoomLimits.HandsMost"/>).</param>
+/// <param name="Hands">In the order in which they were raised (≤<see cref="RoomLimits.MaxHands"/>).</param>
 /// <param name="Fair">Those who spoke least come first; points of order come before them all the same.</param>
 /// <param name="Seconds">Time per person; 0: no limit.</param>
 [GenerateSerializer, Immutable, Alias("floor-state")]

@@ -15,7 +15,7 @@ public sealed record RoomState(
     [property: Id(6)] RoomMessage[] Messages
 )
 {
-    /// <summary>All polls that were put to the room, in order (≤<see cref="RoomLimits.PollsMost"/>).</summary>
+    /// <summary>All polls that were put to the room, in order (≤<see cref="RoomLimits.MaxPolls"/>).</summary>
     [Id(7)]
     public PollState[] Polls { get; init; } = [];
 

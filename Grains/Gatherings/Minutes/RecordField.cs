@@ -44,7 +44,7 @@ public static partial class RecordKeys
     public const string Photo = "photo/";
     public const string Mark = "mark/";
 
-    public const int FieldsMost = 1_000;
+    public const int MaxFields = 1_000;
     internal const int NameCodePoints = 100;
 
     public static bool Is(this RecordField field, string kind) => field.Key.StartsWith(kind, StringComparison.Ordinal);

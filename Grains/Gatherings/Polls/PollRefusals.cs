@@ -4,8 +4,8 @@ public static class PollRefusals
 {
     public static readonly Refusal Form = new(
         "poll.form",
-        $"投票须有标题（最多 {RoomLimits.PollTitleCodePoints} 字）和 2 到 {RoomLimits.PollOptionsMost} 个不同的选项（每项最多 {RoomLimits.PollOptionCodePoints} 字），可选项数不能超过选项数。",
-        $"A poll needs a title (at most {RoomLimits.PollTitleCodePoints} characters) and 2 to {RoomLimits.PollOptionsMost} different options (at most {RoomLimits.PollOptionCodePoints} each), and no more choices than options.",
+        $"投票须有标题（最多 {RoomLimits.PollTitleCodePoints} 字）和 2 到 {RoomLimits.MaxPollOptions} 个不同的选项（每项最多 {RoomLimits.PollOptionCodePoints} 字），可选项数不能超过选项数。",
+        $"A poll needs a title (at most {RoomLimits.PollTitleCodePoints} characters) and 2 to {RoomLimits.MaxPollOptions} different options (at most {RoomLimits.PollOptionCodePoints} each), and no more choices than options.",
         400
     );
 

@@ -25,7 +25,7 @@ public sealed class Polling(Room room)
             return Refuse(PollRefusals.Target);
         }
 
-        if (Polls.Prepared(form.Id) is null && Polls.Count >= RoomLimits.PollsMost)
+        if (Polls.Prepared(form.Id) is null && Polls.Count >= RoomLimits.MaxPolls)
         {
             return Refuse(PollRefusals.TooMany);
         }

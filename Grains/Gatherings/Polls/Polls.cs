@@ -84,7 +84,7 @@ public sealed record PollForm(
         var good =
             RequestId.IsValid(Id)
             && PlainText.CodePoints(form.Title) is > 0 and <= RoomLimits.PollTitleCodePoints
-            && form.Options.Length is >= 2 and <= RoomLimits.PollOptionsMost
+            && form.Options.Length is >= 2 and <= RoomLimits.MaxPollOptions
             && form.Options.All(static o => PlainText.CodePoints(o) is > 0 and <= RoomLimits.PollOptionCodePoints)
             && form.Options.Distinct(StringComparer.Ordinal).Count() == form.Options.Length
             && Most >= 1
@@ -183,7 +183,7 @@ public sealed class PollBook
         !poll.Form.Anonymous
         || (
             !poll.Lost
-            && poll.Turnout >= RoomLimits.BallotsLeast
+            && poll.Turnout >= RoomLimits.MinBallots
             && _opened
                 .Values.Where(other =>
                     other != poll && other is { Form.Anonymous: true, HasResult: true } && other.AsksLike(poll)
@@ -340,8 +340,8 @@ public sealed class OpenedPoll(long seq, PollForm form)
     /// </summary>
     public bool GivesNobodyAwayBeside(OpenedPoll earlier) =>
         earlier.Secret.Ballots > 0
-            ? Secret.VotersApart(earlier.Secret) is 0 or >= RoomLimits.BallotsLeast
-            : Math.Abs(Turnout - earlier.Turnout) >= RoomLimits.BallotsLeast;
+            ? Secret.VotersApart(earlier.Secret) is 0 or >= RoomLimits.MinBallots
+            : Math.Abs(Turnout - earlier.Turnout) >= RoomLimits.MinBallots;
 
     private static string Words(string title) => string.Concat(title.Where(char.IsLetterOrDigit));
 }

@@ -27,7 +27,7 @@ public sealed class QuestionTime(Room room)
             : room.Log.Fold.IsMuted(ask.By.Member) ? PostRefusals.Muted
             : !room.Conversation.Rules.HasAccepted(ask.By.Member) ? PostRefusals.Rules
             : PlainText.CodePoints(text) is 0 or > RoomLimits.QuestionCodePoints ? FloorRefusals.QuestionText
-            : room.Log.Fold.Questions.Open >= RoomLimits.QuestionsMost ? FloorRefusals.QuestionTooMany
+            : room.Log.Fold.Questions.Open >= RoomLimits.MaxQuestions ? FloorRefusals.QuestionTooMany
             : room.Steering.AskWrite(ask.By)
                 ?? room.Conversation.Posting.Spend(
                     ask.By.Member,

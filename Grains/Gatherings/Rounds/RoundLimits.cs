@@ -29,7 +29,7 @@ public static class RoundLimits
     public const int Leading = 10;
 
     /// <summary>Fewer judgments show no counts, fewer judges give no order, and unsigned opinions come out at least so many at a time.</summary>
-    public const int Crowd = RoomLimits.BallotsLeast;
+    public const int Crowd = RoomLimits.MinBallots;
 
     /// <summary>Signatures must leave so many who could have written an unsigned opinion. Of two, the other one would know.</summary>
     public const int MinPossibleAuthors = 3;

@@ -18,7 +18,7 @@ public sealed class GatheringHistory(HubDatabase database) : IFeature, IGatherin
                 (select max(g.opened_at) from gathering g where g.node = l.club and g.opened_at >= l.since) as last_at
             from club_link l join node n on n.id = l.club join virtual_branch v on v.node = l.club
             where l.branch = {branch} and l.until is null and n.dissolved_at is null
-            order by n.name, l.club limit {ClubService.LinesMost}
+            order by n.name, l.club limit {ClubService.MaxLines}
             """,
             cancellation
         );

@@ -71,7 +71,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
 
     /// <summary>With the later meetings of a year's plan, which the lists leave out.</summary>
     public Task<IReadOnlyList<GatheringSummary>> AllPlanned(string member, CancellationToken cancellation) =>
-        Read($"g.state = 'Planned' and {Covers(member)} order by g.opens_at, g.id limit {Paging.Most}", cancellation);
+        Read($"g.state = 'Planned' and {Covers(member)} order by g.opens_at, g.id limit {Paging.Max}", cancellation);
 
     /// <summary>The scopes in which the member, their node or their offices may have a gathering. The other lists are empty.</summary>
     public async Task<GatheringScope[]> ScopesNear(Actor actor, CancellationToken cancellation)

@@ -62,7 +62,7 @@ public sealed class Exclusions(
 ) : IFeature, IVoteTopic, IApprovals
 {
     public const string Topic = "exclusion";
-    private const int MostListed = 500;
+    private const int MaxListed = 500;
 
     private static Sql Select =>
         $"""
@@ -71,7 +71,7 @@ public sealed class Exclusions(
             """;
 
     public Task<IReadOnlyList<Exclusion>> Of(string node) =>
-        database.Query<Exclusion>($"{Select} where e.node = {node} order by e.asked_at desc, e.id limit {MostListed}");
+        database.Query<Exclusion>($"{Select} where e.node = {node} order by e.asked_at desc, e.id limit {MaxListed}");
 
     public Task<Refusal?> Ask(Actor by, string node, AskExclusion asked) =>
         commands.Run(by.Member, asked.RequestId, $"{node}/exclude/{asked.Member}", async now =>
@@ -186,7 +186,7 @@ public sealed class Exclusions(
         var waiting = await database.Query<Exclusion>(
             $"""
             {Select} where e.state = 'Asked' and e.node in ({DeskScope.Near(DeskScope.NodesOf(officer))})
-            order by e.asked_at limit {MostListed}
+            order by e.asked_at limit {MaxListed}
             """,
             cancellation
         );

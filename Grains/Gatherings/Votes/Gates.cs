@@ -9,7 +9,7 @@ public static class Gates
     public const int FewestOnPhones = SecretBoxes.MinVoters;
 
     /// <summary>Bounds every typed number, so that no sum overflows.</summary>
-    public const int MostVoters = 1_000_000;
+    public const int MaxVoters = 1_000_000;
 
     /// <summary>The fewest voters who must be present for a vote to open.</summary>
     public static int Present(VoteRule rule, int voters, bool halfIsEnough = true) =>

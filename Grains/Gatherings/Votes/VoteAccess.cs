@@ -3,7 +3,7 @@ namespace Grains.Gatherings;
 /// <summary>What each person may know of the room's votes. <see cref="Voting"/> runs them.</summary>
 public sealed class VoteAccess(Room room)
 {
-    private const int MostElectableListed = 300;
+    private const int MaxElectableListed = 300;
 
     public bool RunsVotes(Actor by) =>
         room.Charter.Type.Votes()
@@ -33,7 +33,7 @@ public sealed class VoteAccess(Room room)
         var electable = box?.Rolls.Electable switch
         {
             null or [] => null,
-            { Length: <= MostElectableListed } few when whyNot is null || chair || scrutineer => few,
+            { Length: <= MaxElectableListed } few when whyNot is null || chair || scrutineer => few,
             _ => [],
         };
         var counts = room.Votes.Count();

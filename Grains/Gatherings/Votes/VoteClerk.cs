@@ -11,8 +11,8 @@ internal sealed class VoteClerk(
     HubCalendar calendar
 ) : IFeature
 {
-    private const int MostVotes = 200;
-    private const int MostNames = 500;
+    private const int MaxVotes = 200;
+    private const int MaxNames = 500;
 
     public async Task<VoteAnswer> Decide(Room room, Draft draft, Actor by, VoteOrder order)
     {
@@ -52,7 +52,7 @@ internal sealed class VoteClerk(
         new(
             await Offers(MeetingOf(room, now)),
             await Methods(room, now),
-            await accounts.Able([.. Voting.MayScrutinise(room).Take(MostNames)]),
+            await accounts.Able([.. Voting.MayScrutinise(room).Take(MaxNames)]),
             room.Votes.HandsLeft()
         );
 
@@ -115,7 +115,7 @@ internal sealed class VoteClerk(
         : Texts.Optional(() => asked.Note) is null ? VoteRefusals.Title
         : room.Votes.Open is not null ? VoteRefusals.Running
         : room.Proceedings.Split is not null ? GroupRefusals.NoVote
-        : room.Votes.All.Length >= MostVotes ? VoteRefusals.TooMany
+        : room.Votes.All.Length >= MaxVotes ? VoteRefusals.TooMany
         : null;
 
     private async Task<VoteAnswer> Close(Room room, Draft draft, Actor by, BallotBox box, Marks hands) =>

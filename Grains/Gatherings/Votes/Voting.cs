@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 public sealed class Voting(Room room, Draft draft)
 {
     public const int FewestScrutineers = 2;
-    private const int MostScrutineers = 10;
+    private const int MaxScrutineers = 10;
     private const string Hub = "hub";
     private static readonly TimeSpan Overtime = TimeSpan.FromMinutes(60);
 
@@ -270,7 +270,7 @@ public sealed class Voting(Room room, Draft draft)
                 )
                 .Select(static who => new Scrutineer(who.Member, who.Name)),
         ];
-        return able.Length is >= FewestScrutineers and <= MostScrutineers ? able : null;
+        return able.Length is >= FewestScrutineers and <= MaxScrutineers ? able : null;
     }
 
     public static IEnumerable<Candidate> MayScrutinise(Room room) =>

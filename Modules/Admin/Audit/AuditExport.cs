@@ -59,7 +59,7 @@ public sealed class AuditExport(
 
     /// <summary>Facility 13, "log audit", with severity 6, "informational".</summary>
     private const int Priority = (13 * 8) + 6;
-    private static readonly TimeSpan CallMost = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxCall = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan WarnAfter = TimeSpan.FromMinutes(5);
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {
@@ -141,7 +141,7 @@ public sealed class AuditExport(
                 {
                     FailedAt = sink.FailedAt ?? clock.Now(),
                     Why =
-                        fault is OperationCanceledException ? $"No answer within {CallMost.Seconds} s." : fault.Message,
+                        fault is OperationCanceledException ? $"No answer within {MaxCall.Seconds} s." : fault.Message,
                 }
             );
         }
@@ -188,7 +188,7 @@ public sealed class AuditExport(
     // Syslog acknowledges nothing. But a server answers our close with its own only after it has read everything (RFC 5425 §4.4).
     private async Task Send(Uri server, TrailEntry[] entries)
     {
-        using var end = new CancellationTokenSource(CallMost);
+        using var end = new CancellationTokenSource(MaxCall);
         using var client = new TcpClient();
         await client.ConnectAsync(server.IdnHost, server.Port > 0 ? server.Port : SyslogPort, end.Token);
         await using var tls = new SslStream(client.GetStream());

@@ -13,8 +13,8 @@ namespace Modules.Admin;
 [OpenToUnconfirmed]
 public sealed class AuditRoutes : IRoutes
 {
-    private const int KindMost = 60;
-    private const int LooksMost = 50;
+    private const int MaxKind = 60;
+    private const int MaxLooks = 50;
     private const string Withheld = "—";
 
     public void Map(IEndpointRouteBuilder api)
@@ -48,7 +48,7 @@ public sealed class AuditRoutes : IRoutes
         }
 
         if (
-            kind is { Length: > KindMost }
+            kind is { Length: > MaxKind }
             || (from is { } first && !Moments.Is(first))
             || (to is { } last && !Moments.Is(last))
         )
@@ -114,8 +114,8 @@ public sealed class AuditRoutes : IRoutes
         CancellationToken cancellation = default
     )
     {
-        var looks = await audit.LooksAtAsync(context.User.Member(), before, LooksMost, cancellation);
-        return new LooksView(looks, looks.Count == LooksMost ? looks[^1].Id : null);
+        var looks = await audit.LooksAtAsync(context.User.Member(), before, MaxLooks, cancellation);
+        return new LooksView(looks, looks.Count == MaxLooks ? looks[^1].Id : null);
     }
 
     // Of members whom the reader may not see by name neither name nor id is told.

@@ -7,7 +7,7 @@ public sealed class LooksData(AuditQueries audit, IOrganisationStore organisatio
     : IFeature,
         IComputedData
 {
-    private const int LooksMost = 10_000;
+    private const int MaxLooks = 10_000;
 
     public string Key => "looks";
 
@@ -21,7 +21,7 @@ public sealed class LooksData(AuditQueries audit, IOrganisationStore organisatio
             .. (
                 await shown.To(
                     new ListReader((await organisation.Actor(member, cancellation))!),
-                    await audit.LooksAtAsync(member, null, LooksMost, cancellation)
+                    await audit.LooksAtAsync(member, null, MaxLooks, cancellation)
                 )
             ).Select(static row => new object?[] { row.At, row.By, row.Action, row.What, row.Place }),
         ];

@@ -28,7 +28,7 @@ public sealed record UpgradePlan(
     /// <summary>Cautious figures for rewriting a row with its indexes on two cores.</summary>
     private const int RowsASecond = 50_000,
         RowBytes = 1_000;
-    private const int LeastBytes = 16 << 20;
+    private const int MinBytes = 16 << 20;
 
     /// <summary>What has to end before the steps can be taken.</summary>
     public string[] Obstacles { get; init; } = [];
@@ -87,7 +87,7 @@ public sealed record UpgradePlan(
             [.. steps],
             steps.Count == 0 ? 0 : 1 + (touched / RowsASecond),
             bytes,
-            steps.Count == 0 ? 0 : LeastBytes + Math.Min(2 * bytes, touched * RowBytes),
+            steps.Count == 0 ? 0 : MinBytes + Math.Min(2 * bytes, touched * RowBytes),
             isSqlite ? DiskSpace.Of(database.Folder)?.Free : null,
             backups.Count > 0 ? backups[0] : null
         )

@@ -70,7 +70,7 @@ public sealed class OperateRoutes : IRoutes
         var live = await gatherings.OfSubtree(
             Everything,
             GatheringScope.Live,
-            count: Paging.Most,
+            count: Paging.Max,
             cancellation: cancellation
         );
         var heads = await figures.Of([.. live.Select(static it => it.Charter.Id)], cancellation);

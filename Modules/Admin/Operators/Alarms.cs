@@ -34,7 +34,7 @@ public sealed class Alarms(
 {
     private const string Page = "/admin";
     private const string Usual = "你有一条提醒";
-    private const int AddressMost = 128;
+    private const int MaxAddress = 128;
     private static readonly TimeSpan Lapses = TimeSpan.FromDays(1);
 
     public Job Job { get; } = new("alarms", "向管理员发送告警", "Alert operators") { Every = TimeSpan.FromSeconds(30) };
@@ -150,7 +150,7 @@ public sealed class Alarms(
             Way.Mail => Mail.Read(typed),
             Way.Sms => Sms.Read(typed),
             // A list of people, or 企业微信's "@all", would ring others.
-            Way.WeCom or Way.DingTalk or Way.Feishu => typed.Length <= AddressMost
+            Way.WeCom or Way.DingTalk or Way.Feishu => typed.Length <= MaxAddress
             && typed[0] != '@'
             && typed.All(static it => char.IsAsciiLetterOrDigit(it) || it is '_' or '-' or '.' or '@')
                 ? typed

@@ -22,7 +22,7 @@ public sealed class OperatorDesk(
     TimeProvider clock
 ) : IWebFeature
 {
-    private const int NameMost = 100;
+    private const int MaxName = 100;
 
     /// <summary>
     /// The key for the authenticator app. It is shown only to the holder of the first code, and never again after that.
@@ -91,7 +91,7 @@ public sealed class OperatorDesk(
         Func<OperatorAccount, bool> also
     )
     {
-        if (asked is not { Name.Length: > 0 and <= NameMost, Password.Length: > 0 and <= PasswordPolicy.Longest * 2 })
+        if (asked is not { Name.Length: > 0 and <= MaxName, Password.Length: > 0 and <= PasswordPolicy.Longest * 2 })
         {
             return (Answers.Refused(Rulebook.Invalid), null);
         }

@@ -13,7 +13,7 @@ internal static class FileStaff
 
     /// <summary>Different words of a column of states that are told apart in the preview.</summary>
     private const int StatesListed = 20;
-    private const int StateMost = 20;
+    private const int MaxState = 20;
 
     private static readonly TableField State = new(
         "state",
@@ -158,7 +158,7 @@ internal static class FileStaff
                 ? IsGone(TableText.Squeeze(row.Sheet.HeadingOf(State)).Replace("是否", "", StringComparison.Ordinal))
                     ^ (state == "否")
             : IsGone(state);
-        var word = TableText.Shorten(state, StateMost);
+        var word = TableText.Shorten(state, MaxState);
         word = states.Contains(word) || (states.Count < StatesListed && states.Add(word)) ? word : "…";
         if (isGone is null)
         {

@@ -43,7 +43,7 @@ public sealed class Leavers(
                 and m.category in ('Full', 'Probationary', 'Disciplined')
                 and not exists (select 1 from transfer_member t where t.member = m.id and t.running = 1)
                 and m.node in ({DeskScope.Near(DeskScope.NodesOf(officer))})
-            order by l.left_at, m.name, m.id limit {Paging.Most}
+            order by l.left_at, m.name, m.id limit {Paging.Max}
             """,
             cancellation
         );

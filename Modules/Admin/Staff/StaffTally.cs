@@ -23,8 +23,8 @@ internal sealed record Listed(
 internal sealed class StaffTally
 {
     private const int DoubtPercent = 5;
-    private const int DoubtLeast = 5;
-    private const int DomainsMost = 1_000;
+    private const int MinDoubt = 5;
+    private const int MaxDomains = 1_000;
 
     private readonly IReadOnlyList<Listed> _roster;
     private readonly Dictionary<string, List<Listed>> _numbered;
@@ -102,7 +102,7 @@ internal sealed class StaffTally
     }
 
     public static bool IsDoubtful(int gone, int people) =>
-        gone > DoubtLeast && gone * 100L > (long)people * DoubtPercent;
+        gone > MinDoubt && gone * 100L > (long)people * DoubtPercent;
 
     public void Take(Employee employee)
     {
@@ -112,7 +112,7 @@ internal sealed class StaffTally
         }
 
         Entries++;
-        if (employee.Mail.Split('@') is [_, var domain] && Domains.Count < DomainsMost)
+        if (employee.Mail.Split('@') is [_, var domain] && Domains.Count < MaxDomains)
         {
             Domains.Add(domain);
         }

@@ -10,8 +10,8 @@ public sealed record FileAppeal(
     [Optional] string? RequestId,
     [Optional] string? Decision,
     [Optional] TypedDecision? Typed,
-    [Optional, Text(CaseFile.NameMost)] string? Subject,
-    [Optional, Text(CaseFile.TextMost, Lines = true)] string? Text
+    [Optional, Text(CaseFile.MaxName)] string? Subject,
+    [Optional, Text(CaseFile.MaxText, Lines = true)] string? Text
 );
 
 /// <summary>A decision that was made outside the hub.</summary>
@@ -21,7 +21,7 @@ public sealed record TypedDecision(
     DecisionKind? Kind,
     string? Body,
     DateOnly? Day,
-    [Optional, Text(CaseFile.TextMost, Lines = true)] string? Names
+    [Optional, Text(CaseFile.MaxText, Lines = true)] string? Names
 );
 
 /// <summary>A step of the reviewer that is taken in writing.</summary>

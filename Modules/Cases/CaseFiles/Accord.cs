@@ -9,7 +9,7 @@ public sealed record Accord(int Version, string Text, string[] AcceptedBy)
 {
     private const string Proposed = "proposed";
     private const string Accepted = "accepted";
-    private const int VersionsMost = 50;
+    private const int MaxVersions = 50;
 
     /// <summary>
     /// It follows from the thread, so a new version leaves no acceptance of an earlier one behind. Null: nothing is
@@ -38,7 +38,7 @@ public sealed record Accord(int Version, string Text, string[] AcceptedBy)
             return CaseRefusals.Text;
         }
 
-        if (Of(file)?.Version >= VersionsMost)
+        if (Of(file)?.Version >= MaxVersions)
         {
             return CaseRefusals.AccordFull;
         }

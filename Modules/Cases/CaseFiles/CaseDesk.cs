@@ -39,7 +39,7 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
                     $"""
                     select c.id from case_file c where c.id in (select p.file from case_party p
                         where p.member = {member.Member} and p.role <> {PartyRole.Barred}) and {CaseKinds.IsOn}
-                    order by case when c.closed_at is null then 0 else 1 end, c.filed_at desc, c.id limit {Paging.Most}
+                    order by case when c.closed_at is null then 0 else 1 end, c.filed_at desc, c.id limit {Paging.Max}
                     """,
                     cancellation
                 ),
@@ -76,7 +76,7 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        var (files, _) = await Page(officer, done: false, null, Paging.Most, now, cancellation);
+        var (files, _) = await Page(officer, done: false, null, Paging.Max, now, cancellation);
         var parts = await database.Query<(string Id, DateTimeOffset Since, DateTimeOffset Due)>(
             $"""
             select c.id, c.filed_at, p.due_at from case_party p join case_file c on c.id = p.file

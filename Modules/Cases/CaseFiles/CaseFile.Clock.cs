@@ -6,7 +6,7 @@ namespace Modules.Cases;
 public sealed partial class CaseFile
 {
     /// <summary>Working days for which a case may pause, all pauses together.</summary>
-    public const int PausedMost = 10;
+    public const int MaxPaused = 10;
 
     /// <summary>Working days after an answer until silence closes the case.</summary>
     public const int SilentDays = 10;
@@ -34,7 +34,7 @@ public sealed partial class CaseFile
 
     /// <summary>When the clock acts next. Acting changes what this follows from, so it acts once.</summary>
     internal DateTimeOffset? WakesAt =>
-        Row.AskedAt is { } asked ? _days.EndOf(asked, PausedMost - Row.PausedDays)
+        Row.AskedAt is { } asked ? _days.EndOf(asked, MaxPaused - Row.PausedDays)
         : Row.IsRunning ? (Row.LateAt is null ? Deadline : null)
         : Row.ClosesAt;
 
@@ -79,7 +79,7 @@ public sealed partial class CaseFile
         return _entries[^1].Step;
     }
 
-    private void Pause() => Row = IsLate || Row.PausedDays >= PausedMost ? Row : Row with { AskedAt = Now };
+    private void Pause() => Row = IsLate || Row.PausedDays >= MaxPaused ? Row : Row with { AskedAt = Now };
 
     /// <summary>Every deadline moves by the pause, in the days that it counts itself.</summary>
     private void Resume()

@@ -30,11 +30,11 @@ public sealed record WrittenAnswer(
 /// <summary>The steps that every kind has: who may take which, and what it does.</summary>
 public sealed partial class CaseFile
 {
-    public const int NameMost = 100;
+    public const int MaxName = 100;
     internal const string Promised = "promised";
 
     /// <summary>Texts of one author in one case, so that a thread can always be read whole.</summary>
-    private const int WrittenMost = 100;
+    private const int MaxWritten = 100;
 
     /// <summary>For whom the caller can write.</summary>
     public string[] Audiences =>
@@ -136,7 +136,7 @@ public sealed partial class CaseFile
 
         if (
             _entries.Count(it => it.Step == CaseStep.Write && it.Side == Me?.Side && it.Author == By.Actor?.Member)
-            >= WrittenMost
+            >= MaxWritten
         )
         {
             return CaseRefusals.Full;

@@ -6,7 +6,7 @@ namespace Modules.Cases;
 /// </summary>
 public sealed partial class CaseFile
 {
-    public const int TextMost = 4_000;
+    public const int MaxText = 4_000;
 
     private readonly List<CaseParty> _parties;
     private readonly List<CaseEntry> _entries;

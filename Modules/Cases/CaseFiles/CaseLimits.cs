@@ -37,7 +37,7 @@ public sealed record CaseLimitView(CaseLimit Name, Limit Today, CaseLimitVersion
 /// <summary>Keeps the versions of the limits. The root's secretary sets them.</summary>
 public sealed class CaseLimits(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
 {
-    private const int DaysMost = 365;
+    private const int MaxDays = 365;
 
     /// <summary>What holds for a case that is filed now.</summary>
     public async Task<Limit> Of(CaseLimit name, DateTimeOffset now, CancellationToken cancellation = default) =>
@@ -71,7 +71,7 @@ public sealed class CaseLimits(CommandRunner commands, HubDatabase database, Hub
         {
             var (today, source) = (calendar.DateOf(now), Texts.Required(() => asked.Source));
             var isComplete =
-                asked is { Name: { } name, Days: >= 1 and <= DaysMost }
+                asked is { Name: { } name, Days: >= 1 and <= MaxDays }
                 && Enum.IsDefined(name)
                 && asked.Starts > today
                 && asked.Starts <= today.AddYears(2)

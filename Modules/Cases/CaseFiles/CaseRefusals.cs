@@ -4,8 +4,8 @@ public static class CaseRefusals
 {
     public static readonly Refusal Text = new(
         "case.text",
-        $"请填写内容，最多 {CaseFile.TextMost} 个字。",
-        $"Write something, in at most {CaseFile.TextMost} characters.",
+        $"请填写内容，最多 {CaseFile.MaxText} 个字。",
+        $"Write something, in at most {CaseFile.MaxText} characters.",
         400
     );
 

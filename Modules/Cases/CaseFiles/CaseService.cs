@@ -12,8 +12,8 @@ public sealed record NewCase(
     CaseKind Kind,
     string Node,
     Limit Limit,
-    [Text(CaseFile.NameMost)] string Subject,
-    [Text(CaseFile.TextMost, Lines = true)] string Text,
+    [Text(CaseFile.MaxName)] string Subject,
+    [Text(CaseFile.MaxText, Lines = true)] string Text,
     params CaseParty[] Parties
 )
 {
@@ -104,7 +104,7 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
             (
                 Texts.Required(() => filing.Subject) is null ? CaseRefusals.Subject
                 : Texts.Optional(() => filing.Text) is null
-                || PlainText.CodePoints(PlainText.Clean(filing.Names, lines: true)) > CaseFile.TextMost
+                || PlainText.CodePoints(PlainText.Clean(filing.Names, lines: true)) > CaseFile.MaxText
                     ? CaseRefusals.Text
                 : null
             ) is
@@ -119,7 +119,7 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
             return CaseRefusals.NoDesk;
         }
 
-        return await database.First<long>(CaseStore.CountOpen(file.Row)) >= CaseStore.OpenMost
+        return await database.First<long>(CaseStore.CountOpen(file.Row)) >= CaseStore.MaxOpen
             ? CaseRefusals.CasesOpen
             : Commit(file, more?.Invoke(file) ?? new Changes()).Answer(file.Id);
     }

@@ -9,7 +9,7 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
         INodeEnds
 {
     /// <summary>Open cases of one kind that a person can have filed.</summary>
-    internal const int OpenMost = 5;
+    internal const int MaxOpen = 5;
 
     private readonly Dictionary<CaseKind, ICaseKind> _kinds = kinds.ToDictionary(static it => it.Kind);
 
@@ -184,7 +184,7 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
                         limit_unit, due_at, paused_days, reopened, raised, version)
                     select {row.Id}, {row.Kind}, {row.Subject}, {row.Filer}, {row.Naming}, {row.Node}, {row.State},
                         {row.FiledAt}, {row.LimitCount}, {row.LimitUnit}, {row.DueAt}, 0, 0, 0, 0
-                    where ({CountOpen(row)}) < {OpenMost}
+                    where ({CountOpen(row)}) < {MaxOpen}
                     """
                 );
         changes.Must(

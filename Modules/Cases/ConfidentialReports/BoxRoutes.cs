@@ -58,10 +58,10 @@ public sealed class BoxRoutes : IRoutes
         (call, next) =>
         {
             var services = call.HttpContext.RequestServices;
-            var most = times * services.GetRequiredService<WebSettings>().DeclarationsPerAddress;
+            var max = times * services.GetRequiredService<WebSettings>().DeclarationsPerAddress;
             return services
                 .GetRequiredService<BoxThrottle>()
-                .Allows($"{times} {Throttle.AddressOf(call.HttpContext)}", most)
+                .Allows($"{times} {Throttle.AddressOf(call.HttpContext)}", max)
                 ? next(call)
                 : new(Answers.Refused(Rulebook.TooMany, TimeSpan.FromMinutes(1)));
         };

@@ -28,16 +28,16 @@ public sealed class BoxThrottle : IWebFeature, IDisposable
 
     internal int Held => _tries.Count;
 
-    /// <param name="most">0 lifts the limit.</param>
-    public bool Allows(string caller, int most)
+    /// <param name="max">0 lifts the limit.</param>
+    public bool Allows(string caller, int max)
     {
         var name = Convert.ToHexString(HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes(caller)));
         lock (_gate)
         {
             var tries = _tries[name] = _tries.GetValueOrDefault(name) ?? new();
-            if (Recent(tries) >= most)
+            if (Recent(tries) >= max)
             {
-                return most == 0;
+                return max == 0;
             }
 
             tries.Enqueue(_clock.GetTimestamp());

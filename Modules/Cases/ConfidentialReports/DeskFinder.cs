@@ -46,7 +46,7 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
     public async Task<IReadOnlyList<NamedUnit>> Search(string? typed)
     {
         var words = (typed ?? "").Split([' ', '/', '　'], StringSplitOptions.RemoveEmptyEntries).TakeLast(2).ToArray();
-        return words.Sum(static it => it.Length) is < 2 or > DisclosureRules.LineMost
+        return words.Sum(static it => it.Length) is < 2 or > DisclosureRules.MaxLine
             ? []
             : await database.Query<NamedUnit>(
                 $"""

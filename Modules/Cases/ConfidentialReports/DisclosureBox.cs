@@ -65,7 +65,7 @@ public sealed class DisclosureBox(
     /// <summary>Whether anybody could read a report about this, as far as it has been filled in. It stores nothing.</summary>
     public async Task<Refusal?> CheckReaders(CheckDisclosure asked)
     {
-        if (Texts.Each(() => asked.Names) is not { Length: <= DisclosureRules.NamesMost } names)
+        if (Texts.Each(() => asked.Names) is not { Length: <= DisclosureRules.MaxNames } names)
         {
             return DisclosureRefusals.Whom;
         }
@@ -102,7 +102,7 @@ public sealed class DisclosureBox(
         if (
             unitName is null
             || (unit is null && unitName.Length == 0)
-            || names is not { Length: <= DisclosureRules.NamesMost }
+            || names is not { Length: <= DisclosureRules.MaxNames }
             || reporter is null
             || contact is null
         )
@@ -196,7 +196,7 @@ public sealed class DisclosureBox(
             var refusal =
                 request is null || !RequestId.IsValid(request) ? Rulebook.Invalid
                 : text is null ? DisclosureRefusals.Text
-                : it.File.Texts.Count(static earlier => earlier.Act is null) >= DisclosureRules.TextsMost
+                : it.File.Texts.Count(static earlier => earlier.Act is null) >= DisclosureRules.MaxTexts
                     ? DisclosureRefusals.Full
                 : null;
             it.File.Texts.Add(new DisclosureText(null, text ?? "", day, Waiting: true, null));
@@ -215,8 +215,8 @@ public sealed class DisclosureBox(
 
             if (
                 (
-                    it.File.Pictures.Count >= DisclosureRules.PicturesMost ? DisclosureRefusals.Pictures
-                    : await store.PicturesWaiting() >= DisclosureRules.PicturesWaitingMost ? DisclosureRefusals.Crowded
+                    it.File.Pictures.Count >= DisclosureRules.MaxPictures ? DisclosureRefusals.Pictures
+                    : await store.PicturesWaiting() >= DisclosureRules.MaxPicturesWaiting ? DisclosureRefusals.Crowded
                     : null
                 ) is
                 { } refusal

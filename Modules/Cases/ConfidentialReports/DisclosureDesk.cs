@@ -15,7 +15,7 @@ public sealed class DisclosureDesk(
     WorkingDays days
 ) : IFeature
 {
-    private const int NamesakesMost = 20;
+    private const int MaxNamesakes = 20;
 
     public async Task<DisclosureList> List(OpenReaderKey by)
     {
@@ -113,7 +113,7 @@ public sealed class DisclosureDesk(
                         m.category, m.joined_on as joined, m.phone from member m
                         join node n on n.id = m.node
                     where m.name = {name} and substr(n.path, 1, length({path})) = {path}
-                        order by n.name, m.id limit {NamesakesMost}
+                        order by n.name, m.id limit {MaxNamesakes}
                     """
                 )
             );
@@ -270,7 +270,7 @@ public sealed class DisclosureDesk(
         switch (act, file.State)
         {
             case (DeskAct.Write, _)
-                when file.Texts.Count(static said => said.Act == DeskAct.Write) >= DisclosureRules.TextsMost:
+                when file.Texts.Count(static said => said.Act == DeskAct.Write) >= DisclosureRules.MaxTexts:
                 return DisclosureRefusals.Full;
             case (DeskAct.Sheet, _) when DisclosureRules.GivesAway(text!, file):
                 return DisclosureRefusals.Quoted;
@@ -339,7 +339,7 @@ public sealed class DisclosureDesk(
         }
 
         var refusal =
-            PlainText.CodePoints(body) is 0 or > DisclosureRules.LineMost ? Rulebook.Invalid
+            PlainText.CodePoints(body) is 0 or > DisclosureRules.MaxLine ? Rulebook.Invalid
             : Folded.Of(body) == Folded.Of(it.File.Accused.UnitName) ? DisclosureRefusals.Barred
             : it.File.Sheet.Length == 0 ? DisclosureRefusals.Sheet
             : null;

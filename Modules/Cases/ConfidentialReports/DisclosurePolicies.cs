@@ -26,7 +26,7 @@ public sealed record SetDisclosurePolicy(
 public sealed class DisclosurePolicies(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
 {
     private const int DayHours = 24;
-    private const int YearsMost = 30;
+    private const int MaxYears = 30;
     private static readonly DisclosurePolicy Default = new(0, Hours: 1, Years: 2, "", "", DateOnly.MinValue);
 
     public async Task<DisclosurePolicy> On(DateOnly day) =>
@@ -46,7 +46,7 @@ public sealed class DisclosurePolicies(CommandRunner commands, HubDatabase datab
                 ? Rulebook.PolicyReason
             : asked.Hours < 1
             || DayHours % asked.Hours != 0
-            || asked.Years is < 1 or > YearsMost
+            || asked.Years is < 1 or > MaxYears
             || asked.Since <= calendar.DateOf(now)
                 ? DisclosureRefusals.Policy
             : asked.Version != (await Latest()).Version ? DisclosureRefusals.Changed

@@ -3,18 +3,18 @@ namespace Modules.Cases;
 /// <summary>Limits and pure rules of reports, after 《纪检监察机关处理检举控告工作规则》 (2020).</summary>
 public static class DisclosureRules
 {
-    public const int NamesMost = 5;
-    public const int LineMost = 100;
+    public const int MaxNames = 5;
+    public const int MaxLine = 100;
 
     /// <summary>Of each side, so that neither can use up the other's.</summary>
-    public const int TextsMost = 100;
-    public const int PicturesMost = 20;
+    public const int MaxTexts = 100;
+    public const int MaxPictures = 20;
     public const int PictureBytes = 10 * 1024 * 1024;
 
     /// <summary>
     /// In the whole hub until the next full hour. A flood then fills no disk, and texts still get through.
     /// </summary>
-    public const int PicturesWaitingMost = 400;
+    public const int MaxPicturesWaiting = 400;
     public const int PassOnDays = 5;
     public const int DecideDays = 15;
     public const int AnswerDays = 15;

@@ -15,7 +15,7 @@ namespace Modules.Cases;
 public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposable
 {
     /// <summary>In a flood, each report would otherwise copy all the others.</summary>
-    private const int ShuffledMost = 200;
+    private const int MaxShuffled = 200;
 
     private static readonly JsonSerializerOptions Json = new()
     {
@@ -129,7 +129,7 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
     {
         if (
             IsSqlite
-            || (!all && await database.First<long>($"select count(*) from disclosure where waiting = 1") > ShuffledMost)
+            || (!all && await database.First<long>($"select count(*) from disclosure where waiting = 1") > MaxShuffled)
         )
         {
             return;

@@ -79,7 +79,7 @@ public sealed record DeskStep(
     DeskAct? Act,
     [Optional, Text(4_000, Lines = true)] string? Text,
     [Optional] string? Node,
-    [Optional, Text(DisclosureRules.LineMost)] string? Body
+    [Optional, Text(DisclosureRules.MaxLine)] string? Body
 )
 {
     /// <summary>Never printed.</summary>

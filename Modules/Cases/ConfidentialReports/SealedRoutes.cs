@@ -17,7 +17,7 @@ public sealed class SealedRoutes : IRoutes
     private const int GuessesPerMinute = 10;
 
     /// <summary>Whoever has a copy of the database can guess as long as they like.</summary>
-    private const int PassphraseLeast = 14;
+    private const int MinPassphrase = 14;
 
     public void Map(IEndpointRouteBuilder api)
     {
@@ -157,7 +157,7 @@ public sealed class SealedRoutes : IRoutes
         var (member, text) = (context.User.Member(), asked.Text ?? "");
         // The password has a cheaper hash, and passes through other hands and other systems.
         return
-            text.EnumerateRunes().Count() < PassphraseLeast
+            text.EnumerateRunes().Count() < MinPassphrase
             || policy.Advise(text, await members.Profile(member, cancellation)) is not null
             || passwords.Check((await accounts.Load(member, cancellation))?.Hash ?? "", text).Right
             ? DisclosureRefusals.Weak

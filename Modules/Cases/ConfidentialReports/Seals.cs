@@ -19,7 +19,7 @@ internal static class Seals
     private const int PublicBytes = 91;
 
     /// <summary>Enough for the longest text, so that all new reports are equally large.</summary>
-    private const int PaddedLeast = 32 * 1024;
+    private const int MinPadded = 32 * 1024;
 
     public static byte[] NewKey() => RandomNumberGenerator.GetBytes(KeyBytes);
 
@@ -85,7 +85,7 @@ internal static class Seals
     /// </summary>
     public static byte[] SealPadded(byte[] key, byte[] plain, string purpose)
     {
-        var padded = new byte[Math.Max(PaddedLeast, BitOperations.RoundUpToPowerOf2((uint)plain.Length + sizeof(int)))];
+        var padded = new byte[Math.Max(MinPadded, BitOperations.RoundUpToPowerOf2((uint)plain.Length + sizeof(int)))];
         BinaryPrimitives.WriteInt32BigEndian(padded, plain.Length);
         plain.CopyTo(padded, sizeof(int));
         return Seal(key, padded, purpose);

@@ -328,13 +328,13 @@ public static class ConsultationLimits
     public const int SubjectCodePoints = 100;
 
     /// <summary>Consultations of one member that are not closed.</summary>
-    public const int OpenMost = 5;
+    public const int MaxOpen = 5;
 
     /// <summary>Messages of one person in one consultation and minute.</summary>
     public const int MessagesAMinute = 20;
 
     /// <summary>Entries of one consultation; what goes on beyond is asked anew.</summary>
-    public const int EntriesMost = 2_000;
+    public const int MaxEntries = 2_000;
 }
 
 /// <summary>A tenant's policy on consultations.</summary>

@@ -261,7 +261,7 @@ internal sealed class ConsultationGrain(
         }
 
         // Five questions without a reply must not keep the member from asking above.
-        if (below is null && await consultations.OpenCount(by.Member) >= ConsultationLimits.OpenMost)
+        if (below is null && await consultations.OpenCount(by.Member) >= ConsultationLimits.MaxOpen)
         {
             return ConsultationRefusals.TooMany;
         }

@@ -50,7 +50,7 @@ public sealed record ConsultationFigures(
 public sealed class ConsultationQueries(HubDatabase database, IOptions<ConsultationOptions> options) : IFeature, IDesk
 {
     /// <summary>Consultations of one list.</summary>
-    private const int Most = 200;
+    private const int Max = 200;
     private static readonly string[] Roles = [.. Rights.DeskRoles.Select(static role => role.ToString())];
 
     /// <summary>
@@ -225,7 +225,7 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
     public async Task<Consultation[]> OfMember(string member, CancellationToken cancellation = default) =>
         await ReadBy(
             member,
-            await Read($"where member = {member} and head > 0 order by opened_at desc, id limit {Most}", cancellation),
+            await Read($"where member = {member} and head > 0 order by opened_at desc, id limit {Max}", cancellation),
             cancellation
         );
 
@@ -256,7 +256,7 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
                 ? await Read(
                     $"""
                     where node in {nodes} and member <> {officer} and state = 'Closed' and head > 0
-                        order by closed_at desc, id limit {Most}
+                        order by closed_at desc, id limit {Max}
                     """,
                     cancellation
                 )
@@ -264,7 +264,7 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
                     $"""
                     where node in {nodes} and member <> {officer} and state <> 'Closed' and head > 0
                     order by case when waiting_since is null then 1 else 0 end, waiting_since, opened_at desc,
-                        id limit {Most}
+                        id limit {Max}
                     """,
                     cancellation
                 ),

@@ -15,7 +15,7 @@ namespace Modules.Cases;
 [OpenToUnconfirmed]
 public sealed class ConsultationRoutes : IRoutes
 {
-    private const int LogMost = 500;
+    private const int MaxLog = 500;
 
     /// <summary>Entries that come with the page of a consultation; older ones are read from its log.</summary>
     private const int Latest = 200;
@@ -162,11 +162,11 @@ public sealed class ConsultationRoutes : IRoutes
         Acting by,
         ConsultationQueries consultations,
         long after = 0,
-        int count = LogMost,
+        int count = MaxLog,
         CancellationToken cancellation = default
     )
     {
-        if (after < 0 || count is < 1 or > LogMost)
+        if (after < 0 || count is < 1 or > MaxLog)
         {
             return Rulebook.Invalid;
         }

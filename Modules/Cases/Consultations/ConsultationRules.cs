@@ -90,7 +90,7 @@ internal sealed class ConsultationRules(
             ?? (
                 IsClosed ? ConsultationRefusals.Closed
                 : !mine && Holder is { } officer && officer != by ? ConsultationRefusals.Hand
-                : thread.Head >= ConsultationLimits.EntriesMost ? ConsultationRefusals.Full
+                : thread.Head >= ConsultationLimits.MaxEntries ? ConsultationRefusals.Full
                 : thread.Recent(by, now) >= ConsultationLimits.MessagesAMinute ? PostRefusals.TooFast
                 : null
             );

@@ -10,8 +10,8 @@ namespace Modules.Cases;
 public sealed record RaiseMediation(
     string? RequestId,
     string? Node,
-    [Text(CaseFile.NameMost)] string? Subject,
-    [Text(CaseFile.TextMost, Lines = true)] string? Text,
+    [Text(CaseFile.MaxName)] string? Subject,
+    [Text(CaseFile.MaxText, Lines = true)] string? Text,
     [Optional] string? Own,
     [Optional, Text(100)] string? First,
     [Optional, Text(100)] string? Second,

@@ -12,8 +12,8 @@ public sealed class MediationService(
 ) : IFeature
 {
     private const string MoreTime = "moreTime";
-    private const int DatesMost = 12;
-    private const int VisitsMost = 100;
+    private const int MaxDates = 12;
+    private const int MaxVisits = 100;
     internal static readonly Limit ToJoin = Limit.WorkingDays(5);
     private static readonly Limit Extension = Limit.CalendarDays(30);
 
@@ -180,7 +180,7 @@ public sealed class MediationService(
             Texts.Required(() => asked.Text) is not { } text
             || asked.Day is not { } day
             || day > calendar.DateOf(file.Now)
-            || file.Noted("visit").Length >= VisitsMost
+            || file.Noted("visit").Length >= MaxVisits
             || !(asked.Side == Readers.All || MediationKind.Sides.Contains(asked.Side))
         )
         {
@@ -220,7 +220,7 @@ public sealed class MediationService(
                 .OrderBy(static it => it.Day),
         ];
         var changes = (
-            dates.Length > DatesMost || dates.Any(it => it.What is "" || it.Day < today || it.Day > today.AddYears(5))
+            dates.Length > MaxDates || dates.Any(it => it.What is "" || it.Day < today || it.Day > today.AddYears(5))
                 ? MediationRefusals.Dates
             : dates.Any(it => MediationKind.Names(file, it.What)) ? MediationRefusals.Names
             : Accord.Propose(file, () => asked.Text)

@@ -33,8 +33,8 @@ public sealed record PeersView(PeerCard? Card, PeerLevel Level, Peer[] Items, st
 public sealed record AskPeer(
     string? RequestId,
     string? Member,
-    [Text(CaseFile.NameMost)] string? Subject,
-    [Text(CaseFile.TextMost, Lines = true)] string? Text
+    [Text(CaseFile.MaxName)] string? Subject,
+    [Text(CaseFile.MaxText, Lines = true)] string? Text
 );
 
 /// <summary>The steps that only a joint case has.</summary>

@@ -13,7 +13,7 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
     : IFeature,
         INodeEnds
 {
-    private const int ThingsMost = 5;
+    private const int MaxThings = 5;
     private const int ShownFrom = 5;
 
     /// <summary>The highest secretary's post that the member has in the tree.</summary>
@@ -145,7 +145,7 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
         );
 
     private static string? Lines(string[]? things) =>
-        things?.Distinct().ToArray() is { Length: <= ThingsMost } all ? string.Join('\n', all) : null;
+        things?.Distinct().ToArray() is { Length: <= MaxThings } all ? string.Join('\n', all) : null;
 
     private Task<IReadOnlyList<Row>> Read(Sql which, CancellationToken cancellation) =>
         database.Query<Row>(

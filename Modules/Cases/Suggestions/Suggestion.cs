@@ -7,7 +7,7 @@ namespace Modules.Cases;
 public sealed record MakeSuggestion(
     string? RequestId,
     [Optional] string? Owner,
-    [Optional, Text(CaseFile.TextMost, Lines = true)] string? Text,
+    [Optional, Text(CaseFile.MaxText, Lines = true)] string? Text,
     [Optional] string? Chat,
     [Optional] long? Seq
 );

@@ -29,13 +29,13 @@ public sealed class SuggestionQueries(
     OpinionReplies replies
 ) : IFeature
 {
-    private const int SubjectMost = 40;
-    private const int SimilarMost = 3;
-    private const int MergersMost = 20;
+    private const int MaxSubject = 40;
+    private const int MaxSimilar = 3;
+    private const int MaxMergers = 20;
     private const double Similarity = 0.3;
 
     /// <summary>A text is compared with so many of the latest suggestions.</summary>
-    private const int ComparedMost = 1_000;
+    private const int MaxCompared = 1_000;
 
     private static readonly string[] Roles = Array.ConvertAll(Rights.ModeratorRoles, static role => role.ToString());
 
@@ -104,7 +104,7 @@ public sealed class SuggestionQueries(
             [
                 .. earlier
                     .OrderByDescending(it => PairSet.Of(it.Text).Like(pairs))
-                    .Take(MergersMost)
+                    .Take(MaxMergers)
                     .Select(static it => it.Brief),
             ]
         )
@@ -120,8 +120,8 @@ public sealed class SuggestionQueries(
         };
 
     internal static string SubjectOf(string text) =>
-        PlainText.Clean(text) is var line && PlainText.CodePoints(line) > SubjectMost
-            ? $"{string.Concat(line.EnumerateRunes().Take(SubjectMost))}…"
+        PlainText.Clean(text) is var line && PlainText.CodePoints(line) > MaxSubject
+            ? $"{string.Concat(line.EnumerateRunes().Take(MaxSubject))}…"
             : line;
 
     internal async Task<string?> TextOf(Actor by, MakeSuggestion asked) =>
@@ -207,7 +207,7 @@ public sealed class SuggestionQueries(
                 .OrderByDescending(static it => it.Like)
         )
         {
-            if (similar.Count < SimilarMost && await IsShownTo(by, row))
+            if (similar.Count < MaxSimilar && await IsShownTo(by, row))
             {
                 similar.Add(row.Brief);
             }
@@ -222,7 +222,7 @@ public sealed class SuggestionQueries(
             select s.file, s.text, s.at, s.chat, s.seq, s.node, s.merged_into, (select a.outcome from case_answer a
                 where a.file = s.file order by a.version desc limit 1) as outcome
             from case_suggestion s join case_file c on c.id = s.file where {which}
-                order by s.at desc, s.file limit {ComparedMost}
+                order by s.at desc, s.file limit {MaxCompared}
             """,
             cancellation
         );

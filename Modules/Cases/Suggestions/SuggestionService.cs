@@ -23,7 +23,7 @@ public sealed class SuggestionService(
                 it.Member == asked.Owner
             );
             return await suggestions.Existing(asked) is not null ? SuggestionRefusals.Exists
-                : PlainText.CodePoints(text) is 0 or > CaseFile.TextMost ? CaseRefusals.Text
+                : PlainText.CodePoints(text) is 0 or > CaseFile.MaxText ? CaseRefusals.Text
                 : owner is null ? SuggestionRefusals.Owner
                 : await cases.File(CaseCaller.Of(by), SuggestionQueries.Filing(by, text, owner, node), now, file =>
                     new Changes().Must(
@@ -87,7 +87,7 @@ public sealed class SuggestionService(
                 ? AmendmentRefusals.Nothing
             // As released: a case's text, which may be longer than other reasons for taking a step back.
             : PlainText.Clean(asked.Reason, lines: true) is var reason
-            && PlainText.CodePoints(reason) is 0 or > CaseFile.TextMost
+            && PlainText.CodePoints(reason) is 0 or > CaseFile.MaxText
                 ? CaseRefusals.Text
             : await cases.Change(CaseCaller.Of(by), into, later.Now, async earlier =>
                 earlier.Row.IsRunning && earlier.Answers.Count == 0

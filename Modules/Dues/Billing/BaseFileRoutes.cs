@@ -13,7 +13,7 @@ namespace Modules.Dues;
 [OpenToUnconfirmed]
 public sealed class BaseFileRoutes : IRoutes
 {
-    private const long FileMost = 16L << 20;
+    private const long MaxFile = 16L << 20;
     private static readonly ExportFile File = ExportFile.Xlsx("bases");
 
     public void Map(IEndpointRouteBuilder api)
@@ -81,7 +81,7 @@ public sealed class BaseFileRoutes : IRoutes
 
         return await TableUpload.Take<BaseImport>(
             context,
-            FileMost,
+            MaxFile,
             DuesRefusals.File,
             async (file, choices) =>
             {

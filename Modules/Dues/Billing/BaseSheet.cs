@@ -270,7 +270,7 @@ public sealed class BaseSheet(
         var (number, factor) = cell.TrimEnd('元') is [.. var digits, '万'] ? (digits, 10_000) : (cell, times);
         var isNumber =
             decimal.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var exact)
-            && exact < Money.Most;
+            && exact < Money.Max;
         return isNumber && (cell.Length > 15 || factor > 1)
                 ? decimal.Round(exact * factor, 7).ToString(CultureInfo.InvariantCulture)
             : factor > 1 ? ""

@@ -59,7 +59,7 @@ public sealed record BillLine(DateOnly Month, long Fen, long? PaidBefore);
 public sealed record DuesBill(BillLine[] Lines, long Extra = 0, string Note = "")
 {
     /// <summary>From this amount on, an extra payment is held for the centre (Art. 11).</summary>
-    public const long CentreLeast = 100_000;
+    public const long MinCentre = 100_000;
 
     public long Total() => Lines.Sum(static it => it.Fen) + Extra;
 

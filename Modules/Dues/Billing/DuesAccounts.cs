@@ -35,7 +35,7 @@ public sealed class DuesAccounts(HubDatabase database, BooksDirectory directory,
     public const string Path = "/me/dues";
 
     /// <summary>A larger change reaches devices when they next read.</summary>
-    private const int ToldMost = 200;
+    private const int MaxTold = 200;
 
     internal async Task<DuesAccount?> Load(string? member, DateTimeOffset now) =>
         member is null ? null : (await Load([member], now, default)).FirstOrDefault();
@@ -170,7 +170,7 @@ public sealed class DuesAccounts(HubDatabase database, BooksDirectory directory,
                 changes.May(DropReminders(member, account.Now));
             }
 
-            if (accounts.Count <= ToldMost)
+            if (accounts.Count <= MaxTold)
             {
                 changes.Tell(member, Place, member);
             }

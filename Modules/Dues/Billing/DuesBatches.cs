@@ -8,7 +8,7 @@ namespace Modules.Dues;
 /// </summary>
 internal static class DuesBatches
 {
-    public const int PayersLeast = 5;
+    public const int MinPayers = 5;
 
     /// <summary>
     /// Dues hardly change, so two exact sums would differ by what the one name on the list of arrears pays.
@@ -65,14 +65,14 @@ internal static class DuesBatches
         Sql month = $"(select month from voucher where id = {voucher})";
         Sql year = $"cast(substr({month}, 1, 4) as bigint)";
         Sql payers = $"select 1 from dues_month where month = {month} and node = {line.Node} and fen > 0 {OneBatch}";
-        Sql node = $"case when (select count(*) from ({payers}) p) = {PayersLeast} then {line.Node} else {books} end";
+        Sql node = $"case when (select count(*) from ({payers}) p) = {MinPayers} then {line.Node} else {books} end";
         Sql waiting =
             $"dues_waiting where books = {books} and year = {year} and account = {line.Account} and node = {node}";
         // The year's exact total becomes known, so in December five payers stay behind for its last batch.
         Sql batch = $"""
             {waiting} and member in (select member from {waiting} order by at, member {OneBatch})
                 and (select count(*) from {waiting}) >= case when substr({month}, 6, 2) = '12'
-                then {2 * PayersLeast} else {PayersLeast} end
+                then {2 * MinPayers} else {MinPayers} end
             """;
         return new Changes()
             .May(
@@ -100,10 +100,10 @@ internal static class DuesBatches
                 $"""
                 insert into dues_batch (id, node, month, fen)
                 select {books + "/" + december.Year + "/"} || node, node, {december}, -sum(fen) from (
-                    select case when count(*) over (partition by node) >= {PayersLeast} then node
+                    select case when count(*) over (partition by node) >= {MinPayers} then node
                         else books end as node, member, fen
                     from dues_waiting where books = {books} and year = {december.Year} and account = 'Dues') w
-                group by node having count(distinct member) >= {PayersLeast}
+                group by node having count(distinct member) >= {MinPayers}
                 """
             )
             .May($"delete from dues_waiting where books = {books} and year = {december.Year}");

@@ -255,7 +255,7 @@ public sealed class DuesDesk(
                 $"""
                 select r.*, m.name from dues_request r join member m on m.id = r.member
                 where r.decided_at is null and (r.desk = {node.Id} and r.kind not in ('Base', 'Identity')
-                    or r.desk in {served} and r.kind = 'Base') order by r.at limit {Paging.Most}
+                    or r.desk in {served} and r.kind = 'Base') order by r.at limit {Paging.Max}
                 """
             )
         )

@@ -98,7 +98,7 @@ public sealed class DuesGrants(
                         where r.state = 'Granted' and r.kind in {Kinds}
                             and r.desk in (select {node} union select node from node_successor where successor = {node})
                             and (r.until is null or r.until >= {today.FirstOfMonth().AddMonths(-ListedMonths)})
-                        order by r.decided_at desc, r.id limit {Paging.Most}
+                        order by r.decided_at desc, r.id limit {Paging.Max}
                         """
                     )
                 ).Where(it => DuesRequests.MayDecide(rights, it)).Select(static it => it with { Note = "", Answer = "" })];

@@ -18,7 +18,7 @@ internal sealed record DuesHistory(
                 $"select * from dues_order where member = {member} order by at desc limit 1"
             );
             var receipts = database.Query<DuesReceipt>(
-                $"select * from dues_receipt where member = {member} order by at desc, number desc limit {Paging.Most}"
+                $"select * from dues_receipt where member = {member} order by at desc, number desc limit {Paging.Max}"
             );
             var refunds = database.Query<DuesRefund>(
                 $"""

@@ -96,7 +96,7 @@ public sealed record AskDues(
     DateOnly? Since = null,
     int? Months = null,
     int? Quarters = null,
-    [Text(DuesService.NoteMost)] string? Note = null,
+    [Text(DuesService.MaxNote)] string? Note = null,
     IncomeKind? Income = null,
     long? Fen = null,
     string? Currency = null,
@@ -120,8 +120,8 @@ public sealed class DuesRequests(
     OwnerChecks owners
 ) : IFeature
 {
-    private const int ReliefMonthsMost = 12;
-    private const int AbroadMonthsMost = 60;
+    private const int MaxReliefMonths = 12;
+    private const int MaxAbroadMonths = 60;
 
     public Task<Refusal?> Ask(Actor by, AskDues asked) =>
         commands.Run(by.Member, asked.RequestId, $"dues {asked.Kind}", async now =>
@@ -176,7 +176,7 @@ public sealed class DuesRequests(
             }
 
             refusal ??=
-                PlainText.CodePoints(request.Note) > DuesService.NoteMost
+                PlainText.CodePoints(request.Note) > DuesService.MaxNote
                 || (kind == DuesRequestKind.Relief && request.Note.Length == 0)
                     ? DuesRefusals.Note
                 : account.Requests.Exists(it =>
@@ -447,7 +447,7 @@ public sealed class DuesRequests(
                 return
                     asked.Months is not { } months
                     || months < 1
-                    || months > (relief ? ReliefMonthsMost : AbroadMonthsMost)
+                    || months > (relief ? MaxReliefMonths : MaxAbroadMonths)
                     || (relief && asked.Quarters is not (>= 0 and <= 3))
                     || since < account.ThisMonth.AddYears(-1)
                     || since > account.ThisMonth.AddYears(1)

@@ -17,7 +17,7 @@ public sealed record PayDues(
     DateOnly? UpTo = null,
     long? Fen = null,
     long? Extra = null,
-    [Text(DuesService.NoteMost)] string? Note = null,
+    [Text(DuesService.MaxNote)] string? Note = null,
     string? Host = null,
     PayDevice? Device = null,
     string? WeChatCode = null
@@ -28,7 +28,7 @@ public sealed record TakeCash(
     DateOnly? UpTo = null,
     long? Fen = null,
     long? Extra = null,
-    [Text(DuesService.NoteMost)] string? Note = null
+    [Text(DuesService.MaxNote)] string? Note = null
 );
 
 public sealed record MakePayLink(DateOnly? UpTo);
@@ -122,8 +122,8 @@ public sealed class DuesService(
     TimeProvider clock
 ) : IFeature
 {
-    internal const int NoteMost = 200;
-    private const long ExtraMost = 100_000_000;
+    internal const int MaxNote = 200;
+    private const long MaxExtra = 100_000_000;
     private static readonly string[] DoubleSurnames =
     [
         "欧阳",
@@ -296,14 +296,14 @@ public sealed class DuesService(
             await database.Query<DuesReceipt>(
                 $"""
                 select * from dues_receipt
-                where books in {rights.Map.BooksKeptBy([books])} and fen >= {DuesBill.CentreLeast}
+                where books in {rights.Map.BooksKeptBy([books])} and fen >= {DuesBill.MinCentre}
                     and voided_at is null
                     and at > (select coalesce(max(at), 0) from fund_entry
                         where node = {books} and kind = 'Centre' and state = 'Done')
                         order by at
                 """
             )
-        ).Where(static it => it.Covers.Extra >= DuesBill.CentreLeast).ToList();
+        ).Where(static it => it.Covers.Extra >= DuesBill.MinCentre).ToList();
         return await RecordLook(by, large.Select(static it => it.Member), clock.Now()) is { } refusal
             ? (refusal, null)
             : (
@@ -358,8 +358,8 @@ public sealed class DuesService(
     {
         var bill = account.BillUpTo(upTo) with { Extra = extra ?? 0, Note = PlainText.Clean(note) };
         var refusal =
-            shown is null || bill.Extra is < 0 or > ExtraMost ? DuesRefusals.Amount
-            : PlainText.CodePoints(bill.Note) > NoteMost || bill is { Extra: >= DuesBill.CentreLeast, Note: "" }
+            shown is null || bill.Extra is < 0 or > MaxExtra ? DuesRefusals.Amount
+            : PlainText.CodePoints(bill.Note) > MaxNote || bill is { Extra: >= DuesBill.MinCentre, Note: "" }
                 ? DuesRefusals.Note
             : bill is { Lines: [], Extra: 0 } && account.Overdue.Any(it => it.Month <= upTo) ? DuesRefusals.Consent
             : bill is { Lines: [], Extra: 0 } || account.HasEnded ? DuesRefusals.Nothing

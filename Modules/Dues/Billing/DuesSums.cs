@@ -66,7 +66,7 @@ public sealed class DuesSums(HubDatabase database, TimeProvider clock) : IFeatur
                 $"""
                 select node, count(nullif(receipt, {DuesMonth.BeforeHub})) as payers, cast(sum(paid) as bigint) as fen from dues_month
                 where month = {month} and node in {nodes.Except(batched).ToArray()} group by node
-                union all select node, {DuesBatches.PayersLeast}, cast(sum(fen) as bigint) from dues_batch
+                union all select node, {DuesBatches.MinPayers}, cast(sum(fen) as bigint) from dues_batch
                     where month = {month} and node in {batched.ToArray()} group by node
                 """
             )
@@ -88,7 +88,7 @@ public sealed class DuesSums(HubDatabase database, TimeProvider clock) : IFeatur
                 Withhold(child);
             }
 
-            if (Payers(node) < DuesBatches.PayersLeast || ShowsFew(Below(node)))
+            if (Payers(node) < DuesBatches.MinPayers || ShowsFew(Below(node)))
             {
                 withheld.Add(node.Id);
                 return;
@@ -112,7 +112,7 @@ public sealed class DuesSums(HubDatabase database, TimeProvider clock) : IFeatur
                 .SelectMany(it => counts[it])
                 .Sum(static it => it.Paid)
                 is > 0
-                    and < DuesBatches.PayersLeast;
+                    and < DuesBatches.MinPayers;
 
         List<DuesSum> Rows(BooksNode node, int depth)
         {

@@ -84,9 +84,9 @@ public sealed record DuesPrice(long Fen, DuesBase Base, int Permille, int Articl
 /// <summary>What a month costs. Pure rules.</summary>
 public static class Pricing
 {
-    public const long MonthMost = 100_000;
+    public const long MaxMonth = 100_000;
     private const long FlatFen = 20;
-    private const long BaseMost = 10_000_000_000;
+    private const long MaxBase = 10_000_000_000;
 
     /// <summary>The last day of this month, or of one so many months later.</summary>
     public static DateOnly EndOfMonth(this DateOnly day, int later = 0) =>
@@ -98,7 +98,7 @@ public static class Pricing
     public static long Average(params long[] months) => Money.Share(months.Sum(), 1, months.Length);
 
     public static bool IsValid(DuesBase it, DuesPolicy policy, DateOnly today) =>
-        it.Fen is >= 0 and <= BaseMost
+        it.Fen is >= 0 and <= MaxBase
         && it.Since >= today.AddYears(-policy.BaseYears)
         && it.Since <= today.AddYears(1)
         && (it.Currency == Money.Currency || (policy.Foreign && IsCurrency(it.Currency)));
@@ -174,7 +174,7 @@ public static class Pricing
             _ => 5,
         };
         return new DuesPrice(
-            Math.Clamp(Money.Share(income, permille, 1_000), policy.LeastFen, MonthMost),
+            Math.Clamp(Money.Share(income, permille, 1_000), policy.LeastFen, MaxMonth),
             applies,
             permille,
             article,

@@ -220,7 +220,7 @@ public sealed class Receipts(
                 return wrong.Count == 1 ? DuesRefusals.VoidOrder : DuesRefusals.VoidOrder.About(receipt.Name);
             }
 
-            var isGift = bill.Extra >= DuesBill.CentreLeast;
+            var isGift = bill.Extra >= DuesBill.MinCentre;
             income.AddRange(bill.Lines.Select(it => (account.Months[it.Month].Node, it.Fen)));
             income.Add((receipt.Node, isGift ? 0 : bill.Extra));
             forCentre += isGift ? bill.Extra : 0;
@@ -303,7 +303,7 @@ public sealed class Receipts(
             vouchers.Credit(account.Months[line.Month].Node, sign * line.Fen, money, keptAt);
         }
 
-        if (bill.Extra >= DuesBill.CentreLeast)
+        if (bill.Extra >= DuesBill.MinCentre)
         {
             vouchers.Own.Move(sign * bill.Extra, money, FundAccount.HeldForCentre, keptAt);
         }

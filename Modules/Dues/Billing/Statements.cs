@@ -191,7 +191,7 @@ public sealed class Statements(
             )
             .Where(static it => it.Fen != 0)
             .ToList();
-        return fees.Count >= DuesBatches.PayersLeast
+        return fees.Count >= DuesBatches.MinPayers
             ? new Changes()
             : fees.Aggregate(new Changes(), (changes, it) =>
                 changes.Then(

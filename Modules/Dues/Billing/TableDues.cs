@@ -94,7 +94,7 @@ internal sealed class TableDues(TableSheet sheet, DuesPolicy policy, int months,
                 CultureInfo.InvariantCulture,
                 out var yuan
             )
-            && yuan < Money.Yuan(Money.Most)
+            && yuan < Money.Yuan(Money.Max)
                 ? (long)decimal.Round(yuan * 100, MidpointRounding.AwayFromZero)
                 : null
         );

@@ -10,7 +10,7 @@ namespace Modules.Dues;
 [OpenToUnconfirmed]
 public sealed class CollectionRoutes : IRoutes
 {
-    private const long FileMost = 16L << 20;
+    private const long MaxFile = 16L << 20;
     private static readonly ExportFile File = ExportFile.Xlsx("dues");
 
     public void Map(IEndpointRouteBuilder api)
@@ -49,7 +49,7 @@ public sealed class CollectionRoutes : IRoutes
         await imports.Obstacle(by, id)
         ?? await TableUpload.Take<TransferImport>(
             context,
-            FileMost,
+            MaxFile,
             DuesRefusals.File,
             async (file, choices) =>
                 Answers.Either(

@@ -71,7 +71,7 @@ public sealed class DuesCollections(
     internal static bool IsRecent(DateOnly day, DateOnly today) => day <= today && day >= today.AddYears(-1);
 
     internal static bool AreDifferentPeople(IEnumerable<string?>? members) =>
-        members?.ToList() is { Count: > 0 and <= SheetScope.PeopleMost } all
+        members?.ToList() is { Count: > 0 and <= SheetScope.MaxPeople } all
         && !all.Contains(null)
         && all.Distinct().Count() == all.Count;
 

@@ -137,7 +137,7 @@ public sealed class DuesSheets(
         }
 
         var members = await scope.Members(database, month);
-        var tooMany = members.Count > SheetScope.PeopleMost;
+        var tooMany = members.Count > SheetScope.MaxPeople;
         var people = tooMany ? [] : await accounts.Load([.. members], now, default);
         if (await RecordLook(by, people.Select(static it => it.Payer.Id), action, now) is { } unrecorded)
         {

@@ -7,7 +7,7 @@ namespace Modules.Dues;
 /// </summary>
 internal sealed class SheetScope
 {
-    public const int PeopleMost = 1_000;
+    public const int MaxPeople = 1_000;
 
     private SheetScope(FundRights rights, BooksNode node, BooksNode books)
     {

@@ -45,7 +45,7 @@ public sealed class TransferImports(
 
         var now = clock.Now();
         string[] members = [.. await scope.Members(database, calendar.DateOf(now).FirstOfMonth())];
-        if (members.Length > SheetScope.PeopleMost)
+        if (members.Length > SheetScope.MaxPeople)
         {
             return (CollectionRefusals.TooMany, null);
         }

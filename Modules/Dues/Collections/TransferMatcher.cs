@@ -331,7 +331,7 @@ internal sealed class TransferMatcher(
 
         // What a second officer confirms is one payment of whole months.
         var isOwnAndOdd = scope.IsOwn(account) && (extra > 0 || _hasOwn || account.OwnPending(null) is not null);
-        return bill is null || extra >= DuesBill.CentreLeast || isOwnAndOdd ? null : new DuesBill(bill.Lines, extra);
+        return bill is null || extra >= DuesBill.MinCentre || isOwnAndOdd ? null : new DuesBill(bill.Lines, extra);
     }
 
     private void Take(DuesAccount account, DuesBill bill, DateOnly day, string key)

@@ -3,9 +3,9 @@ namespace Modules.Dues;
 /// <summary>How a policy changes one account of the standard chart, or adds one to it.</summary>
 /// <param name="Name">Empty for the standard name.</param>
 /// <param name="Closed">Officers can't choose it for new entries. What Hub books by itself is not affected.</param>
-public sealed record AccountRule(FundAccount Account, [Text(AccountRule.NameMost)] string Name, bool Closed)
+public sealed record AccountRule(FundAccount Account, [Text(AccountRule.MaxName)] string Name, bool Closed)
 {
-    internal const int NameMost = 20;
+    internal const int MaxName = 20;
 
     /// <param name="before">
     /// The rules of the last version. An account that it added may have vouchers, so it has to keep a name.
@@ -14,7 +14,7 @@ public sealed record AccountRule(FundAccount Account, [Text(AccountRule.NameMost
         rules.All(static it =>
             it is { Name: not null }
             && it.Name == PlainText.Clean(it.Name)
-            && PlainText.CodePoints(it.Name) <= NameMost
+            && PlainText.CodePoints(it.Name) <= MaxName
             && (!it.Closed || CanClose(it.Account))
             && (it.Name.Length > 0 || !IsAdded(it.Account))
         )

@@ -56,7 +56,7 @@ public sealed class Closing(
     HubCalendar calendar
 ) : IFeature
 {
-    private const int MonthsBackMost = 24;
+    private const int MaxMonthsBack = 24;
 
     public Task<Refusal?> Open(Actor by, string node, OpenBooks asked) =>
         commands.Run(by.Member, asked.RequestId, $"books {node}", async now =>
@@ -67,11 +67,11 @@ public sealed class Closing(
                 : map.Find(node) is not { MayKeepBooks: true, DissolvedAt: null } committee ? FundsRefusals.Level
                 : committee.FirstMonth is not null ? FundsRefusals.Twice
                 : asked.FirstMonth?.FirstOfMonth() is not { } first
-                || first < month.AddMonths(-MonthsBackMost)
+                || first < month.AddMonths(-MaxMonthsBack)
                 || first > month.AddYears(1)
                     ? FundsRefusals.FirstMonth
                 : !balances.All(it =>
-                    it is { Source: not null, Fen: >= 0 and <= Money.Most } && map.Committee(it.Node) == committee
+                    it is { Source: not null, Fen: >= 0 and <= Money.Max } && map.Committee(it.Node) == committee
                 )
                     ? DuesRefusals.Amount
                 : Opening(node, first, balances.Select(it => it! with { Node = map.Branch(it.Node)!.Id }), now)

@@ -53,12 +53,12 @@ public sealed class EvidenceRoutes : IRoutes
 
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
         {
-            size.MaxRequestBodySize = PictureUpload.BodyMost;
+            size.MaxRequestBodySize = PictureUpload.MaxBody;
         }
 
         using var turn = await allowance.AskAsync(
             by.Actor.Member,
-            context.Request.ContentLength ?? MediaStore.MostBytes,
+            context.Request.ContentLength ?? MediaStore.MaxBytes,
             ownLimit: false,
             cancellation
         );
@@ -68,7 +68,7 @@ public sealed class EvidenceRoutes : IRoutes
         }
 
         await using var file = spool.Create();
-        if (!await Spool.CopyAsync(context.Request.Body, file, MediaStore.MostBytes, cancellation))
+        if (!await Spool.CopyAsync(context.Request.Body, file, MediaStore.MaxBytes, cancellation))
         {
             return FundsRefusals.Document;
         }

@@ -14,7 +14,7 @@ public sealed class FundPostings(
     HubCalendar calendar
 ) : IFeature
 {
-    private const int FeePercentMost = 1;
+    private const int MaxFeePercent = 1;
 
     internal async Task<Changes> Post(BooksState books, FundEntry it, DateTimeOffset now) =>
         new Changes()
@@ -187,7 +187,7 @@ public sealed class FundPostings(
             // Providers take their fees a day later, and that must not push the balance below zero.
             var fees =
                 (it.Node, it.Source, from) == (books.Id, FundSource.Dues, Bank)
-                    ? Money.Share(Math.Max(0, balances.On(Clearing)), FeePercentMost, 100)
+                    ? Money.Share(Math.Max(0, balances.On(Clearing)), MaxFeePercent, 100)
                     : 0;
             var (balance, chosen) = (
                 balances.Of(it.Node, it.Source) - fees,

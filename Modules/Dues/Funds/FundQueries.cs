@@ -352,7 +352,7 @@ public sealed class FundQueries(
         foreach (var node in rights.Desks.Where(_ => rights.Map.FirstMonth is not null))
         {
             var waiting = await database.Query<FundEntry>(
-                $"select * from fund_entry where state in ('Pending', 'InTransit') and {Concerns(rights, node.Id)} limit {Paging.Most}",
+                $"select * from fund_entry where state in ('Pending', 'InTransit') and {Concerns(rights, node.Id)} limit {Paging.Max}",
                 cancellation
             );
             matters.AddRange(
@@ -432,9 +432,9 @@ public sealed class FundQueries(
             is { } last
         && (
             await database.Query<string>(
-                $"select distinct member from dues_receipt where books = {books.Id} and year = {last} and voided_at is null limit {DuesBatches.PayersLeast}"
+                $"select distinct member from dues_receipt where books = {books.Id} and year = {last} and voided_at is null limit {DuesBatches.MinPayers}"
             )
-        ).Count < DuesBatches.PayersLeast;
+        ).Count < DuesBatches.MinPayers;
 
     private static DateOnly PresentBy(BooksMap map, int year) =>
         new DateOnly(year + 1, map.PolicyOf(new DateOnly(year + 1, 1, 1)).ReportMonth, 1).EndOfMonth();

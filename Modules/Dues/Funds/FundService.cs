@@ -189,7 +189,7 @@ public sealed class FundService(
             it.Node == books.Id
         );
         var typed = it with { Fen = asked.Fen, Account = asked.Account };
-        var amount = asked.Fen is > 0 and <= Money.Most ? null : DuesRefusals.Amount;
+        var amount = asked.Fen is > 0 and <= Money.Max ? null : DuesRefusals.Amount;
         var below =
             map.Branch(asked.Target) is { } target
             && map.Above(target.Id)?.Id == it.Node
@@ -259,7 +259,7 @@ public sealed class FundService(
                 );
                 return asked.Percent is not (> 0 and <= 100) ? (FundsRefusals.Year, it)
                     : returned is not null ? (FundsRefusals.Twice, it)
-                    : paidIn > 0 && (await queries.Payers([below], year)).Any < DuesBatches.PayersLeast
+                    : paidIn > 0 && (await queries.Payers([below], year)).Any < DuesBatches.MinPayers
                         ? (FundsRefusals.Few, it)
                     : IfAny(yearly with { Target = below, Fen = Money.Share(paidIn, asked.Percent.Value, 100) });
             case FundKind.Remit

@@ -31,7 +31,7 @@ internal static class OpeningBalances
     {
         var booked = Array.Find(Of(books), one => (one.Node, one.Source) == (it.Node, it.Source))?.Fen ?? 0;
         return (
-            right is not (>= 0 and <= Money.Most) ? DuesRefusals.Amount
+            right is not (>= 0 and <= Money.Max) ? DuesRefusals.Amount
             : right == booked ? FundsRefusals.SameOpening
             : null,
             // Two that waited at once would both add their difference.

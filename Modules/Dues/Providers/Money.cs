@@ -12,7 +12,7 @@ public static partial class Money
     public const string Currency = "CNY";
 
     /// <summary>A hundred billion yuan: far above any real amount, and far below where a sum could overflow.</summary>
-    public const long Most = 10_000_000_000_000;
+    public const long Max = 10_000_000_000_000;
     private const string Digits = "零壹贰叁肆伍陆柒捌玖";
 
     /// <summary>So many parts of a whole, rounded half up.</summary>

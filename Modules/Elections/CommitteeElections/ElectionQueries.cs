@@ -160,7 +160,7 @@ public sealed class ElectionQueries(
         var matters = new List<Matter>();
         foreach (
             var election in await store.Where(
-                $"stage in ('Proposed', 'Elected') and node in ({DeskScope.Near(DeskScope.NodesOf(officer))}) order by since limit {Paging.Most}"
+                $"stage in ('Proposed', 'Elected') and node in ({DeskScope.Near(DeskScope.NodesOf(officer))}) order by since limit {Paging.Max}"
             )
         )
         {

@@ -58,7 +58,7 @@ public static class ElectionRules
         asked switch
         {
             _ when !unit.Organises => ElectionRefusals.Committee,
-            { Years: < OfficeService.YearsLeast or > OfficeService.YearsMost } => OfficeRefusals.Term,
+            { Years: < OfficeService.MinYears or > OfficeService.MaxYears } => OfficeRefusals.Term,
             { Deputies: < 0 or > 2 } => ElectionRefusals.Deputies,
             _ when fullMembers < MembersForCommittee => asked.Seats == 0 ? null : ElectionRefusals.Direct,
             _ => asked.Seats < MinSeats || asked.Seats > MaxSeats(unit) ? ElectionRefusals.Seats : null,

@@ -261,9 +261,9 @@ public sealed class ElectionService(
     /// <summary>
     /// In the order given. Null if there are too many, or one is unknown, named twice or not allowed.
     /// </summary>
-    private async Task<Nominee[]?> People(string[]? ids, int most, Func<Actor, bool> allowed)
+    private async Task<Nominee[]?> People(string[]? ids, int max, Func<Actor, bool> allowed)
     {
-        if (ids is null || ids.Length > most || !ids.All(RequestId.IsValid))
+        if (ids is null || ids.Length > max || !ids.All(RequestId.IsValid))
         {
             return null;
         }

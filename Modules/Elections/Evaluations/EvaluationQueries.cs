@@ -226,7 +226,7 @@ public sealed class EvaluationQueries(
                     or g.dispute is not null) and not exists (
                     select 1 from office o where o.node = n.id and o.member <> g.member and o.role in {committee}
                         and o.ended_at is null)))
-            group by e.id, n.name order by since limit {Paging.Most}
+            group by e.id, n.name order by since limit {Paging.Max}
             """,
             cancellation
         );

@@ -117,6 +117,6 @@ public static class EvaluationRules
             _ => EvaluationRefusals.Counts,
         };
 
-    private static bool AddsUp(int[]? row, int most) =>
-        row is { Length: Grades } && row.All(count => count >= 0 && count <= most) && row.Sum() <= most;
+    private static bool AddsUp(int[]? row, int max) =>
+        row is { Length: Grades } && row.All(count => count >= 0 && count <= max) && row.Sum() <= max;
 }

@@ -61,7 +61,7 @@ public static class PostRules
             { Role: not (Role.Operations or Role.Finance or Role.Publicist) } => OfficeRefusals.Role,
             { NominationDays: < 3 or > 14 } => ElectionRefusals.NominationDays,
             { VotingDays: < 1 or > 7 } => ElectionRefusals.VotingDays,
-            { Years: < OfficeService.YearsLeast or > OfficeService.YearsMost } => OfficeRefusals.Term,
+            { Years: < OfficeService.MinYears or > OfficeService.MaxYears } => OfficeRefusals.Term,
             _ => null,
         };
 

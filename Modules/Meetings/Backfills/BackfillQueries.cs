@@ -104,7 +104,7 @@ public sealed class BackfillQueries(
             from backfill_batch b where b.node = {BackfillEntries.BranchOf(place)}
                 and (b.entered_by = {by.Member} or {Rights.AskOfficer(by, place.Path) is null
                 && place.Kind != NodeKind.Group} = 1)
-            order by b.at desc, b.id limit {Paging.Most}
+            order by b.at desc, b.id limit {Paging.Max}
             """
         );
     }
@@ -171,7 +171,7 @@ public sealed class BackfillQueries(
         }
 
         var waiting = await database.Query<BatchRow>(
-            $"{Select} where b.state = 'Waiting' and b.node in ({DeskScope.Near(nodes)}) order by b.at limit {Paging.Most}",
+            $"{Select} where b.state = 'Waiting' and b.node in ({DeskScope.Near(nodes)}) order by b.at limit {Paging.Max}",
             cancellation
         );
         return waiting.Select(static it => new OpenRequest(

@@ -71,8 +71,8 @@ public static class BackfillRefusals
 
     public static readonly Refusal LongReason = new(
         "backfill.long-reason",
-        $"请假原因最多 {Table.CellMost} 个字。",
-        $"A reason for leave has at most {Table.CellMost} characters.",
+        $"请假原因最多 {Table.MaxCell} 个字。",
+        $"A reason for leave has at most {Table.MaxCell} characters.",
         400
     );
 

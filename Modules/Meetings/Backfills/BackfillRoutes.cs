@@ -11,7 +11,7 @@ namespace Modules.Meetings;
 [OpenToUnconfirmed]
 public sealed class BackfillRoutes : IRoutes
 {
-    private const long FileMost = 2L << 20;
+    private const long MaxFile = 2L << 20;
     private static readonly ExportFile File = ExportFile.Xlsx("meetings");
 
     public void Map(IEndpointRouteBuilder api)
@@ -84,7 +84,7 @@ public sealed class BackfillRoutes : IRoutes
         return refusal
             ?? await TableUpload.Take<MeetingsImported>(
                 context,
-                FileMost,
+                MaxFile,
                 BackfillRefusals.File,
                 async (file, choices) =>
                 {

@@ -39,7 +39,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
     : IFeature
 {
     private const int ShortestMinutes = 5;
-    private const int DecisionsMost = 20;
+    private const int MaxDecisions = 20;
     private const int WithinDays = 7;
 
     /// <summary>Whether a meeting that began then can still be entered.</summary>
@@ -108,7 +108,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         ?? Check(asked)
         ?? ((asked.Ledger is null && !asked.NoEnd) || isBackfill ? null : BackfillRefusals.Ledger)
         ?? (
-            asked.Ledger?.Reasons?.Any(static it => it?.Reason?.Length > Table.CellMost) == true
+            asked.Ledger?.Reasons?.Any(static it => it?.Reason?.Length > Table.MaxCell) == true
                 ? BackfillRefusals.LongReason
                 : null
         )
@@ -271,7 +271,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
     private static Refusal? AskFields(EnterLate asked)
     {
         var agenda = (asked.Agenda ?? asked.Type.OfferedAgenda()).Length;
-        return asked.Fields?.Length > RecordKeys.FieldsMost
+        return asked.Fields?.Length > RecordKeys.MaxFields
             ? RecordRefusals.Full
             : FieldsOf(asked)
                 .Select(it => RecordKeys.AskTyped(it, agenda, isLate: true))
@@ -319,7 +319,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         || agenda.Any(static item => item.Study is not null)
         || asked.Ledger?.DecisionItems?.Any(it => it < 0 || it > agenda.Length) == true
             ? AgendaRefusals.Agenda
-        : asked.Decisions?.Length > DecisionsMost
+        : asked.Decisions?.Length > MaxDecisions
         || asked.Decisions?.Any(static it => PlainText.Line(it, RoomLimits.DecisionCodePoints) is null) == true
             ? PostRefusals.DecisionEmpty
         : asked.Minutes < ShortestMinutes || asked.Minutes > asked.Type.LongestLength().TotalMinutes

@@ -136,7 +136,7 @@ internal sealed partial class MeetingAttendance(
                 var raw in line.Sheet.ColumnsOf(column).Select(it => line.Row[it]).DefaultIfEmpty(line.Plain(column))
             )
             {
-                var cell = new AttendanceCell(TableText.Shorten(raw, 10 * Table.CellMost), says, _names);
+                var cell = new AttendanceCell(TableText.Shorten(raw, 10 * Table.MaxCell), says, _names);
                 _cells.Add(cell);
 
                 // 缺席人员 乔木 beside 缺席原因 病假

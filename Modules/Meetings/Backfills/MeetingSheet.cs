@@ -27,7 +27,7 @@ public sealed class MeetingSheet(
     TimeProvider clock
 ) : IFeature
 {
-    private const int MeetingsMost = 200;
+    private const int MaxMeetings = 200;
 
     /// <summary>What can be refused before the file is read.</summary>
     public async Task<(Refusal? Refusal, NodeRow? Place)> Open(Actor by, string node) =>
@@ -93,14 +93,14 @@ public sealed class MeetingSheet(
             }
 
             var line = parts.Whole(written);
-            if (++count > MeetingsMost)
+            if (++count > MaxMeetings)
             {
                 reading.Problems.Add(
                     new TableProblem(
                         line.Line,
                         "too-many",
-                        $"文件超过 {MeetingsMost} 次会议，请分成几个文件",
-                        $"the file has more than {MeetingsMost} meetings; split it into several"
+                        $"文件超过 {MaxMeetings} 次会议，请分成几个文件",
+                        $"the file has more than {MaxMeetings} meetings; split it into several"
                     )
                 );
                 break;

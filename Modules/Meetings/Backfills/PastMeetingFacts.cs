@@ -29,11 +29,11 @@ public sealed record LeaveReason(string? Member, string? Reason);
 /// <summary>应到, 实到 and 请假 as figures.</summary>
 public sealed record HeadCount(int Expected, int Present, int Excused = 0)
 {
-    private const int Most = 100_000;
+    private const int Max = 100_000;
 
     /// <summary>These figures are possible, and leave room for the people who are named.</summary>
     internal bool Admits(int present, int away) =>
-        Expected is > 0 and <= Most
+        Expected is > 0 and <= Max
         && Present >= Math.Max(1, present)
         && Excused >= 0
         && Math.Max(Excused, away) <= Expected - Present;

@@ -17,7 +17,7 @@ namespace Modules.Meetings;
 public sealed class NodeRoutes : IRoutes
 {
     /// <summary>Names of those online that one look shows.</summary>
-    private const int OnlineMost = 200;
+    private const int MaxOnline = 200;
 
     public void Map(IEndpointRouteBuilder api)
     {
@@ -61,7 +61,7 @@ public sealed class NodeRoutes : IRoutes
         }
 
         var online = await grains.GetGrain<IBranchGrain>(id).Online();
-        var known = await nodes.Present(id, [.. online.Take(OnlineMost)], cancellation);
+        var known = await nodes.Present(id, [.. online.Take(MaxOnline)], cancellation);
         // Who chose not to be named is counted all the same.
         return new OnlineView(
             online.Length,

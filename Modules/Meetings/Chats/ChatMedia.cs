@@ -18,7 +18,7 @@ public sealed class ChatMedia(ChatQueries chats, LogQueries log, IOrganisationSt
     public async Task<Refusal?> AskUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
         await chats.Since(place.Id, member, cancellation) is null ? Rulebook.NotFound
         : await log.IsMuted(place.Id, member, cancellation) ? PostRefusals.Muted
-        : await chats.Bytes(place.Id, cancellation) >= UploadLimits.ChatMost ? MediaRefusals.ChatFull
+        : await chats.Bytes(place.Id, cancellation) >= UploadLimits.MaxChat ? MediaRefusals.ChatFull
         : null;
 
     public async Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation)

@@ -15,8 +15,8 @@ namespace Modules.Meetings;
 public sealed class ChatRoutes : IRoutes
 {
     private const int Page = 200;
-    private const int PageMost = 500;
-    private const int FilesMost = 50;
+    private const int MaxPage = 500;
+    private const int MaxFiles = 50;
 
     public void Map(IEndpointRouteBuilder api)
     {
@@ -73,7 +73,7 @@ public sealed class ChatRoutes : IRoutes
         CancellationToken cancellation = default
     )
     {
-        if (after < 0 || count is < 1 or > PageMost)
+        if (after < 0 || count is < 1 or > MaxPage)
         {
             return Rulebook.Invalid;
         }
@@ -102,13 +102,13 @@ public sealed class ChatRoutes : IRoutes
                 await chats.Files(
                     id,
                     before is { } at
-                        ? DateTimeOffset.FromUnixTimeMilliseconds(Math.Clamp(at, 0, ChatView.MomentMost))
+                        ? DateTimeOffset.FromUnixTimeMilliseconds(Math.Clamp(at, 0, ChatView.MaxMoment))
                         : null,
-                    FilesMost,
+                    MaxFiles,
                     cancellation
                 ),
                 await chats.Bytes(id, cancellation),
-                UploadLimits.ChatMost
+                UploadLimits.MaxChat
             );
 
     /// <summary>For those who lead the chat, but for what is said of one of them.</summary>
@@ -172,7 +172,7 @@ public sealed record ChatView(
     bool Fresh
 )
 {
-    internal const long MomentMost = 253_402_300_799_000;
+    internal const long MaxMoment = 253_402_300_799_000;
 }
 
 /// <summary>Files that were sent in a chat, newest first, and how much of its room is taken.</summary>

@@ -11,7 +11,7 @@ namespace Modules.Meetings;
 /// <param name="Before">The <c>next</c> of the previous page.</param>
 public sealed record SearchChat(
     string? Chat,
-    [Optional, Text(SearchWords.CodePointsMost)] string? Words,
+    [Optional, Text(SearchWords.MaxCodePoints)] string? Words,
     [Optional] string? Author,
     [Optional] DateOnly? Day,
     [Optional] bool? Pictures,
@@ -44,7 +44,7 @@ public sealed class ChatSearchRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        if (PlainText.CodePoints(request.Words ?? "") > SearchWords.CodePointsMost)
+        if (PlainText.CodePoints(request.Words ?? "") > SearchWords.MaxCodePoints)
         {
             return SearchRefusals.Long;
         }

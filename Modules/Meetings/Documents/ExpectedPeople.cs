@@ -16,7 +16,7 @@ public sealed record ExpectedLine(
 /// <summary>Who is expected at a meeting: by its frozen roster, or before the opening as that would be frozen now.</summary>
 public sealed class ExpectedPeople(HubDatabase database) : IFeature
 {
-    public Task<IReadOnlyList<ExpectedLine>> Of(GatheringSummary meeting, int most, CancellationToken cancellation)
+    public Task<IReadOnlyList<ExpectedLine>> Of(GatheringSummary meeting, int max, CancellationToken cancellation)
     {
         var id = meeting.Charter.Id;
         Sql frozen = $"select member, name, unit, expected from roster_line where gathering = {id}";
@@ -27,7 +27,7 @@ public sealed class ExpectedPeople(HubDatabase database) : IFeature
                     else 0 end as excused
             from ({(meeting.Terms.HasRoster() ? frozen : Rosters.Lines(meeting.Charter))}) l
                 join member m on m.id = l.member join node n on n.id = m.node
-            where l.expected = 1 limit {most}
+            where l.expected = 1 limit {max}
             """,
             cancellation
         );

@@ -11,8 +11,8 @@ namespace Modules.Meetings;
 internal static class RecordFormFile
 {
     private const string Status = "记录状态";
-    private const int NamedMost = 10;
-    private const int LinkShownMost = 80;
+    private const int MaxNamed = 10;
+    private const int MaxLinkShown = 80;
 
     /// <summary>The first name of each is the one that the hub suggests.</summary>
     private static readonly (string[] Names, Func<PrintedRecord, string> Value)[] Fields =
@@ -52,7 +52,7 @@ internal static class RecordFormFile
     {
         if (WordPackage.Admit(file) is var (fault, detail))
         {
-            var link = string.Concat(PlainText.Clean(detail).EnumerateRunes().Take(LinkShownMost));
+            var link = string.Concat(PlainText.Clean(detail).EnumerateRunes().Take(MaxLinkShown));
             return fault switch
             {
                 WordFault.Macro => DocumentRefusals.FormMacro,
@@ -147,7 +147,7 @@ internal static class RecordFormFile
         [
             .. found
                 .Except(Fields.SelectMany(static it => it.Names))
-                .Take(NamedMost)
+                .Take(MaxNamed)
                 .Select(static it => "{{" + it + "}}"),
         ];
         return wrong.Count > 0

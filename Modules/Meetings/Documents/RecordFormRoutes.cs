@@ -71,7 +71,7 @@ public sealed class RecordFormRoutes : IRoutes
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
         {
             // More than the limit, so that the sender of a larger file can still read the refusal.
-            size.MaxRequestBodySize = 4 * RecordForms.BytesMost;
+            size.MaxRequestBodySize = 4 * RecordForms.MaxBytes;
         }
 
         if (await Kept(by, id, organisation) is not { } node)
@@ -81,14 +81,14 @@ public sealed class RecordFormRoutes : IRoutes
 
         using var turn = await allowance.AskAsync(
             by.Actor.Member,
-            RecordForms.BytesMost,
+            RecordForms.MaxBytes,
             ownLimit: false,
             context.RequestAborted
         );
         if (
             (
                 turn.Refusal
-                ?? (context.Request.ContentLength > RecordForms.BytesMost ? DocumentRefusals.FormSize : null)
+                ?? (context.Request.ContentLength > RecordForms.MaxBytes ? DocumentRefusals.FormSize : null)
             ) is
             { } full
         )
@@ -97,7 +97,7 @@ public sealed class RecordFormRoutes : IRoutes
         }
 
         await using var file = spool.Create();
-        if (!await Spool.CopyAsync(context.Request.Body, file, RecordForms.BytesMost, context.RequestAborted))
+        if (!await Spool.CopyAsync(context.Request.Body, file, RecordForms.MaxBytes, context.RequestAborted))
         {
             return DocumentRefusals.FormSize;
         }

@@ -21,7 +21,7 @@ public sealed record RecordForm(
 /// <summary>Keeps the offices' forms. The nearest one on the way up the tree holds.</summary>
 public sealed class RecordForms(CommandRunner commands, HubDatabase database, MediaStore media) : IFeature
 {
-    public const int BytesMost = 5 * 1024 * 1024;
+    public const int MaxBytes = 5 * 1024 * 1024;
 
     /// <summary>Null where the hub's own layout holds.</summary>
     public Task<RecordForm?> For(string path) =>

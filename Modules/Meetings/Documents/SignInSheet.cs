@@ -14,7 +14,7 @@ public sealed class SignInSheet(
     HubCalendar calendar
 ) : IWebFeature
 {
-    private const int PeopleMost = 5_000;
+    private const int MaxPeople = 5_000;
 
     /// <summary>For those who come without being expected.</summary>
     private const int SpareRows = 3;
@@ -40,8 +40,8 @@ public sealed class SignInSheet(
     /// <summary>Null where there are too many people.</summary>
     public async Task<byte[]?> Write(Entrance entrance, CancellationToken cancellation)
     {
-        var people = await expected.Of(entrance.Gathering, PeopleMost + 1, cancellation);
-        if (people.Count > PeopleMost)
+        var people = await expected.Of(entrance.Gathering, MaxPeople + 1, cancellation);
+        if (people.Count > MaxPeople)
         {
             return null;
         }

@@ -125,8 +125,8 @@ public sealed class FeedRoutes : IRoutes
         return Answers.Done(null);
     }
 
-    /// <summary>One byte more than <paramref name="most"/> at most, which shows that it is too much.</summary>
-    private static async Task<byte[]> ReadAsync(HttpContext context, int most)
+    /// <summary>One byte more than <paramref name="max"/> at most, which shows that it is too much.</summary>
+    private static async Task<byte[]> ReadAsync(HttpContext context, int max)
     {
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
         {
@@ -134,7 +134,7 @@ public sealed class FeedRoutes : IRoutes
             size.MaxRequestBodySize = 16 * FeedLimits.MaxFrameBytes;
         }
 
-        var bytes = new byte[Math.Min(context.Request.ContentLength ?? long.MaxValue, most + 1)];
+        var bytes = new byte[Math.Min(context.Request.ContentLength ?? long.MaxValue, max + 1)];
         var length = await context.Request.Body.ReadAtLeastAsync(
             bytes,
             bytes.Length,

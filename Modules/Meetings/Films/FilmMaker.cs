@@ -247,7 +247,7 @@ public sealed class FilmMaker(
         {
             ContentType = recording.ContentType,
             Seconds = recording.Seconds,
-            Most = FilmLimits.MaxFileBytes,
+            Max = FilmLimits.MaxFileBytes,
         };
         return ((await media.SaveAsync(described, file, cancellation)).Id, recording);
     }

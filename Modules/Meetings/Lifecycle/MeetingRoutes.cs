@@ -45,7 +45,7 @@ public sealed class MeetingRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (PlainText.CodePoints(asked.Words ?? "") > SearchWords.CodePointsMost)
+        if (PlainText.CodePoints(asked.Words ?? "") > SearchWords.MaxCodePoints)
         {
             return SearchRefusals.Long;
         }
@@ -80,7 +80,7 @@ public sealed class MeetingRoutes : IRoutes
 public sealed record PastMeetings(BriefView[] Items, string? Next);
 
 /// <summary>Words that all have to stand in the minutes. Without any, the latest minutes are found.</summary>
-public sealed record FindMinutes([Text(SearchWords.CodePointsMost)] string? Words);
+public sealed record FindMinutes([Text(SearchWords.MaxCodePoints)] string? Words);
 
 /// <param name="Passage">A decision, gist or remark with one of the words; empty where the topic has them.</param>
 public sealed record FoundMinutes(

@@ -13,7 +13,7 @@ public sealed class MinutesSearch(
     HubCalendar calendar
 ) : IFeature
 {
-    private const int Most = 20;
+    private const int Max = 20;
 
     /// <summary>So many of the latest meetings are also found by their month, and by the pinyin of their topic.</summary>
     private const int Recent = 200;
@@ -42,7 +42,7 @@ public sealed class MinutesSearch(
             $"{all} and (g.id in {NamedBy(word)} or {Holds(Like.Holding(word))})"
         );
         return await database.Query<string>(
-            $"select g.id from gathering g where {isSigned} and ({own}) and {holds} order by g.opens_at desc limit {Most}",
+            $"select g.id from gathering g where {isSigned} and ({own}) and {holds} order by g.opens_at desc limit {Max}",
             cancellation
         );
     }

@@ -233,7 +233,7 @@ public sealed class RecordCheck(
         }
 
         var voters = await past.Voters(meeting);
-        var (most, present) = (
+        var (max, present) = (
             counted.Max(static it => it.Present),
             people.Count(it => it.Presence == Presence.Present && voters.Contains(it.Member))
         );
@@ -243,12 +243,12 @@ public sealed class RecordCheck(
             .. scrutineers.SelectMany(member =>
                 Away(meeting, "scrutineer", Array.FindAll(people, it => it.Member == member))
             ),
-            .. most > present
+            .. max > present
                 ?
                 [
-                    Doubt(RecordDoubtKind.VoteCount, meeting, $"{most} {present}") with
+                    Doubt(RecordDoubtKind.VoteCount, meeting, $"{max} {present}") with
                     {
-                        Stated = most,
+                        Stated = max,
                         Expected = present,
                     },
                 ]

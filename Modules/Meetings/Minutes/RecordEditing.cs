@@ -123,7 +123,7 @@ public sealed class RecordEditing(
             return RecordRefusals.Changed;
         }
 
-        if (working.Fields.Length >= RecordKeys.FieldsMost && working.Fields.All(it => it.Key != field.Key))
+        if (working.Fields.Length >= RecordKeys.MaxFields && working.Fields.All(it => it.Key != field.Key))
         {
             return RecordRefusals.Full;
         }

@@ -13,7 +13,7 @@ namespace Modules.Meetings;
 public sealed class RecordPhotoRoutes : IRoutes
 {
     private const string Bytes = "application/octet-stream";
-    private const int NameMost = 100;
+    private const int MaxName = 100;
 
     public void Map(IEndpointRouteBuilder api)
     {
@@ -47,7 +47,7 @@ public sealed class RecordPhotoRoutes : IRoutes
     {
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
         {
-            size.MaxRequestBodySize = PictureUpload.BodyMost;
+            size.MaxRequestBodySize = PictureUpload.MaxBody;
         }
 
         if (
@@ -61,7 +61,7 @@ public sealed class RecordPhotoRoutes : IRoutes
         var (by, cancellation) = (entrance!.Actor, context.RequestAborted);
         using var turn = await allowance.AskAsync(
             by.Member,
-            context.Request.ContentLength ?? MediaStore.MostBytes,
+            context.Request.ContentLength ?? MediaStore.MaxBytes,
             ownLimit: false,
             cancellation
         );
@@ -71,7 +71,7 @@ public sealed class RecordPhotoRoutes : IRoutes
         }
 
         await using var file = spool.Create();
-        if (!await Spool.CopyAsync(context.Request.Body, file, MediaStore.MostBytes, cancellation))
+        if (!await Spool.CopyAsync(context.Request.Body, file, MediaStore.MaxBytes, cancellation))
         {
             return RecordRefusals.Photo;
         }
@@ -82,7 +82,7 @@ public sealed class RecordPhotoRoutes : IRoutes
             return unconverted;
         }
 
-        var shown = PlainText.Clean(name) is { Length: > 0 } typed ? TableText.Shorten(typed, NameMost) : "照片";
+        var shown = PlainText.Clean(name) is { Length: > 0 } typed ? TableText.Shorten(typed, MaxName) : "照片";
         return Answers.Done(
             await Recognise(file, by.Member) is { } kind
                 ? await photos.Add(by, entrance.Id, requestId, shown, kind, file)

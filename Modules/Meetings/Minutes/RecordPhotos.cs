@@ -17,7 +17,7 @@ public sealed class RecordPhotos(
     RecordEditing editing
 ) : IFeature
 {
-    public const int Most = 30;
+    public const int Max = 30;
 
     /// <summary>In the record's order; null if it has none.</summary>
     public async Task<MinutesPhoto[]?> Of(RecordText text)
@@ -43,7 +43,7 @@ public sealed class RecordPhotos(
     public Task<Refusal?> Add(Actor by, string id, string? request, string name, NewMedia kind, Stream content) =>
         editing.Run(by, request, id, async (meeting, _) =>
         {
-            if ((await records.Working(meeting, await minutes.NewestSigned(id))).Photos.Length >= Most)
+            if ((await records.Working(meeting, await minutes.NewestSigned(id))).Photos.Length >= Max)
             {
                 return RecordRefusals.PhotosFull;
             }

@@ -173,7 +173,7 @@ public sealed class AttendanceSheets(NodeDoor door, YearAttendance attendance) :
                 year.First.Year,
                 meetings,
                 [.. people.OrderBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal).Select(RowOf)],
-                people.Count == Paging.Most ? people[^1].Member : null
+                people.Count == Paging.Max ? people[^1].Member : null
             )
         );
 

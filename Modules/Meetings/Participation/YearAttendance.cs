@@ -82,7 +82,7 @@ public sealed class YearAttendance(
         Period year,
         string? after,
         CancellationToken cancellation
-    ) => roster.Page(IsListed(node, year), "", after, Paging.Most, cancellation);
+    ) => roster.Page(IsListed(node, year), "", after, Paging.Max, cancellation);
 
     /// <summary>By member, the earliest first.</summary>
     /// <param name="node">Where they are on the roster, or the branch of their groups.</param>

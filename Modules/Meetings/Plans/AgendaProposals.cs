@@ -156,7 +156,7 @@ public sealed class AgendaProposals(
             $"""
             select p.id, p.gathering, p.member, m.name, p.title, p.at, p.state, p.answer, p.decided_at
             from agenda_proposal p join member m on m.id = p.member
-            where {which} order by p.state <> 'Open', p.at, p.id limit {Paging.Most}
+            where {which} order by p.state <> 'Open', p.at, p.id limit {Paging.Max}
             """
         );
 }

@@ -69,7 +69,7 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
                 new NewMedia(by.Member, null, MediaPurpose.File, null, "application/octet-stream", 0, 0)
                 {
                     Name = name,
-                    Most = PlanRules.MaxPaperBytes,
+                    Max = PlanRules.MaxPaperBytes,
                 },
                 content
             );

@@ -86,7 +86,7 @@ public sealed class PlanQueries(HubDatabase database) : IFeature
                         and not exists (select 1 from meeting_reply r where r.gathering = g.id and r.member = {member})
                         and not exists (select 1 from excuse e where e.gathering = g.id and e.member = {member})))
                     and {GatheringQueries.Covers(member)}
-                order by g.opens_at, g.id limit {Paging.Most}
+                order by g.opens_at, g.id limit {Paging.Max}
                 """,
                 cancellation
             )

@@ -8,15 +8,15 @@ public sealed class ReplayFile(Recordings recordings) : IWebFeature
 {
     public const string ContentType = "audio/ogg";
 
-    /// <param name="most">Packets after which the file ends.</param>
-    public async Task WriteAsync(ReplayTimeline timeline, Stream file, int most, CancellationToken cancellation)
+    /// <param name="max">Packets after which the file ends.</param>
+    public async Task WriteAsync(ReplayTimeline timeline, Stream file, int max, CancellationToken cancellation)
     {
         var ogg = new OggWriter(file);
         using var mixer = new VoiceMixer();
         var waiting = new Queue<PlacedTake>(timeline.Takes);
         var voicesAt = new Dictionary<int, List<(string, ReadOnlyMemory<byte>)>>();
         await ogg.BeginAsync(cancellation);
-        for (var position = 0; position < Math.Min(timeline.Length, most); position++)
+        for (var position = 0; position < Math.Min(timeline.Length, max); position++)
         {
             while (waiting.TryPeek(out var next) && next.Position == position)
             {

@@ -88,7 +88,7 @@ public sealed class ScreenCuts(ScreenRecordings screens, LogQueries log, IScreen
     /// <summary>Each is small enough for one upload.</summary>
     private static IEnumerable<ScreenTake> TakesOf(string member, IEnumerable<byte[]> frames) =>
         frames
-            .Chunk(MediaStore.MostBytes / FeedLimits.MaxFrameBytes)
+            .Chunk(MediaStore.MaxBytes / FeedLimits.MaxFrameBytes)
             .Select(part =>
             {
                 var (first, last) = (FrameHeader.Of(part[0]), FrameHeader.Of(part[^1]));

@@ -23,7 +23,7 @@ public sealed class GatheringDesk(
             $"""
             select id, type, topic, node_path as path, summoner,
                 case when summoned_at > closed_at then summoned_at else closed_at end as at, node
-            from gathering where node_path in {own} and state = 'Closed' order by closed_at, id limit {Paging.Most}
+            from gathering where node_path in {own} and state = 'Closed' order by closed_at, id limit {Paging.Max}
             """,
             cancellation
         );
@@ -36,7 +36,7 @@ public sealed class GatheringDesk(
             join gathering g on g.id = w.gathering
             where g.summoner = {officer.Member}
                 or g.node in ({DeskScope.Near(DeskScope.NodesOf(officer, Rights.AskOfficer))})
-            order by w.at, g.id limit {Paging.Most}
+            order by w.at, g.id limit {Paging.Max}
             """,
             cancellation
         );

@@ -12,7 +12,7 @@ namespace Modules.Meetings;
 public sealed class GatheringRoutes : IRoutes
 {
     private const int LogPage = 200;
-    private const int LogPageMost = 500;
+    private const int MaxLogPage = 500;
 
     public void Map(IEndpointRouteBuilder api)
     {
@@ -74,7 +74,7 @@ public sealed class GatheringRoutes : IRoutes
         CancellationToken cancellation = default
     )
     {
-        if (after < 0 || count is < 1 or > LogPageMost)
+        if (after < 0 || count is < 1 or > MaxLogPage)
         {
             return Rulebook.Invalid;
         }

@@ -10,7 +10,7 @@ namespace Modules.Meetings;
 /// </summary>
 public sealed class MentionQueries(HubDatabase database, NameRule names, NamesakeHints namesakes) : IFeature
 {
-    private const int Most = 1000;
+    private const int Max = 1000;
 
     /// <summary>The authors of this many last messages are offered too.</summary>
     private const int RecentMessages = 100;
@@ -115,7 +115,7 @@ public sealed class MentionQueries(HubDatabase database, NameRule names, Namesak
             select m.id as member, m.name from member m
             where m.node in
                 ({MemberQueries.BranchPartsOf(by.Branch.Id)}) and m.id <> {by.Member} and exists ({takesPart})
-            order by m.name, m.id limit {Most}
+            order by m.name, m.id limit {Max}
             """,
             cancellation
         );

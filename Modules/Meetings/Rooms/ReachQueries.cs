@@ -14,7 +14,7 @@ public sealed class ReachQueries(
     TimeProvider clock
 ) : IFeature
 {
-    private const int NamesMost = 200;
+    private const int MaxNames = 200;
 
     /// <param name="detail">With <see cref="Reached.Absent"/>.</param>
     public async Task<Reached> Read(
@@ -40,7 +40,7 @@ public sealed class ReachQueries(
             ));
         var (waiting, names) = (
             people[Progress.Waits].Count(),
-            RosterScope.KeepsAttendance(gathering.Charter, officer) ? NamesMost : 0
+            RosterScope.KeepsAttendance(gathering.Charter, officer) ? MaxNames : 0
         );
         return new Reached(
             (await figures.Of(gathering.Charter.Id, cancellation)).Expected - waiting - lost.Length,

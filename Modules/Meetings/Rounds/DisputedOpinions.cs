@@ -19,7 +19,7 @@ public sealed class DisputedOpinions(HubDatabase database) : IFeature, IDesk
                 officer
             )}
                 and g.node in ({DeskScope.Near(DeskScope.NodesOf(officer, Rights.AskOfficer))})
-            group by g.id, g.type, g.topic, g.node_path, g.summoner order by since, g.id limit {Paging.Most}
+            group by g.id, g.type, g.topic, g.node_path, g.summoner order by since, g.id limit {Paging.Max}
             """,
             cancellation
         );

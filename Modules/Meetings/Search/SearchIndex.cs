@@ -35,7 +35,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
     private const int RoomsPart = 100;
     private const int NewRoomsTogether = 10;
     private const int ItemsPart = 20;
-    private const int BehindMost = 500;
+    private const int MaxBehind = 500;
 
     /// <summary>How long a turn goes on.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromMilliseconds(500);
@@ -119,7 +119,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
                         union all select id, head, at from study_thread) r
                 left join search_place p on p.id = r.id
                 where r.head > coalesce(p.seq, 0) and not (r.id in {_bad.Aside()})
-                order by r.at desc, r.id limit {BehindMost}
+                order by r.at desc, r.id limit {MaxBehind}
                 """,
                 cancellation
             )
@@ -128,7 +128,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
             _behind.Enqueue(room);
         }
 
-        _compared = _behind.Count < BehindMost ? time.GetTimestamp() : null;
+        _compared = _behind.Count < MaxBehind ? time.GetTimestamp() : null;
         _comparedAll = isAll ? _compared : _comparedAll;
     }
 

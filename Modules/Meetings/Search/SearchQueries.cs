@@ -49,16 +49,16 @@ public sealed class SearchQueries(
     IThreadSource threads
 ) : IFeature
 {
-    private const int PageMost = 20;
+    private const int MaxPage = 20;
     private const int Part = 40;
 
     /// <summary>
     /// After so many that were nothing for the member, the page ends: no question occupies the hub for long.
     /// </summary>
-    private const int LookedAtMost = 400;
+    private const int MaxLookedAt = 400;
 
     /// <summary>Who may read in more organisations is not looked up one by one.</summary>
-    private const int NodesMost = 200;
+    private const int MaxNodes = 200;
     private const int AtOnce = 4;
 
     private static readonly SemaphoreSlim All = new(AtOnce);
@@ -101,7 +101,7 @@ public sealed class SearchQueries(
         var own = (await chats.OfMember(by.Member, cancellation)).ToDictionary(static chat => chat.Id);
         var places = Array.ConvertAll(await Places(by, own.Keys, cancellation), SearchIndex.KeyOf);
         var hits = new List<SearchHit>();
-        for (var lookedAt = 0; lookedAt < LookedAtMost; lookedAt += Part)
+        for (var lookedAt = 0; lookedAt < MaxLookedAt; lookedAt += Part)
         {
             var found = await index.Find(words.Keys, places, before, Part, cancellation);
             var there = await Read(by, own, found, cancellation);
@@ -123,7 +123,7 @@ public sealed class SearchQueries(
                             it.File
                         )
                     );
-                    if (hits.Count == PageMost)
+                    if (hits.Count == MaxPage)
                     {
                         return new SearchPage([.. hits], $"{before}");
                     }
@@ -156,13 +156,13 @@ public sealed class SearchQueries(
         {
             nodes.UnionWith(
                 await database.Query<string>(
-                    $"select id from node where path >= {path} and path < {Paths.End(path)} limit {NodesMost + 1}",
+                    $"select id from node where path >= {path} and path < {Paths.End(path)} limit {MaxNodes + 1}",
                     cancellation
                 )
             );
         }
 
-        return [.. own, SearchIndex.Items, .. nodes.Count > NodesMost ? [SearchIndex.Gatherings] : nodes];
+        return [.. own, SearchIndex.Items, .. nodes.Count > MaxNodes ? [SearchIndex.Gatherings] : nodes];
     }
 
     /// <summary>

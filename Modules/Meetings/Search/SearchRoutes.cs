@@ -7,7 +7,7 @@ namespace Modules.Meetings;
 
 /// <summary>What somebody looks for.</summary>
 /// <param name="After">The <c>next</c> of the page before.</param>
-public sealed record SearchFor([Text(SearchWords.CodePointsMost)] string? Words, [Optional] string? After);
+public sealed record SearchFor([Text(SearchWords.MaxCodePoints)] string? Words, [Optional] string? After);
 
 /// <summary>
 /// Searches what the member may read. The words come in the body: addresses are kept by proxies and browsers.
@@ -26,7 +26,7 @@ public sealed class SearchRoutes : IRoutes
     )
     {
         var before = long.MaxValue;
-        return PlainText.CodePoints(asked.Words ?? "") > SearchWords.CodePointsMost ? SearchRefusals.Long
+        return PlainText.CodePoints(asked.Words ?? "") > SearchWords.MaxCodePoints ? SearchRefusals.Long
             : SearchWords.Of(asked.Words ?? "") is not { } words ? SearchRefusals.Short
             : asked.After is { } after
             && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out before)

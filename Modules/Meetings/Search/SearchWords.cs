@@ -6,10 +6,10 @@ namespace Modules.Meetings;
 /// </summary>
 public sealed class SearchWords
 {
-    public const int CodePointsMost = 100;
+    public const int MaxCodePoints = 100;
 
     /// <summary>How much of a text is shown, and how much of that stands before the first word.</summary>
-    private const int ShownMost = 90,
+    private const int MaxShown = 90,
         Before = 24;
     private readonly string[] _words;
 
@@ -74,7 +74,7 @@ public sealed class SearchWords
 
         var first = Math.Max(0, Array.IndexOf(marked, true));
         var start = Whole(text, Math.Max(text.LastIndexOf('\n', first) + 1, first - Before));
-        var end = Whole(text, Math.Min(text.Length, start + ShownMost));
+        var end = Whole(text, Math.Min(text.Length, start + MaxShown));
         var pieces = new List<string>();
         for (var at = start; at < end; )
         {

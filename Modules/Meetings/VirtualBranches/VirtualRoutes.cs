@@ -169,7 +169,7 @@ public sealed class VirtualRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (q?.Length > Shape.IdMost)
+        if (q?.Length > Shape.MaxId)
         {
             return Rulebook.Invalid;
         }
@@ -196,7 +196,7 @@ public sealed class VirtualRoutes : IRoutes
             .Where(p => !OutsideTree.IsOutside(p) && Rights.AskOfficer(by, p) is null)
             .OrderBy(static p => p.Length)
             .FirstOrDefault();
-        if (path is null || q?.Length > Shape.IdMost)
+        if (path is null || q?.Length > Shape.MaxId)
         {
             return path is null ? RightRefusals.OfficerOnly : Rulebook.Invalid;
         }
@@ -338,7 +338,7 @@ public sealed class VirtualRoutes : IRoutes
         if (
             (
                 !leads && !row.IsUnder(by) ? VirtualRefusals.LeaderOnly
-                : q?.Length > Shape.IdMost || after?.Length > Shape.IdMost ? Rulebook.Invalid
+                : q?.Length > Shape.MaxId || after?.Length > Shape.MaxId ? Rulebook.Invalid
                 : null
             ) is
             { } refusal
@@ -381,7 +381,7 @@ public sealed class VirtualRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (q?.Length > Shape.IdMost || county?.Length > Shape.IdMost)
+        if (q?.Length > Shape.MaxId || county?.Length > Shape.MaxId)
         {
             return Rulebook.Invalid;
         }
@@ -424,7 +424,7 @@ public sealed class VirtualRoutes : IRoutes
 
     private static long Moment(string? text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var ms)
-        && ms < VirtualQueries.MomentMost
+        && ms < VirtualQueries.MaxMoment
             ? ms
             : 0;
 }

@@ -16,7 +16,7 @@ public sealed record RemoveCardDues(string? RequestId, string? Month, [Text(200)
 public sealed class CardDues(CommandRunner commands, HubDatabase database, CardService cards, HubCalendar calendar)
     : IFeature
 {
-    private const long FenMost = 10_000_000;
+    private const long MaxFen = 10_000_000;
 
     public Task<Refusal?> Enter(Actor by, string id, EnterCardDues asked) =>
         commands.Run(by.Member, asked.RequestId, $"{id}/EnterDues", now => Decide(by, id, asked, now));
@@ -145,6 +145,6 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
             )
             && first <= calendar.DateOf(now)
             && first.AddMonths(1) > calendar.DateOf(since);
-        return isMonth && asked.Fen is >= 1 and <= FenMost ? null : CardRefusals.Dues;
+        return isMonth && asked.Fen is >= 1 and <= MaxFen ? null : CardRefusals.Dues;
     }
 }

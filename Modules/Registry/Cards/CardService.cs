@@ -124,7 +124,7 @@ public sealed class CardService(
     IPaidMonths dues
 ) : IFeature, IDueSource, IApprovals
 {
-    private const int MonthsMost = 6;
+    private const int MaxMonths = 6;
     internal const string Notice = "card";
 
     /// <summary>Cards that are ended at one turn of the clock; the others wait for the next.</summary>
@@ -282,7 +282,7 @@ public sealed class CardService(
                             nodes
                         )}) or host in {nodes} or (state = 'Requested' and {Desk} in {nodes})
                         order by case state when 'Requested' then 0 when 'Running' then 1 else 2 end, asked_at desc,
-                            id limit {Paging.Most}
+                            id limit {Paging.Max}
                         """
                     ),
                     cancellation
@@ -380,7 +380,7 @@ public sealed class CardService(
             start = card.Since!.Value;
         }
 
-        return start.AddMonths(MonthsMost);
+        return start.AddMonths(MaxMonths);
     }
 
     private Task<Refusal?> Decide(

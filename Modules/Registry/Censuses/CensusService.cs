@@ -124,7 +124,7 @@ public sealed class CensusService(
     TimeProvider clock
 ) : IFeature, IDesk, IDisposable
 {
-    public const int ApplyMost = 200;
+    public const int MaxApply = 200;
     internal const string Kind = "census";
     private const string KeyPrefix = "x-";
 
@@ -276,7 +276,7 @@ public sealed class CensusService(
                 : Rights.AskOfficer(by, census.Path)
                     ?? (
                         asked.Members is null ? Rulebook.Invalid
-                        : asked.Members.Length is 0 or > ApplyMost || !asked.Members.All(RequestId.IsValid)
+                        : asked.Members.Length is 0 or > MaxApply || !asked.Members.All(RequestId.IsValid)
                             ? CensusRefusals.Choice
                         : census.ClosedAt is null ? CensusRefusals.Open
                         : null

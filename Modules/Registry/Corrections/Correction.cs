@@ -55,7 +55,7 @@ public sealed record FileCorrection(
     string? RequestId,
     [property: JsonRequired] CorrectionField Field,
     [Optional] string? Wanted,
-    [Optional, Text(CorrectionService.ReasonMost, Lines = true)] string? Reason,
+    [Optional, Text(CorrectionService.MaxReason, Lines = true)] string? Reason,
     [Optional] string? About
 );
 
@@ -67,7 +67,7 @@ public sealed record WithdrawCorrection(string? RequestId);
 public sealed record DecideCorrection(
     string? RequestId,
     [property: JsonRequired] bool Apply,
-    [Optional, Text(CorrectionService.ReasonMost, Lines = true)] string? Answer,
+    [Optional, Text(CorrectionService.MaxReason, Lines = true)] string? Answer,
     [Optional] double? Figure
 );
 

@@ -25,7 +25,7 @@ public sealed class CorrectionService(
     WorkingDays workingDays
 ) : IFeature, IDueSource, IDesk, IDeskDeadlines
 {
-    internal const int ReasonMost = 500;
+    internal const int MaxReason = 500;
     internal const string Notice = "correction";
 
     /// <summary>The law gives fifteen working days; the hub reminds well before.</summary>
@@ -426,7 +426,7 @@ public sealed class CorrectionService(
         [
             .. (
                 await Query(
-                    $"where c.member = {member} order by c.filed_at desc, c.id limit {Paging.Most}",
+                    $"where c.member = {member} order by c.filed_at desc, c.id limit {Paging.Max}",
                     cancellation
                 )
             ).Select(static one => one with { Member = null, Organisation = null }),
@@ -451,9 +451,9 @@ public sealed class CorrectionService(
     {
         Sql below = $"n.path >= {path} and n.path < {Paths.End(path)}";
         return open
-            ? Query($"where {below} and c.state = 'Open' order by c.due_at, c.id limit {Paging.Most}", cancellation)
+            ? Query($"where {below} and c.state = 'Open' order by c.due_at, c.id limit {Paging.Max}", cancellation)
             : Query(
-                $"where {below} and c.state <> 'Open' order by c.decided_at desc, c.id limit {Paging.Most}",
+                $"where {below} and c.state <> 'Open' order by c.decided_at desc, c.id limit {Paging.Max}",
                 cancellation
             );
     }
@@ -465,7 +465,7 @@ public sealed class CorrectionService(
                 where c.state = 'Open'
                     and coalesce(d.id,
                     m.node) in ({DeskScope.Near(DeskScope.NodesOf(officer))})
-                order by c.due_at, c.id limit {Paging.Most}
+                order by c.due_at, c.id limit {Paging.Max}
                 """,
                 cancellation
             )
@@ -607,7 +607,7 @@ public sealed class CorrectionService(
     {
         var runes = (text ?? "").Trim().EnumerateRunes();
         var count = runes.Count();
-        return count <= ReasonMost
+        return count <= MaxReason
             && (!PlainText.IsBlank(text) || !needed)
             && !runes.Any(static rune => Rune.IsControl(rune) && !Rune.IsWhiteSpace(rune));
     }

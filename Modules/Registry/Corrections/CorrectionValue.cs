@@ -6,7 +6,7 @@ namespace Modules.Registry;
 /// <summary>What may stand in a field: the same forms as in a roster.</summary>
 public static class CorrectionValue
 {
-    private const int NameMost = 50;
+    private const int MaxName = 50;
 
     /// <summary>
     /// The value in the form that is stored; null where it is malformed. Enums come by their names in any case.
@@ -22,7 +22,7 @@ public static class CorrectionValue
 
         return field switch
         {
-            CorrectionField.Name => RosterWords.ToName(text) is { } name && name.EnumerateRunes().Count() <= NameMost
+            CorrectionField.Name => RosterWords.ToName(text) is { } name && name.EnumerateRunes().Count() <= MaxName
                 ? name
                 : null,
             CorrectionField.Phone => RosterWords.ToTypedPhone(text),

@@ -14,12 +14,12 @@ namespace Modules.Registry;
 [OpenToUnconfirmed]
 public sealed class DeclarationRoutes : IRoutes
 {
-    private const int CountiesMost = 500;
+    private const int MaxCounties = 500;
 
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/declarations/places", async (TreeQueries tree, CancellationToken cancellation) =>
-                Answers.Ok(await tree.Counties(CountiesMost, cancellation))
+                Answers.Ok(await tree.Counties(MaxCounties, cancellation))
             )
             .AllowAnonymous();
         api.MapLazyPost("/declarations", Declare).AllowAnonymous();

@@ -7,7 +7,7 @@ namespace Modules.Registry;
 public static class DeclarationRules
 {
     internal const int NameCodePoints = 40;
-    private const int PhoneMost = 20;
+    private const int MaxPhone = 20;
     private static readonly DateOnly First = new(1921, 7, 1);
 
     /// <summary>What was said with texts cleaned, or the rule that refuses.</summary>
@@ -60,7 +60,7 @@ public static class DeclarationRules
         : RosterWords.ToTypedPhone(phone) ?? phone;
 
     private static bool IsPlainPhone(string phone) =>
-        phone.Length <= PhoneMost && phone.All(static c => char.IsAsciiDigit(c) || c is '+' or '-' or ' ');
+        phone.Length <= MaxPhone && phone.All(static c => char.IsAsciiDigit(c) || c is '+' or '-' or ' ');
 
     /// <summary>
     /// Null: a member in this standing may declare; whose formal relation is on record asks for a transfer.

@@ -120,8 +120,8 @@ public sealed class DeclarationService(
 ) : IFeature, IDesk
 {
     /// <summary>Declarations without a session that may wait at one desk: a flood fills no more than this.</summary>
-    private const int WaitingMost = 2_000;
-    private const int LinesMost = 100;
+    private const int MaxWaiting = 2_000;
+    private const int MaxLines = 100;
 
     /// <summary>
     /// Under which numbers are issued where neither the branch nor the person names a county: no region of its own.
@@ -172,7 +172,7 @@ public sealed class DeclarationService(
             by is null
             && await database.First<long>(
                 $"select count(*) from declaration where node = {node} and state = 'Waiting' and member is null"
-            ) >= WaitingMost
+            ) >= MaxWaiting
         )
         {
             return DeclarationRefusals.Full;
@@ -278,7 +278,7 @@ public sealed class DeclarationService(
                     $"""
                     select id, case when member is null then 0 else 1 end as member, name, category,
                         substr(joined, 1, 7) as joined, region, place, employer, phone, note, at
-                    from declaration where state = 'Waiting' and node in ({nodes}) order by at, id limit {LinesMost}
+                    from declaration where state = 'Waiting' and node in ({nodes}) order by at, id limit {MaxLines}
                     """,
                     cancellation
                 )

@@ -126,7 +126,7 @@ public sealed class AdmissionReviews(
             left join development d on d.member = m.id and d.stage = m.category
             where n.id in ({DeskScope.Near(nodes)}) and m.node = n.id and m.category = 'Candidate'
                 and not exists (select 1 from admission_review r where r.member = m.id and r.reviewed_on is not null)
-            order by d.since, m.id limit {Paging.Most}
+            order by d.since, m.id limit {Paging.Max}
             """,
             cancellation
         );

@@ -103,7 +103,7 @@ public sealed class BranchVotes(
             foreach (var (topic, step) in Steps)
             {
                 if (
-                    await Ask(meeting, person, topic, StepOf(meeting, topic, DevelopmentRules.ExtensionMonthsLeast))
+                    await Ask(meeting, person, topic, StepOf(meeting, topic, DevelopmentRules.MinExtensionMonths))
                     is null
                 )
                 {

@@ -82,7 +82,7 @@ public sealed class DevelopmentRoutes : IRoutes
             today,
             place.Node.Name,
             [.. lines],
-            lines.Count == DevelopmentService.BoardMost
+            lines.Count == DevelopmentService.MaxBoard
         );
     }
 

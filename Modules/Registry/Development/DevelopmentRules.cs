@@ -5,11 +5,11 @@ namespace Modules.Registry;
 /// <summary>What a step asks and where it leads (rules §9): pure.</summary>
 public static class DevelopmentRules
 {
-    public const int ExtensionMonthsLeast = 6;
+    public const int MinExtensionMonths = 6;
 
     /// <summary>No branch and no committee has fewer voters.</summary>
     private const int SmallestBody = 3;
-    private const int ExtensionMonthsMost = 12;
+    private const int MaxExtensionMonths = 12;
 
     /// <summary>
     /// The file to decide on: what is on record, unless the member's category was changed beside it (by a roster, by
@@ -92,7 +92,7 @@ public static class DevelopmentRules
             : null;
 
         static bool Passes(PastVote vote, VoteRule rule, int mostAyes) =>
-            vote.Base is >= SmallestBody and <= Gates.MostVoters
+            vote.Base is >= SmallestBody and <= Gates.MaxVoters
             && vote.Present >= Gates.Present(rule, vote.Base)
             && vote.Present <= vote.Base
             && vote.Ayes >= Gates.Majority(vote.Base)
@@ -124,7 +124,7 @@ public static class DevelopmentRules
             DevelopmentStep.Candidate => file.Stage == Category.Activist ? Dated(file) : DevelopmentRefusals.Order,
             DevelopmentStep.Admitted => file.Stage == Category.Candidate ? null : DevelopmentRefusals.Order,
             DevelopmentStep.Extended => file.Stage != Category.Probationary ? DevelopmentRefusals.Order
-            : file.Extended || step.Months is < ExtensionMonthsLeast or > ExtensionMonthsMost
+            : file.Extended || step.Months is < MinExtensionMonths or > MaxExtensionMonths
                 ? DevelopmentRefusals.Extension
             : Dated(file) ?? NeedsReason(step),
             DevelopmentStep.Converted => file.Stage == Category.Probationary ? Dated(file) : DevelopmentRefusals.Order,

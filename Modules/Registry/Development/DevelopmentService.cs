@@ -174,7 +174,7 @@ public sealed class DevelopmentService(
 ) : IFeature, IDesk
 {
     /// <summary>People whom one board shows.</summary>
-    public const int BoardMost = 500;
+    public const int MaxBoard = 500;
 
     /// <summary>Steps that may be taken within this time are brought to mind.</summary>
     private const int DaysAhead = 30;
@@ -374,7 +374,7 @@ public sealed class DevelopmentService(
                     and d.due <= {calendar.DateOf(now).AddDays(DaysAhead)} and m.id <> {officer.Member}
                     and not {AwaitsApproval(calendar.DateOf(now))}
                     and m.node in ({DeskScope.Near(DeskScope.NodesOf(officer))})
-                order by d.due, d.member limit {BoardMost}
+                order by d.due, d.member limit {MaxBoard}
                 """,
                 cancellation
             )
@@ -452,7 +452,7 @@ public sealed class DevelopmentService(
                     and m.id <> {officer.Member}
                     and not exists (select 1 from development d where d.member = m.id and d.stage = m.category)
                     and not {AwaitsApproval(calendar.DateOf(now))}
-                order by m.joined_on, m.id limit {BoardMost}
+                order by m.joined_on, m.id limit {MaxBoard}
                 """,
                 cancellation
             )
@@ -477,7 +477,7 @@ public sealed class DevelopmentService(
             left join development d on d.member = m.id and d.stage = m.category
             where n.path >= {path} and n.path < {Paths.End(path)} and n.dissolved_at is null
                 and m.category in ('Applicant', 'Activist', 'Candidate', 'Probationary') and {which}
-            order by case when d.due is null then 1 else 0 end, d.due, n.path, m.name, m.id limit {BoardMost}
+            order by case when d.due is null then 1 else 0 end, d.due, n.path, m.name, m.id limit {MaxBoard}
             """,
             cancellation
         );

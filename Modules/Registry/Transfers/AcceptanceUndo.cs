@@ -20,7 +20,7 @@ public sealed class AcceptanceUndo(
     ITransferDues dues
 ) : IFeature
 {
-    private const int DaysMost = 30;
+    private const int MaxDays = 30;
 
     public Task<Refusal?> Undo(Actor by, string id, UndoAcceptance asked) =>
         commands.Run(by.Member, asked.RequestId, $"{id}/{nameof(UndoAcceptance)}", async now =>
@@ -58,7 +58,7 @@ public sealed class AcceptanceUndo(
         Approval.Bars(by, it.Member) ? TransferRefusals.Self
         : !TransferRights.Holds(by, it.Target ?? it.SourceOffice) ? TransferRefusals.Hands
         : it.AcceptedAt is not { } accepted ? TransferRefusals.State
-        : accepted.AddDays(DaysMost) < now ? TransferRefusals.UndoLate
+        : accepted.AddDays(MaxDays) < now ? TransferRefusals.UndoLate
         : null;
 
     private Task<IReadOnlyList<Move>> Moves(string id) =>

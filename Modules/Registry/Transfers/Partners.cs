@@ -33,7 +33,7 @@ public sealed class Partners(
 ) : IFeature
 {
     /// <summary>What fits into a QR code.</summary>
-    private const int TextMost = 2_300;
+    private const int MaxText = 2_300;
     private const int FingerprintBytes = 16;
 
     // Chinese stays unescaped, which halves the QR code.
@@ -194,7 +194,7 @@ public sealed class Partners(
     {
         try
         {
-            return text is { Length: <= TextMost }
+            return text is { Length: <= MaxText }
                 ? JsonSerializer.Deserialize<T>(Base64Url.DecodeFromChars(text), Json)
                 : null;
         }

@@ -304,7 +304,7 @@ public sealed class PocketService(
                 t.issued_at, t.letter_until,
                 (select count(*) from outreach o where o.transfer = t.id) as sought,
                 (select max(o.at) from outreach o where o.transfer = t.id) as sought_at
-            from {order} where {OpenLetters(path)} order by t.issued_at, t.id limit {Paging.Most}
+            from {order} where {OpenLetters(path)} order by t.issued_at, t.id limit {Paging.Max}
             """,
             cancellation
         );

@@ -374,7 +374,7 @@ public static class TransferLimits
     public const int FoundWithinMonths = 12;
 
     /// <summary>Members whom one case moves at most: they change in one transaction.</summary>
-    public const int UnitMost = 2_000;
+    public const int MaxUnit = 2_000;
 }
 
 /// <summary>A tenant's policy on transfers.</summary>

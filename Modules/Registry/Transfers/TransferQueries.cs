@@ -61,7 +61,7 @@ public sealed class TransferQueries(HubDatabase database, IOrganisationStore org
                     $"""
                     where (t.desk in {nodes} or t.above in {nodes})
                         and (t.member is null or t.member <> {Flow.Transfer.Barred(officer)})
-                        order by t.deadline, t.id limit {Paging.Most}
+                        order by t.deadline, t.id limit {Paging.Max}
                     """
                 ),
                 cancellation
@@ -92,7 +92,7 @@ public sealed class TransferQueries(HubDatabase database, IOrganisationStore org
                     where s.seq = 1 and s.actor = {officer.Member} and u.member is null
                         and exists (select 1 from node o where o.id in {nodes}
                             and substr(n.path, 1, length(o.path)) = o.path)))
-            order by t.since desc, t.id limit {Paging.Most}
+            order by t.since desc, t.id limit {Paging.Max}
             """;
         return AtDesk(officer, nodes, await database.Query<Transfer>(Select(involved), cancellation));
     }
@@ -130,7 +130,7 @@ public sealed class TransferQueries(HubDatabase database, IOrganisationStore org
 
     public Task<IReadOnlyList<OutreachLine>> Outreach(string id, CancellationToken cancellation) =>
         database.Query<OutreachLine>(
-            $"select at, way, note, made_by_name as name from outreach where transfer = {id} order by at, id limit {Paging.Most}",
+            $"select at, way, note, made_by_name as name from outreach where transfer = {id} order by at, id limit {Paging.Max}",
             cancellation
         );
 
@@ -201,7 +201,7 @@ public sealed class TransferQueries(HubDatabase database, IOrganisationStore org
     /// <summary>Everyone on the node's own roster, at most one more than may move at once.</summary>
     public Task<IReadOnlyList<Standing>> Roster(string node, CancellationToken cancellation = default) =>
         database.Query<Standing>(
-            $"select id as member, version, node, category, relation from member m where {MemberQueries.OnOwnRoster(node)} order by id limit {TransferLimits.UnitMost + 1}",
+            $"select id as member, version, node, category, relation from member m where {MemberQueries.OnOwnRoster(node)} order by id limit {TransferLimits.MaxUnit + 1}",
             cancellation
         );
 

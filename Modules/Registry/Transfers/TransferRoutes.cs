@@ -10,8 +10,8 @@ namespace Modules.Registry;
 [OpenToUnconfirmed]
 public sealed class TransferRoutes : IRoutes
 {
-    private const int TargetsMost = 20;
-    private const int SearchMost = 40;
+    private const int MaxTargets = 20;
+    private const int MaxSearch = 40;
 
     public void Map(IEndpointRouteBuilder api)
     {
@@ -91,12 +91,12 @@ public sealed class TransferRoutes : IRoutes
     )
     {
         var text = (q ?? "").Trim();
-        return text.Length > SearchMost
+        return text.Length > MaxSearch
             ? Rulebook.Invalid
             : Answers.Ok(
                 text.Length == 0
-                    ? await transfers.Near(by.Actor.Branch.Id, TargetsMost, cancellation)
-                    : await transfers.Targets(text, TargetsMost, cancellation)
+                    ? await transfers.Near(by.Actor.Branch.Id, MaxTargets, cancellation)
+                    : await transfers.Targets(text, MaxTargets, cancellation)
             );
     }
 
@@ -148,7 +148,7 @@ public sealed class TransferRoutes : IRoutes
             roster.Count,
             roster.Count(static s => s.Relation == Relation.Registered),
             held,
-            held == 0 && roster.Count is > 0 and <= TransferLimits.UnitMost && from.Id != to.Id
+            held == 0 && roster.Count is > 0 and <= TransferLimits.MaxUnit && from.Id != to.Id
         );
     }
 

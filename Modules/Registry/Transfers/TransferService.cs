@@ -184,7 +184,7 @@ public sealed class TransferService(
                 !TransferRights.SendsUnits(by, source) ? TransferRefusals.Hands
                 : note is null ? TransferRefusals.Text
                 : !TakesIn(target, asked.Target) || asked.Target == asked.Source ? TransferRefusals.Target
-                : roster.Count is 0 or > TransferLimits.UnitMost ? TransferRefusals.Unit
+                : roster.Count is 0 or > TransferLimits.MaxUnit ? TransferRefusals.Unit
                 : await queries.Held(asked.Source!) > 0 ? TransferRefusals.Running
                 : null;
             if (refusal is not null)

@@ -245,7 +245,7 @@ public sealed class ActivityQueries(
             union all
             select a.id, a.title, a.at, a.due_at, 'mark' from activity a where a.state = {ActivityState.Judging}
                 and a.due_at > {now} and {officer.Member} in ({unmarked})
-            limit {Paging.Most}
+            limit {Paging.Max}
             """,
             cancellation
         );

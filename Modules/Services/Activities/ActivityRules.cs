@@ -6,10 +6,10 @@ namespace Modules.Services;
 /// <summary>What a plan has to be like.</summary>
 internal static partial class ActivityRules
 {
-    public const int TitleMost = 60;
-    public const int TextMost = 4_000;
-    public const int PlacesMost = 2_000;
-    private const int OptionsMost = 3;
+    public const int MaxTitle = 60;
+    public const int MaxText = 4_000;
+    public const int MaxPlaces = 2_000;
+    private const int MaxOptions = 3;
     private static readonly TimeSpan Ahead = TimeSpan.FromDays(366);
     private static readonly TimeSpan Longest = TimeSpan.FromDays(7);
 
@@ -17,7 +17,7 @@ internal static partial class ActivityRules
     public static (ActivityPlan Plan, Refusal? Refusal) Check(ActivityPlan? plan, DateTimeOffset now)
     {
         if (
-            plan is not { Options: { Length: >= 1 and <= OptionsMost } options }
+            plan is not { Options: { Length: >= 1 and <= MaxOptions } options }
             || options.Any(static it => it is null)
         )
         {
@@ -43,7 +43,7 @@ internal static partial class ActivityRules
         };
         return (
             plan,
-            options.Any(static it => it.Places is < 1 or > PlacesMost) ? ActivityRefusals.Options
+            options.Any(static it => it.Places is < 1 or > MaxPlaces) ? ActivityRefusals.Options
             : !options.All(it => IsTimed(it, now)) || options.Max(static it => it.EndsAt) <= now.Ms()
                 ? ActivityRefusals.Time
             : plan.Kind == ActivityKind.Aid

@@ -19,7 +19,7 @@ public sealed class ActivityService(
     ActivityNotices notices
 ) : IFeature, INodeEnds
 {
-    private const int ProposalsMost = 5;
+    private const int MaxProposals = 5;
 
     /// <summary>Answers the activity's id.</summary>
     public Task<CommandOutcome> Propose(Actor by, ProposeActivity asked) =>
@@ -38,7 +38,7 @@ public sealed class ActivityService(
                     ? Rulebook.NotFound
                     : refusal
                         ?? (
-                            !organises && await database.First<long>(waiting) >= ProposalsMost
+                            !organises && await database.First<long>(waiting) >= MaxProposals
                                 ? ActivityRefusals.Proposals
                                 : null
                         );
@@ -55,7 +55,7 @@ public sealed class ActivityService(
             return organises
                 ? changes
                 : changes
-                    .Must($"update activity set version = 0 where id = {id} and ({waiting}) <= {ProposalsMost}")
+                    .Must($"update activity set version = 0 where id = {id} and ({waiting}) <= {MaxProposals}")
                     .Then(
                         await notices.Send(
                             new ActivityNotice(ActivityNews.Proposed, id, plan.Title, "", now),

@@ -15,11 +15,11 @@ public sealed class ActivityStore(HubDatabase database) : IFeature
     internal async Task<ActivityRow?> Organised(Actor by, string id) =>
         await Visible(by, id) is { } row && row.IsOrganiser(by) ? row : null;
 
-    internal Task<IReadOnlyList<ActivityRow>> Read(Sql which, bool latestFirst = false, int most = Paging.Most) =>
+    internal Task<IReadOnlyList<ActivityRow>> Read(Sql which, bool latestFirst = false, int max = Paging.Max) =>
         database.Query<ActivityRow>(
             $"""
             select a.*, n.name as node_name, n.path from activity a join node n on n.id = a.node
-            where {which} order by a.starts_at * {(latestFirst ? -1 : 1)}, a.id limit {most}
+            where {which} order by a.starts_at * {(latestFirst ? -1 : 1)}, a.id limit {max}
             """
         );
 

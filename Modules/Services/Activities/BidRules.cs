@@ -18,9 +18,9 @@ public sealed record BidStanding(string Unit, int Standing, int? Lot);
 /// </summary>
 public static class BidRules
 {
-    public const int JurorsLeast = 3;
-    public const int JurorsMost = 15;
-    public const int MarkMost = 10;
+    public const int MinJurors = 3;
+    public const int MaxJurors = 15;
+    public const int MaxMark = 10;
 
     public static bool AreSound(IReadOnlyList<BidCriterion> criteria) =>
         criteria.Count is >= 3 and <= 6
@@ -29,7 +29,7 @@ public static class BidRules
 
     /// <summary>Σ weight × mean ÷ 10, to two places.</summary>
     public static decimal Total(IReadOnlyList<BidCriterion> criteria, IReadOnlyCollection<BidMarks> marks) =>
-        Math.Round((decimal)Sum(criteria, marks) / (marks.Count * MarkMost), 2, MidpointRounding.AwayFromZero);
+        Math.Round((decimal)Sum(criteria, marks) / (marks.Count * MaxMark), 2, MidpointRounding.AwayFromZero);
 
     /// <summary>The jurors who have marked every bid. The others are left out for all.</summary>
     public static string[] Complete(

@@ -108,7 +108,7 @@ internal sealed record Contest(
         BidView Show(Bid bid)
         {
             BidMarks[] marks = [.. Marks.Where(it => it.Unit == bid.Node && counting.Contains(it.Juror))];
-            var isShown = marks.Length == counting.Length && marks.Length >= BidRules.JurorsLeast;
+            var isShown = marks.Length == counting.Length && marks.Length >= BidRules.MinJurors;
             return new BidView(
                 bid.Node,
                 bid.Name,

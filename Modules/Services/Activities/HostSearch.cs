@@ -24,8 +24,8 @@ public sealed class HostSearch(
     ActivityNotices notices
 ) : IFeature
 {
-    private const int JointLeast = 2;
-    private const int JointMost = 6;
+    private const int MinJoint = 2;
+    private const int MaxJoint = 6;
 
     public Task<Refusal?> Seek(Actor by, string id, SeekHost asked) =>
         commands.Run(by.Member, asked.RequestId, $"seek {id} {asked.Way}", async now => await store.Organised(by, id)
@@ -213,7 +213,7 @@ public sealed class HostSearch(
 
     private async Task<Changes> AskAll(ActivityRow row, Actor by, string[] units, DateTimeOffset now)
     {
-        if (units.Length is < JointLeast or > JointMost || !await hosts.Exist(units))
+        if (units.Length is < MinJoint or > MaxJoint || !await hosts.Exist(units))
         {
             return ActivityRefusals.Joint;
         }

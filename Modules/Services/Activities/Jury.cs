@@ -55,7 +55,7 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
                 """;
             Sql jury = $"select member from activity_juror where activity = {id}";
             return row.State != ActivityState.Judging ? ActivityRefusals.Changed
-                : contest.Sitting.Length + added.Length is < BidRules.JurorsLeast or > BidRules.JurorsMost
+                : contest.Sitting.Length + added.Length is < BidRules.MinJurors or > BidRules.MaxJurors
                 || !added.All(RequestId.IsValid)
                 || (await database.Query<string>(fit)).Count < added.Length
                     ? ActivityRefusals.BidJurors
@@ -83,7 +83,7 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
                 : contest.Bids.All(it => it.Node != asked.Unit) ? ActivityRefusals.BidUnknown
                 : contest.Marks.Any(it => it.Unit == asked.Unit && it.Juror == by.Member) ? ActivityRefusals.BidMarked
                 : asked.Marks?.Length != contest.Criteria.Count
-                || asked.Marks.Any(static it => it is < 0 or > BidRules.MarkMost)
+                || asked.Marks.Any(static it => it is < 0 or > BidRules.MaxMark)
                     ? ActivityRefusals.BidMarkRange
                 : row.Lock()
                     .TellDesk(row.Node)
@@ -109,7 +109,7 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
             var refusal =
                 row.State != ActivityState.Judging ? ActivityRefusals.Changed
                 : complete.Length < contest.Sitting.Length && now < row.DueAt ? ActivityRefusals.BidMarking
-                : complete.Length < BidRules.JurorsLeast ? ActivityRefusals.BidTooFew
+                : complete.Length < BidRules.MinJurors ? ActivityRefusals.BidTooFew
                 : null;
             if (refusal is not null)
             {

@@ -46,9 +46,9 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
     /// <summary>
     /// Entries of a directory, and services and contacts of an entry: a directory is always read whole.
     /// </summary>
-    private const int Most = 50;
-    private const int PapersMost = 20;
-    private const int DaysMost = 365;
+    private const int Max = 50;
+    private const int MaxPapers = 20;
+    private const int MaxDays = 365;
 
     public Task<CommandOutcome> Add(Actor by, AddAgency asked) =>
         commands.RunFor(by.Member, asked.RequestId, $"agency {asked.Node}", async now =>
@@ -65,7 +65,7 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
 
             var id = Ids.New("ag-");
             Sql listed = $"select count(*) from agency where node = {asked.Node} and removed_at is null";
-            return await database.First<long>(listed) >= Most
+            return await database.First<long>(listed) >= Max
                 ? AgencyRefusals.Full
                 : new Changes()
                     .Answer(id)
@@ -74,7 +74,7 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
                         $"""
                         insert into agency (id, node, kind, name, position, created_at)
                         select {id}, {asked.Node}, {kind}, {name}, (select coalesce(max(position), 0) + 1 from agency
-                            where node = {asked.Node}), {now} where ({listed}) < {Most}
+                            where node = {asked.Node}), {now} where ({listed}) < {Max}
                         """
                     );
         });
@@ -128,16 +128,16 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
             var partners = (edit.Partners ?? []).Where(it => it != id).Distinct().ToArray();
             if (
                 Texts.Required(() => edit.Name) is not { } name
-                || edit.UsualDays is < 1 or > DaysMost
-                || papers is not { Length: <= PapersMost }
-                || partners.Length >= Parts.Most
+                || edit.UsualDays is < 1 or > MaxDays
+                || papers is not { Length: <= MaxPapers }
+                || partners.Length >= Parts.Max
                 || partners.Except(serving).Any()
             )
             {
                 return AgencyRefusals.Values;
             }
 
-            return asked.Id is null && agency.Services.Length >= Most
+            return asked.Id is null && agency.Services.Length >= Max
                 ? AgencyRefusals.Full
                 : new Changes().Must(
                     $"""
@@ -167,7 +167,7 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
                     ? clash
                 : (Texts.Required(() => edit.Name), Texts.Optional(() => edit.Phone)) is not ({ } name, { } phone)
                     ? AgencyRefusals.Values
-                : asked.Id is null && agency.Contacts.Length >= Most ? AgencyRefusals.Full
+                : asked.Id is null && agency.Contacts.Length >= Max ? AgencyRefusals.Full
                 : new Changes()
                     .May(
                         $"update agency_contact set secret = null, linked_at = null, linked_by = null where id = {asked.Id ?? ""} and name <> {name}"

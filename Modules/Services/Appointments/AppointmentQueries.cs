@@ -70,7 +70,7 @@ public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties,
                 await duties.Read(
                     $"a.node in ({Hosts.Lines(by)}) and d.cancelled_at is null and d.starts_at > {now.AddDays(-1)} and d.ends_at > {now}"
                 )
-            ).Take(Paging.Most),
+            ).Take(Paging.Max),
         ];
         var (services, own) = (await Services([.. rows.Select(static it => it.Agency)]), await Of(by.Member, now));
         return new AppointmentsView(

@@ -155,7 +155,7 @@ public sealed class AppointmentService(
             }
 
             var (id, own) = (Ids.New("ap-"), await appointments.Of(by.Member, now));
-            var (time, most) = (
+            var (time, max) = (
                 new TimeRange(asked.At.Moment(), asked.At.Moment().AddMinutes(day.SlotMinutes)),
                 Allowance.Of(appointments.LimitedUntil(own, now))
             );
@@ -173,8 +173,8 @@ public sealed class AppointmentService(
                 )
                     is { } same
                     ? new Changes().Answer(same.Id)
-                : open.Length >= most
-                    ? most == 1 ? AppointmentRefusals.AppointmentsLimited
+                : open.Length >= max
+                    ? max == 1 ? AppointmentRefusals.AppointmentsLimited
                         : AppointmentRefusals.AppointmentsOpen
                 : open.Any(time.Overlaps) ? AppointmentRefusals.Overlaps
                 : asked.Service is not null
@@ -185,7 +185,7 @@ public sealed class AppointmentService(
                     .Must($"update member set version = version where id = {by.Member}")
                     .Then(Insert(id, duty, day.Agency, by.Member, asked.Service, time, now))
                     .Must(
-                        $"update appointment set at = at where id = {id} and (select count(*) {others}) < {most} and not exists (select 1 {others} and starts_at < {time.To} and ends_at > {time.From})"
+                        $"update appointment set at = at where id = {id} and (select count(*) {others}) < {max} and not exists (select 1 {others} and starts_at < {time.To} and ends_at > {time.From})"
                     )
                     .May($"delete from appointment_wait where duty = {duty} and member = {by.Member}")
                     .Answer(id);

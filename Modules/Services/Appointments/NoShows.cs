@@ -26,7 +26,7 @@ public sealed record VisitorList([property: JsonIgnore] string Node, Visitor[] V
 /// <param name="Missed">Else the entry is taken back.</param>
 public sealed record EnterNoShow(string? RequestId, [property: JsonRequired] bool Missed);
 
-public sealed record DisputeNoShow(string? RequestId, [Optional, Text(CaseFile.TextMost, Lines = true)] string? Reason);
+public sealed record DisputeNoShow(string? RequestId, [Optional, Text(CaseFile.MaxText, Lines = true)] string? Reason);
 
 /// <summary>
 /// The list at the counter, and no-shows. Whoever belongs to the person's branch or employer sees neither, whatever their post,

@@ -49,7 +49,7 @@ public sealed class ProjectAmendments(
             || Texts.Optional(() => edit.Sites) is not { } sites
             || Texts.Optional(() => edit.Partners) is not { } partners
                 ? ActivityRefusals.Text
-            : edit.Places is < 0 or > ActivityRules.PlacesMost ? ProjectRefusals.Places
+            : edit.Places is < 0 or > ActivityRules.MaxPlaces ? ProjectRefusals.Places
             : edit.Places < row.Taken ? ProjectRefusals.PlacesTaken
             : Replaced(
                 (row.Title, title),
@@ -114,7 +114,7 @@ public sealed class ProjectAmendments(
             async Task<Changes> RunOn(ProjectRow done, DateTimeOffset at)
             {
                 Sql open = $"select count(*) from project where unit = {done.Unit} and state in {ProjectRow.Held}";
-                return await database.First<long>(open) >= ProjectService.OpenMost
+                return await database.First<long>(open) >= ProjectService.MaxOpen
                     ? ProjectRefusals.ProjectsOpen
                     : new Changes()
                         .Must($"update node set name = name where id = {done.Unit} and dissolved_at is null")
@@ -128,7 +128,7 @@ public sealed class ProjectAmendments(
                             )
                         )
                         .Must(
-                            $"update project set version = version where id = {id} and ({open}) <= {ProjectService.OpenMost}"
+                            $"update project set version = version where id = {id} and ({open}) <= {ProjectService.MaxOpen}"
                         );
             }
         });

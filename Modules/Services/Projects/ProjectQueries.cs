@@ -101,7 +101,7 @@ public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments
         )>(
             $"""
             select e.seq, e.kind, n.name, e.text, e.at from project_entry e left join node n on n.id = e.unit
-                where e.project = {id} order by e.seq desc limit {Paging.Most}
+                where e.project = {id} order by e.seq desc limit {Paging.Max}
             """
         );
         return new ProjectView(
@@ -200,7 +200,7 @@ public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments
                 case when exists (select 1 from project_step where project = p.id) then 1 else 0 end as is_long
             from project p join node n on n.id = p.node left join node u on u.id = p.unit
             where {which} order by case p.state when 'Free' then 0 when 'Done' then 2 else 1 end, p.at desc,
-                p.id limit {Paging.Most}
+                p.id limit {Paging.Max}
             """
         );
 

@@ -95,7 +95,7 @@ public sealed class ProjectRoutes : IRoutes
 
         using var turn = await allowance.AskAsync(
             by.Actor.Member,
-            context.Request.ContentLength ?? MediaStore.MostBytes,
+            context.Request.ContentLength ?? MediaStore.MaxBytes,
             ownLimit: false,
             context.RequestAborted
         );
@@ -106,14 +106,14 @@ public sealed class ProjectRoutes : IRoutes
 
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
         {
-            size.MaxRequestBodySize = PictureUpload.BodyMost;
+            size.MaxRequestBodySize = PictureUpload.MaxBody;
         }
 
         var (taken, refusal) = await SpooledPicture.TakeAsync(
             spool,
             converter,
             context.Request.Body,
-            MediaStore.MostBytes,
+            MediaStore.MaxBytes,
             context.RequestAborted
         );
         await using var picture = taken;

@@ -32,10 +32,10 @@ public sealed class ProjectService(
     HubCalendar calendar
 ) : IFeature, INodeEnds
 {
-    internal const int OpenMost = 3;
-    private const int YearsMost = 5;
-    private const int StepsMost = 60;
-    private const int PicturesMost = 9;
+    internal const int MaxOpen = 3;
+    private const int MaxYears = 5;
+    private const int MaxSteps = 60;
+    private const int MaxPictures = 9;
 
     /// <summary>Answers the project's id.</summary>
     public Task<CommandOutcome> Offer(Actor by, OfferProject asked) =>
@@ -50,10 +50,10 @@ public sealed class ProjectService(
                 || Texts.Optional(() => plan.Sites) is not { } sites
                 || Texts.Optional(() => plan.Partners) is not { } partners
                     ? ActivityRefusals.Text
-                : plan.Places is < 0 or > ActivityRules.PlacesMost ? ProjectRefusals.Places
-                : steps.Length > StepsMost
+                : plan.Places is < 0 or > ActivityRules.MaxPlaces ? ProjectRefusals.Places
+                : steps.Length > MaxSteps
                 || steps.Any(it =>
-                    Texts.Required(() => it.Title) is null || it!.Day <= today || it.Day > today.AddYears(YearsMost)
+                    Texts.Required(() => it.Title) is null || it!.Day <= today || it.Day > today.AddYears(MaxYears)
                 )
                 || steps.DistinctBy(static it => it.Day).Count() < steps.Length
                     ? ProjectRefusals.Steps
@@ -87,12 +87,12 @@ public sealed class ProjectService(
                 : row.State != ProjectState.Free
                     ? row.IsHeld ? ProjectRefusals.Claimed
                         : ProjectRefusals.Changed
-                : await database.First<long>(open) >= OpenMost ? ProjectRefusals.ProjectsOpen
+                : await database.First<long>(open) >= MaxOpen ? ProjectRefusals.ProjectsOpen
                 // Locks the unit, so that its claims of different projects are counted one after the other.
                 : new Changes()
                     .Must($"update node set name = name where id = {asked.Unit} and dissolved_at is null")
                     .Then(await RunOn(row with { Unit = asked.Unit }, ProjectEntryKind.Claimed, "", now))
-                    .Must($"update project set version = version where id = {id} and ({open}) <= {OpenMost}")
+                    .Must($"update project set version = version where id = {id} and ({open}) <= {MaxOpen}")
                     .Audit(ProjectActions.Claim, asked.Unit!, id);
         });
 
@@ -113,7 +113,7 @@ public sealed class ProjectService(
             var (today, pictures) = (calendar.DateOf(now), asked.Pictures ?? []);
             if (
                 Texts.Required(() => asked.Text) is not { } text
-                || pictures.Length is 0 or > PicturesMost
+                || pictures.Length is 0 or > MaxPictures
                 || !pictures.All(RequestId.IsValid)
                 || pictures.Length
                     != await database.First<int>(

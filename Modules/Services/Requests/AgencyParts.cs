@@ -49,7 +49,7 @@ public sealed class AgencyParts(HubDatabase database, CaseService cases, CaseSto
             $"""
             select p.file from case_party p join case_file c on c.id = p.file
             where p.side = {contact.Agency} and p.role = 'Consulted' and c.deadline is not null
-            order by case when p.settled_at is null then 0 else 1 end, p.due_at, p.file limit {Paging.Most}
+            order by case when p.settled_at is null then 0 else 1 end, p.due_at, p.file limit {Paging.Max}
             """,
             cancellation
         );

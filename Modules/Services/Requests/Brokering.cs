@@ -91,7 +91,7 @@ public sealed class Brokering(
                 file.Assign(new CaseParty(agency.Id, PartyRole.Consulted, agency.Name), limit, text);
             }
 
-            return Parts.Counted(file).Count() > Parts.Most
+            return Parts.Counted(file).Count() > Parts.Max
                 ? ServiceRefusals.PartAgencies
                 : ServiceKind.AskUnnamed(file, text);
         });

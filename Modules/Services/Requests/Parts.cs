@@ -18,7 +18,7 @@ public enum PartAnswer
 /// </summary>
 public static class Parts
 {
-    public const int Most = 16;
+    public const int Max = 16;
 
     /// <summary>What a part came to. The words are stored.</summary>
     public const string Yes = "yes",

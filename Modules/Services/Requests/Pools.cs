@@ -20,7 +20,7 @@ public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalen
     private const int Days = 30;
 
     /// <summary>Counting ends here, however many requests there are. The client says 99+.</summary>
-    private const int Most = 100;
+    private const int Max = 100;
 
     public Task<IReadOnlyList<Pool>> Of(Actor officer, CancellationToken cancellation = default) =>
         database.Query<Pool>(
@@ -70,6 +70,6 @@ public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalen
                 select distinct coalesce(r.visitor, c.filer) from service_request r join case_file c on c.id = r.file
                 where r.service = s.id
                 and r.filed_at >= {calendar.At(calendar.DateOf(clock.Now()).AddDays(1 - Days), TimeOnly.MinValue)}
-                    and r.filed_at > {after} and coalesce(c.ending, '') <> 'Withdrawn' limit {Most}) people)
+                    and r.filed_at > {after} and coalesce(c.ending, '') <> 'Withdrawn' limit {Max}) people)
             """;
 }

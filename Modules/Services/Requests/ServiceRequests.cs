@@ -13,8 +13,8 @@ namespace Modules.Services;
 public sealed record FileServiceRequest(
     [Optional] string? RequestId,
     [Optional] string? Service,
-    [Optional, Text(CaseFile.NameMost)] string? Subject,
-    [Text(CaseFile.TextMost, Lines = true)] string? Text,
+    [Optional, Text(CaseFile.MaxName)] string? Subject,
+    [Text(CaseFile.MaxText, Lines = true)] string? Text,
     [Optional] bool Named,
     [Optional] string? Unit,
     [Optional] string? Question,
@@ -24,7 +24,7 @@ public sealed record FileServiceRequest(
 /// <summary>Somebody without an account.</summary>
 /// <param name="Code">Made by the counter's device, and handed to them.</param>
 public sealed record CounterVisitor(
-    [Text(CaseFile.NameMost)] string? Name,
+    [Text(CaseFile.MaxName)] string? Name,
     [Optional, Text(100)] string? Phone,
     string? Code
 )
@@ -156,7 +156,7 @@ public sealed class ServiceRequests(
         var subject = string.Concat(
             (unit is null ? name : $"{name} · {unit.Name}")
                 .EnumerateRunes()
-                .Take(unit is null ? int.MaxValue : CaseFile.NameMost)
+                .Take(unit is null ? int.MaxValue : CaseFile.MaxName)
         );
         var filer = asked.Visitor is { } visitor
             ? new CaseParty(CaseParty.Filer, PartyRole.Owner, PlainText.Clean(visitor.Name)) { Secret = visitor.Secret }

@@ -7,7 +7,7 @@ namespace Modules.Services;
 /// <param name="Starts">In minutes of the day, as <paramref name="Ends"/>.</param>
 public sealed record DutyHours(int Starts, int Ends, int SlotMinutes, [Text(60)] string Place)
 {
-    private const int SlotLeast = 5;
+    private const int MinSlot = 5;
 
     /// <summary>With the place cleaned; null where something is wrong.</summary>
     internal static DutyHours? Clean(DutyHours? hours) =>
@@ -15,7 +15,7 @@ public sealed record DutyHours(int Starts, int Ends, int SlotMinutes, [Text(60)]
             is {
                 Starts: >= 0 and < VenueService.DayMinutes,
                 Ends: > 0 and <= VenueService.DayMinutes,
-                SlotMinutes: >= SlotLeast
+                SlotMinutes: >= MinSlot
             }
         && hours.Ends - hours.Starts >= hours.SlotMinutes
         && Texts.Required(() => hours.Place) is { } place

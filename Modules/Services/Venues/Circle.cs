@@ -56,8 +56,8 @@ public sealed class Circle(
 ) : IFeature
 {
     private const int UsualMetres = 1_000;
-    private const int MetresLeast = 100;
-    private const int MetresMost = 10_000;
+    private const int MinMetres = 100;
+    private const int MaxMetres = 10_000;
 
     /// <param name="word">Narrows the list by name. The figures stay those of the whole node.</param>
     public async Task<CircleView?> View(Actor by, string node, string? word)
@@ -113,7 +113,7 @@ public sealed class Circle(
                         : it.Position is null ? 1
                         : 2
                     )
-                    .Take(Paging.Most),
+                    .Take(Paging.Max),
             ],
             policies,
             Rights.AskPolicy(by) is null
@@ -173,7 +173,7 @@ public sealed class Circle(
         commands.Run(by.Member, asked.RequestId, $"circle-policy {asked.Version}", async now => Rights.AskPolicy(by)
                 is { } refusal
                 ? refusal
-            : asked.Metres is < MetresLeast or > MetresMost || Texts.Required(() => asked.Source) is not { } source
+            : asked.Metres is < MinMetres or > MaxMetres || Texts.Required(() => asked.Source) is not { } source
                 ? VenueRefusals.Circle
             : asked.Version != (await Policies()).Count ? VenueRefusals.Changed
             : new Changes()

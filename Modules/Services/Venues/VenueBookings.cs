@@ -45,9 +45,9 @@ public sealed class VenueBookings(
     internal static readonly Kept Kept = new(1, KeptUnit.Years);
 
     private const int DaysAhead = 90;
-    private const int OpenMost = 3;
+    private const int MaxOpen = 3;
     private const int HeldDays = 2;
-    private const int MinutesLeast = 15;
+    private const int MinMinutes = 15;
 
     public Job Job { get; } = new("venue-bookings", "释放超时未确认的场地", "Release unconfirmed venue bookings");
 
@@ -89,7 +89,7 @@ public sealed class VenueBookings(
             if (
                 (
                     await Conflicts(venue, times)
-                    ?? (await database.First<long>(open) >= OpenMost ? VenueRefusals.VenuesOpen : null)
+                    ?? (await database.First<long>(open) >= MaxOpen ? VenueRefusals.VenuesOpen : null)
                 ) is
                 { } refusal
             )
@@ -107,7 +107,7 @@ public sealed class VenueBookings(
                 .Lock()
                 .Must($"update node set name = name where id = {asked.Unit} and dissolved_at is null")
                 .Then(Insert(booking, id, asked.Unit!, by.Member, purpose, times, heldUntil, now))
-                .Must($"update venue_booking set version = version where id = {booking} and ({open}) <= {OpenMost}")
+                .Must($"update venue_booking set version = version where id = {booking} and ({open}) <= {MaxOpen}")
                 .Answer(booking);
             return heldUntil is null ? changes : changes.TellDesk(venue.Node);
         });
@@ -245,7 +245,7 @@ public sealed class VenueBookings(
             || asked.EveryDays is < 1 or > DaysAhead
             || asked.From <= now.Ms()
             || asked.From > now.AddDays(DaysAhead + 1).Ms()
-            || (asked.To.Moment() - asked.From.Moment()).TotalMinutes is < MinutesLeast or > VenueService.DayMinutes
+            || (asked.To.Moment() - asked.From.Moment()).TotalMinutes is < MinMinutes or > VenueService.DayMinutes
         )
         {
             return null;

@@ -82,7 +82,7 @@ public sealed record OwnCentreView(ActivityCentre? Centre);
 public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature, IApprovals
 {
     /// <summary>In a province, the list has those that are nearest in the tree.</summary>
-    private const int ListedMost = 1_000;
+    private const int MaxListed = 1_000;
 
     /// <summary>Five decimals are a metre.</summary>
     private const int Decimals = 5;
@@ -94,7 +94,7 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
         [
             .. (await Around(by.Path))
                 .OrderByDescending(it => it.Path.AsSpan().CommonPrefixLength(by.Path))
-                .Take(ListedMost),
+                .Take(MaxListed),
         ];
         return new VenueList(
             [.. rows.Select(static it => it.Id)],
@@ -235,14 +235,14 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
         return [.. rows.Select(it => it with { Closures = [.. closures[it.Id]] })];
     }
 
-    internal Task<IReadOnlyList<BookingRow>> Bookings(Sql which, int most = Paging.Most) =>
+    internal Task<IReadOnlyList<BookingRow>> Bookings(Sql which, int max = Paging.Max) =>
         database.Query<BookingRow>(
             $"""
             select b.*, v.name as venue_name, v.node, n.path, u.name as unit_name, m.name as decider_name
             from venue_booking b join venue v on v.id = b.venue join node n on n.id = v.node
                 join node u on u.id = b.unit left join member m on m.id = b.decided_by
             where {which} order by case b.state when 'Held' then 0 when 'Booked' then 1 else 2 end, b.ends_at,
-                b.id limit {most}
+                b.id limit {max}
             """
         );
 

@@ -10,7 +10,7 @@ namespace Modules.Services;
 [OpenToUnconfirmed]
 public sealed class VenueRoutes : IRoutes
 {
-    private const int FileMost = 1 << 20;
+    private const int MaxFile = 1 << 20;
 
     public void Map(IEndpointRouteBuilder api)
     {
@@ -74,7 +74,7 @@ public sealed class VenueRoutes : IRoutes
             .Cast<CoordinateSystem?>()
             .FirstOrDefault(it => $"{it}".Equals(system, StringComparison.OrdinalIgnoreCase));
         return VenueSheet.Ask(by, id, named)
-            ?? await TableUpload.Take<VenuesImported>(context, FileMost, VenueRefusals.File, async (file, choices) =>
+            ?? await TableUpload.Take<VenuesImported>(context, MaxFile, VenueRefusals.File, async (file, choices) =>
                 Answers.Either(await sheet.Import(by, requestId, id, named!.Value, file, choices, write: check != true))
             );
     }

@@ -30,8 +30,8 @@ public sealed class VenueService(
 ) : IFeature, INodeEnds
 {
     internal const int DayMinutes = 24 * 60;
-    private const int SeatsMost = 10_000;
-    private const int ClosedYearsMost = 5;
+    private const int MaxSeats = 10_000;
+    private const int MaxClosedYears = 5;
 
     /// <summary>
     /// Ids are a fifth of the list, so these have 60 random bits. If one is taken, the command is decided again.
@@ -86,7 +86,7 @@ public sealed class VenueService(
             if (
                 first < today
                 || last < first
-                || (last ?? first) > today.AddYears(ClosedYearsMost)
+                || (last ?? first) > today.AddYears(MaxClosedYears)
                 || Texts.Required(() => asked.Reason) is not { } reason
             )
             {
@@ -95,7 +95,7 @@ public sealed class VenueService(
 
             DateTimeOffset? until = last is { } day ? calendar.At(day.AddDays(1), TimeOnly.MinValue) : null;
             var from = calendar.At(first.Value, TimeOnly.MinValue);
-            var lost = new TimeRange(from > now ? from : now, until ?? now.AddYears(ClosedYearsMost + 1));
+            var lost = new TimeRange(from > now ? from : now, until ?? now.AddYears(MaxClosedYears + 1));
             foreach (
                 var booking in await venues.Bookings(
                     $"b.venue = {id} and b.ends_at > {lost.From} and b.state in ('Held', 'Booked')",
@@ -177,7 +177,7 @@ public sealed class VenueService(
 
     /// <summary>The plan with its texts cleaned; null where something is wrong with it.</summary>
     internal static VenuePlan? Clean(VenuePlan? plan) =>
-        plan is { Seats: >= 0 and <= SeatsMost, Opens: >= 0, Closes: <= DayMinutes }
+        plan is { Seats: >= 0 and <= MaxSeats, Opens: >= 0, Closes: <= DayMinutes }
         && plan.Opens < plan.Closes
         && Position.Of(plan.Position) is not null
         && (Texts.Required(() => plan.Name), Texts.Required(() => plan.Address), Texts.Optional(() => plan.Phone))

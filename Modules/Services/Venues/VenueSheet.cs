@@ -267,12 +267,12 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
             Position = new Coordinates(system, Number(Latitude, latitude, 90), Number(Longitude, longitude, 180)),
         };
 
-        double Number(TableField field, string text, double most, bool isWhole = false)
+        double Number(TableField field, string text, double max, bool isWhole = false)
         {
             var styles = isWhole ? NumberStyles.AllowThousands | NumberStyles.AllowDecimalPoint : NumberStyles.Float;
             if (
                 double.TryParse(text, styles, CultureInfo.InvariantCulture, out var number)
-                && Math.Abs(number) <= most
+                && Math.Abs(number) <= max
                 && (!isWhole || double.IsInteger(number))
             )
             {
@@ -291,8 +291,8 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
                 : new TableProblem(
                     line.Line,
                     "number",
-                    $"“{field.Zh}”应为不超过 {most} 的小数",
-                    $"{field.Zh} is a decimal of at most {most}"
+                    $"“{field.Zh}”应为不超过 {max} 的小数",
+                    $"{field.Zh} is a decimal of at most {max}"
                 ).In(field)
             );
             return 0;

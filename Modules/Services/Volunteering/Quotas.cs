@@ -48,9 +48,9 @@ public sealed class Quotas(
     TimeProvider clock
 ) : IFeature
 {
-    private const int StintsMost = 24;
-    private const int MinutesLeast = 30;
-    private const int MinutesMost = 480;
+    private const int MaxStints = 24;
+    private const int MinMinutes = 30;
+    private const int MaxMinutes = 480;
     private static readonly StintPolicy Default = new(0, 0, 120, "");
 
     public async Task<StintPolicy> PolicyOf(int year) =>
@@ -87,7 +87,7 @@ public sealed class Quotas(
 
             var year = calendar.DateOf(now).Year;
             var first = QuotaOf(node.Path, await InForce(year)) is null ? year : year + 1;
-            return asked.Stints is < 0 or > StintsMost || Texts.Required(() => asked.Source) is not { } source
+            return asked.Stints is < 0 or > MaxStints || Texts.Required(() => asked.Source) is not { } source
                     ? StintRefusals.QuotaFigures
                 : asked.Year < first || asked.Year > year + 1 ? StintRefusals.QuotaYear
                 : asked.Version
@@ -107,7 +107,7 @@ public sealed class Quotas(
         commands.Run(by.Member, asked.RequestId, $"stint-policy {asked.Version}", async now => Rights.AskPolicy(by)
                 is { } refusal
                 ? refusal
-            : asked.Minutes is < MinutesLeast or > MinutesMost || Texts.Required(() => asked.Source) is not { } source
+            : asked.Minutes is < MinMinutes or > MaxMinutes || Texts.Required(() => asked.Source) is not { } source
                 ? StintRefusals.QuotaFigures
             : asked.Year != calendar.DateOf(now).Year + 1 ? StintRefusals.QuotaYear
             : asked.Version != (await PolicyOf(int.MaxValue)).Version ? StintRefusals.QuotaChanged

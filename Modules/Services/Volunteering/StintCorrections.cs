@@ -11,5 +11,5 @@ public sealed class StintCorrections(StintQueries stints) : IFeature, ICorrectab
 
     public Task<DisputedFigure?> Find(string member, string? about) => stints.Figure(member, about);
 
-    public bool IsPossible(string about, double value) => double.IsInteger(value) && value <= StintQueries.YearMost;
+    public bool IsPossible(string about, double value) => double.IsInteger(value) && value <= StintQueries.MaxYear;
 }

@@ -45,7 +45,7 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
     : IFeature,
         IApprovals
 {
-    internal const int YearMost = 366;
+    internal const int MaxYear = 366;
     private const int ListedFromMonth = 10;
 
     private DateOnly Today => calendar.DateOf(clock.Now());
@@ -59,9 +59,9 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
             return null;
         }
 
-        var (least, owed) = ((await quotas.PolicyOf(year)).Minutes, (await quotas.Owed([member], year))[member]);
+        var (min, owed) = ((await quotas.PolicyOf(year)).Minutes, (await quotas.Owed([member], year))[member]);
         var all = await Read($"s.member = {member} and {In(year)} and s.state <> {StintState.Withdrawn}", int.MaxValue);
-        var counting = all.Where(it => it is { State: StintState.Confirmed, FrontLine: true } && it.Minutes >= least)
+        var counting = all.Where(it => it is { State: StintState.Confirmed, FrontLine: true } && it.Minutes >= min)
             .DistinctBy(static it => it.Day)
             .ToHashSet();
         return new VolunteerYear(
@@ -70,7 +70,7 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
             owed.Months,
             await Done(member, year),
             all.Where(static it => it.State == StintState.Confirmed).Sum(static it => it.Minutes),
-            least,
+            min,
             [.. all.Select(it => it with { Counts = counting.Contains(it) })]
         );
     }
@@ -100,7 +100,7 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
     /// </summary>
     public async Task<ShortBranch[]> Short(Actor by)
     {
-        var (year, least, branches) = (
+        var (year, min, branches) = (
             Today.Year,
             (await quotas.PolicyOf(Today.Year)).Minutes,
             new List<ShortBranch>()
@@ -122,7 +122,7 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
                     ? null
                     : await database.Query<(string Id, string Name, int Done, long Disputes)>(
                         $"""
-                        select m.id, m.name, {Counted(year, least)},
+                        select m.id, m.name, {Counted(year, min)},
                             (select count(*) from correction c where c.member = m.id and c.about = {About(year)}
                             and c.state = 'Open')
                         from member m join node n on n.id = m.node
@@ -192,20 +192,20 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
 
     private async Task<int> Done(string member, int year)
     {
-        var least = (await quotas.PolicyOf(year)).Minutes;
+        var min = (await quotas.PolicyOf(year)).Minutes;
         return Math.Max(
             0,
-            await database.First<int>($"select {Counted(year, least)} from member m where m.id = {member}")
+            await database.First<int>($"select {Counted(year, min)} from member m where m.id = {member}")
         );
     }
 
     private static string About(int year) => $"{year}/stints";
 
     /// <summary>The stints of the member <c>m</c>: one a day, and what was decided on a dispute is added.</summary>
-    private static Sql Counted(int year, int least) =>
+    private static Sql Counted(int year, int min) =>
         $"""
             (select count(distinct s.day) from stint s where s.member = m.id and {In(year)}
-                and s.state = 'Confirmed' and s.front_line = 1 and s.minutes >= {least})
+                and s.state = 'Confirmed' and s.front_line = 1 and s.minutes >= {min})
                 + (select cast(coalesce(sum(cast(c.wanted as bigint) - cast(c.was as bigint)), 0) as bigint)
                     from correction c
                     where c.member = m.id and c.about = {About(year)} and c.state = 'Applied')
@@ -213,13 +213,13 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
 
     private static Sql In(int year) => $"s.day >= {new DateOnly(year, 1, 1)} and s.day <= {new DateOnly(year, 12, 31)}";
 
-    private Task<IReadOnlyList<Stint>> Read(Sql which, int most = Paging.Most) =>
+    private Task<IReadOnlyList<Stint>> Read(Sql which, int max = Paging.Max) =>
         database.Query<Stint>(
             $"""
             select s.id, s.member, m.name, s.host, n.name as host_name, s.day, s.minutes, s.front_line, s.work, s.state,
                 s.answer, s.decided_at, s.at as reported_at, case when s.state = 'Reported' then {Desk} end as desk
                 from stint s join member m on m.id = s.member join node n on n.id = s.host
-            where {which} order by case when s.state = 'Reported' then 0 else 1 end, s.day desc, s.at, s.id limit {most}
+            where {which} order by case when s.state = 'Reported' then 0 else 1 end, s.day desc, s.at, s.id limit {max}
             """
         );
 }

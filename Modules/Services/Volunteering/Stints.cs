@@ -83,8 +83,8 @@ public sealed class Stints(
     HubCalendar calendar
 ) : IFeature, INodeEnds
 {
-    private const int ReportedMost = 5;
-    private const int MinutesMost = 16 * 60;
+    private const int MaxReported = 5;
+    private const int MaxMinutes = 16 * 60;
 
     public Task<Refusal?> Report(Actor by, ReportStint asked) =>
         commands.Run(by.Member, asked.RequestId, $"stint {asked.Host}", async now =>
@@ -94,9 +94,9 @@ public sealed class Stints(
             return Checked(asked.Facts, now) is not { } facts ? StintRefusals.Facts
                 : !await hosts.Exist(asked.Host ?? "") ? StintRefusals.Host
                 : (await Entered([by.Member], asked.Host!, facts)).Count > 0 ? StintRefusals.Twice
-                : await database.First<long>(waiting) >= ReportedMost ? StintRefusals.StintsOpen
+                : await database.First<long>(waiting) >= MaxReported ? StintRefusals.StintsOpen
                 : Insert(id, by.Member, asked.Host!, facts, null, now)
-                    .Must($"update stint set at = at where id = {id} and ({waiting}) <= {ReportedMost}")
+                    .Must($"update stint set at = at where id = {id} and ({waiting}) <= {MaxReported}")
                     .TellDesk(asked.Host!);
         });
 
@@ -225,7 +225,7 @@ public sealed class Stints(
         database.Query<string>($"select member from stint where member in {members} and {Same(host, facts)}");
 
     private StintFacts? Checked(StintFacts? facts, DateTimeOffset now) =>
-        facts is { Minutes: >= 1 and <= MinutesMost }
+        facts is { Minutes: >= 1 and <= MaxMinutes }
         && facts.Day <= calendar.DateOf(now)
         && facts.Day > calendar.DateOf(now).AddYears(-1)
         && Texts.Required(() => facts.Work) is { } work

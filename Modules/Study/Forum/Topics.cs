@@ -13,7 +13,7 @@ namespace Modules.Study;
 [PartOf(OptionalPart.Study)]
 public sealed class Topics(CommandRunner commands, HubDatabase database, WorkingDays days) : IFeature, IDesk, INodeEnds
 {
-    private const int DailyMost = 5;
+    private const int MaxDaily = 5;
 
     public Task<CommandOutcome> Open(Actor by, OpenTopic asked) =>
         commands.RunFor(by.Member, asked.RequestId, $"topic {asked.Node}", async now =>
@@ -35,10 +35,10 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
             Sql today = $"select count(*) from forum_topic where member = {by.Member} and at > {now.AddDays(-1)}";
             return !PlacesOf(by).Contains(asked.Node) ? Rulebook.NotFound
                 : title is null || text is null ? TopicRefusals.Text
-                : await database.First<long>(today) >= DailyMost ? TopicRefusals.TopicsToday
+                : await database.First<long>(today) >= MaxDaily ? TopicRefusals.TopicsToday
                 : new Changes()
                     .Must(
-                        $"insert into forum_topic (id, node, member, title, at, active_at) select {id}, {asked.Node}, {by.Member}, {title}, {now}, {now} where ({today}) < {DailyMost}"
+                        $"insert into forum_topic (id, node, member, title, at, active_at) select {id}, {asked.Node}, {by.Member}, {title}, {now}, {now} where ({today}) < {MaxDaily}"
                     )
                     .Must(ThreadRows.Create(id, opening.Seq, 0, now))
                     .Must(ThreadRows.Begin(id, opening, by.Member, now))
@@ -113,7 +113,7 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
                         and a.restored is null and a.escalated = 1) then null else t.node end as node
                     from ({GatheringDesk.Judged(officer, isTurn)}) w
                     join forum_topic t on t.id = w.gathering where t.node in ({DeskScope.Near(own)})
-                    order by w.at, t.id limit {Paging.Most}
+                    order by w.at, t.id limit {Paging.Max}
                     """,
                     cancellation
                 )

@@ -96,7 +96,7 @@ public sealed class BestLessons(
             where s.sharer_at is not null and s.first_at >= {calendar.At(month.First, TimeOnly.MinValue)}
                 and s.first_at < {calendar.At(month.Add(1).First, TimeOnly.MinValue)}
                 and {LessonQueries.NotWithdrawn}
-            group by l.id, l.at having count(*) >= {LessonRules.SharersLeast}
+            group by l.id, l.at having count(*) >= {LessonRules.MinSharers}
             """
         );
 

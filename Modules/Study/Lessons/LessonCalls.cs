@@ -25,7 +25,7 @@ public sealed class LessonCalls(
     TimeProvider clock
 ) : IFeature
 {
-    private const int OpenMost = 5;
+    private const int MaxOpen = 5;
 
     private DateOnly Today => calendar.DateOf(clock.GetUtcNow());
 
@@ -37,11 +37,11 @@ public sealed class LessonCalls(
             return StudyRules.AskPublish(by, node) is not null ? Rulebook.NotFound
                 : topic is null || asked.LastDay is not { } day || day < Today || day > Today.AddYears(1)
                     ? LessonRefusals.Call
-                : await database.First<long>(open) >= OpenMost ? LessonRefusals.Calls
+                : await database.First<long>(open) >= MaxOpen ? LessonRefusals.Calls
                 : new Changes()
                     .Audit(LessonActions.Call, node)
                     .Must(
-                        $"insert into lesson_call (id, node, topic, last_day) select {Ids.New("z-")}, {node}, {topic}, {day} where ({open}) < {OpenMost}"
+                        $"insert into lesson_call (id, node, topic, last_day) select {Ids.New("z-")}, {node}, {topic}, {day} where ({open}) < {MaxOpen}"
                     );
         });
 

@@ -79,7 +79,7 @@ public sealed class LessonPlayback(HubDatabase database, LessonQueries lessons, 
             {
                 if (now > Last)
                 {
-                    missing -= heard && now - Last <= ReadingBeats.GapMost ? now - Last : TimeSpan.Zero;
+                    missing -= heard && now - Last <= ReadingBeats.MaxGap ? now - Last : TimeSpan.Zero;
                     Last = now;
                 }
 

@@ -132,7 +132,7 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
             select l.id as lesson, l.title, m.name as shared_by, s.at from {Tables}
                 join lesson_share s on s.lesson = l.id join member m on m.id = s.member
             where s.node = {RoomId.NodeOfChat(chat)} and s.at >= {since} and {NotWithdrawn} and {visible}
-            order by s.at desc, l.id limit {Paging.Most}
+            order by s.at desc, l.id limit {Paging.Max}
             """,
             cancellation
         );
@@ -170,7 +170,7 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
                 union select x.id from node b join node x on x.parent in (b.parent, b.id)
                 where b.id in ({Branches([PlaceOf(by)])}) and x.kind in ('Branch', 'JointBranch')
                 and x.dissolved_at is null)
-            order by case when id in {own} then 0 else 1 end, name, id limit {Paging.Most}
+            order by case when id in {own} then 0 else 1 end, name, id limit {Paging.Max}
             """
         );
     }

@@ -9,8 +9,8 @@ internal sealed record LessonTally(string Lesson, long Sharers, DateTimeOffset R
 /// <summary>The limits of lessons, and which one is the best of a month. Pure.</summary>
 public static class LessonRules
 {
-    public const int SecondsMost = 300;
-    internal const int SharersLeast = 3;
+    public const int MaxSeconds = 300;
+    internal const int MinSharers = 3;
 
     /// <summary>The kind of the live notice that makes pages reload.</summary>
     internal const string Notice = "lesson";
@@ -32,7 +32,7 @@ public static class LessonRules
 
     internal static LessonTally? Best(IEnumerable<LessonTally> tallies) =>
         tallies
-            .Where(static it => it.Sharers >= SharersLeast)
+            .Where(static it => it.Sharers >= MinSharers)
             .OrderByDescending(static it => it.Sharers)
             .ThenBy(static it => it.ReachedAt)
             .ThenBy(static it => it.UploadedAt)

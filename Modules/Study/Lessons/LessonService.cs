@@ -50,7 +50,7 @@ public sealed class LessonService(
             var caller = asked.Call is null ? null : await calls.CalledBy(by, asked.Call);
             var refusal =
                 !LessonRules.IsId(id) || asked.Bytes <= 0 ? Rulebook.Invalid
-                : asked.Bytes > ResumableUploads.FileMost ? MediaRefusals.LessonSize
+                : asked.Bytes > ResumableUploads.MaxFile ? MediaRefusals.LessonSize
                 : title is null ? StudyRefusals.Title
                 : asked.Item is not null && script is not { Voiceable: true } ? LessonRefusals.Script
                 : asked.Call is not null && caller is null ? LessonRefusals.CallOver
@@ -180,7 +180,7 @@ public sealed class LessonService(
             await database.Query<string>(
                 $"""
                 select distinct s.member from node n join membership s on s.node = n.id and s.until is null
-                where n.id = {node} or (n.parent = {node} and n.kind = 'Group') limit {Paging.Most}
+                where n.id = {node} or (n.parent = {node} and n.kind = 'Group') limit {Paging.Max}
                 """
             )
         ).Aggregate(new Changes(), (changes, member) => changes.Tell(member, LessonRules.Notice, lesson));
@@ -225,9 +225,9 @@ public sealed class LessonService(
         var lesson = new NewMedia(member, null, MediaPurpose.Lesson, null, recording.ContentType, 0, 0)
         {
             Seconds = recording.Seconds,
-            Most = ResumableUploads.FileMost,
+            Max = ResumableUploads.MaxFile,
         };
-        return recording.Seconds > LessonRules.SecondsMost
+        return recording.Seconds > LessonRules.MaxSeconds
             ? (MediaRefusals.LessonSize, null)
             : (null, (await media.SaveAsync(lesson, file)).Id);
     }

@@ -90,7 +90,7 @@ public sealed class LessonSlides(HubDatabase database, LogQueries log, Decks dec
             foreach (var (at, page) in stage.Where(it => it.At > from && it.At < until).Prepend(atStart))
             {
                 var inLesson = (position * Packet) + (int)(at - from);
-                if (inLesson < LessonRules.SecondsMost * 1_000 && page != shown.LastOrDefault().Page)
+                if (inLesson < LessonRules.MaxSeconds * 1_000 && page != shown.LastOrDefault().Page)
                 {
                     shown.Add((inLesson, page));
                 }

@@ -53,7 +53,7 @@ public sealed class ReplayLessonRoutes : IRoutes
         await replay.WriteAsync(
             own,
             file,
-            LessonRules.SecondsMost * 1_000 / SoundPackets.PacketMilliseconds,
+            LessonRules.MaxSeconds * 1_000 / SoundPackets.PacketMilliseconds,
             cancellation
         );
         return Answers.Done(

@@ -44,18 +44,18 @@ public sealed class UploadRoutes : IRoutes
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
         {
             // More than a part, so that the sender of a slightly larger one can still read the refusal.
-            size.MaxRequestBodySize = 2 * ResumableUploads.PartMost;
+            size.MaxRequestBodySize = 2 * ResumableUploads.MaxPart;
         }
 
         var member = context.User.Member();
-        using var turn = await allowance.AskAsync(member, ResumableUploads.PartMost, ownLimit: true, cancellation);
+        using var turn = await allowance.AskAsync(member, ResumableUploads.MaxPart, ownLimit: true, cancellation);
         if ((LessonRules.IsId(id) ? turn.Refusal : Rulebook.Invalid) is { } refused)
         {
             return refused;
         }
 
         await using var part = spool.Create();
-        if (!await Spool.CopyAsync(context.Request.Body, part, ResumableUploads.PartMost, cancellation))
+        if (!await Spool.CopyAsync(context.Request.Body, part, ResumableUploads.MaxPart, cancellation))
         {
             return Rulebook.TooLarge;
         }

@@ -30,7 +30,7 @@ internal sealed record MonthCounts(
 /// </summary>
 public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFeature
 {
-    private const int EventsMost = 500;
+    private const int MaxEvents = 500;
     private const string Visit = "visit/";
 
     /// <summary>The forum's topics that still stand. They count together with suggestions.</summary>
@@ -190,7 +190,7 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
                 $"""
                 select distinct r.day, r.col as "column", null as title, null as item, null as gathering from reading r
                 where r.member = {member} and r.day >= {month.First} and r.day <= {month.Last} and r.col is not null
-                    order by r.day desc, r.col limit {EventsMost}
+                    order by r.day desc, r.col limit {MaxEvents}
                 """,
                 cancellation
             ),
@@ -201,7 +201,7 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
                     and t.version = i.version
                 where r.member = {member} and r.day >= {month.First} and r.day <= {month.Last} and r.col is not null
                     and r.counted = 1
-                order by r.day desc, r.nth desc limit {EventsMost}
+                order by r.day desc, r.nth desc limit {MaxEvents}
                 """,
                 cancellation
             ),
@@ -216,7 +216,7 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
             [
                 .. (
                     await database.Query<EventRow>(
-                        $"select * from ({events}) what order by at desc limit {EventsMost}",
+                        $"select * from ({events}) what order by at desc limit {MaxEvents}",
                         cancellation
                     )
                 ).Select(row => new MonthEvent(calendar.DateOf(row.At), null, row.Title, row.Item, row.Gathering)),

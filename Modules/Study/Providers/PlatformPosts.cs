@@ -88,7 +88,7 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
                     select i.id, i.title, min(p.changed_at) as since from study_post p
                         join study_item i on i.id = p.item
                     where p.state = 'RemoveByHand' and i.node in {own} group by i.id, i.title
-                        order by since limit {Paging.Most}
+                        order by since limit {Paging.Max}
                     """,
                     cancellation
                 )

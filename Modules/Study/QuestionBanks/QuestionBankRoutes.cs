@@ -9,7 +9,7 @@ namespace Modules.Study;
 [OpenToUnconfirmed]
 public sealed class QuestionBankRoutes : IRoutes
 {
-    private const long FileMost = 4L << 20;
+    private const long MaxFile = 4L << 20;
 
     public void Map(IEndpointRouteBuilder api) => api.MapLazyPost("/question-banks/read", Read).TakesTable();
 
@@ -18,7 +18,7 @@ public sealed class QuestionBankRoutes : IRoutes
             ? RightRefusals.OfficerOnly
             : await TableUpload.Take(
                 context,
-                FileMost,
+                MaxFile,
                 StudyRefusals.QuestionFile,
                 static (file, choices) => Task.FromResult<Answer<QuestionBank>>(QuestionBank.Read(file, choices)),
                 Rulebook.TooLarge

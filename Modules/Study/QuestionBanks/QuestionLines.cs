@@ -38,7 +38,7 @@ internal sealed class QuestionLines(TableReading reading)
             : offered.Length == 0 || Written.IsMatch(row.Plain(QuestionColumn.Type))
                 ? QuestionProblem.NoOptions(row.Line)
             : answer.Length == 0 ? TableProblem.Blank(row.Line, QuestionColumn.Answer)
-            : offered.Length is < 2 or > QuizRules.OptionsMost || offered.Distinct().Count() < offered.Length
+            : offered.Length is < 2 or > QuizRules.MaxOptions || offered.Distinct().Count() < offered.Length
                 ? QuestionProblem.Options(row.Line)
             : right.Length == 0 ? QuestionProblem.Answer(row.Line)
             : IsTooLong(text) ? QuestionProblem.TooLong(row.Line, QuestionColumn.Text)

@@ -23,8 +23,8 @@ internal static class QuestionProblem
         new(
             line,
             "options",
-            $"一道题要有 2 到 {QuizRules.OptionsMost} 个各不相同的选项",
-            $"a question has 2 to {QuizRules.OptionsMost} options that differ"
+            $"一道题要有 2 到 {QuizRules.MaxOptions} 个各不相同的选项",
+            $"a question has 2 to {QuizRules.MaxOptions} options that differ"
         );
 
     public static TableProblem Answer(int line) =>

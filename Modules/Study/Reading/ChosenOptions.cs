@@ -22,5 +22,5 @@ public static class ChosenOptions
     public static int[] In(int code) =>
         code < Several
             ? [code]
-            : [.. Enumerable.Range(0, QuizRules.OptionsMost).Where(it => (((code - Several) >> it) & 1) == 1)];
+            : [.. Enumerable.Range(0, QuizRules.MaxOptions).Where(it => (((code - Several) >> it) & 1) == 1)];
 }

@@ -38,7 +38,7 @@ public sealed class OwnReading(
     TimeProvider clock
 ) : IFeature
 {
-    public const int GoalMost = 600;
+    public const int MaxGoal = 600;
     internal const string Goal = "Goal";
     private const int DaysShown = 28;
 
@@ -64,7 +64,7 @@ public sealed class OwnReading(
                 and l.withdrawn_at is null)) as title, r.read_ms / 1000 as read, r.heard_ms / 1000 as heard
             from reading r left join study_item i on i.id = r.item left join study_text t on t.item = i.id
                 and t.version = i.version
-            where r.member = {member} and r.day >= {since} order by r.day desc, r.nth desc limit {Paging.Most}
+            where r.member = {member} and r.day >= {since} order by r.day desc, r.nth desc limit {Paging.Max}
             """,
             cancellation
         );
@@ -83,7 +83,7 @@ public sealed class OwnReading(
 
     public async Task<Refusal?> Aim(string member, SetGoal asked)
     {
-        if (asked.Minutes is < 0 or > GoalMost)
+        if (asked.Minutes is < 0 or > MaxGoal)
         {
             return Rulebook.Invalid;
         }

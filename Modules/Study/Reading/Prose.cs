@@ -13,7 +13,7 @@ public static class Prose
 {
     /// <summary>Characters that are read in a minute, on a phone and with a thought in between.</summary>
     private const int Pace = 300;
-    private const int LeadMost = 70;
+    private const int MaxLead = 70;
     private const int MaxAlt = 100;
 
     /// <summary>
@@ -36,14 +36,14 @@ public static class Prose
                     ?? ""
             )
             .Trim();
-        if (PlainText.CodePoints(first) <= LeadMost)
+        if (PlainText.CodePoints(first) <= MaxLead)
         {
             return first;
         }
 
-        var runes = string.Concat(first.EnumerateRunes().Take(LeadMost));
+        var runes = string.Concat(first.EnumerateRunes().Take(MaxLead));
         var end = runes.LastIndexOfAny(['。', '？', '！']);
-        return end > LeadMost / 3 ? runes[..(end + 1)] : runes + "…";
+        return end > MaxLead / 3 ? runes[..(end + 1)] : runes + "…";
     }
 
     public static int Minutes(string text) => Math.Max(1, (PlainText.CodePoints(Plain(text)) + Pace - 1) / Pace);

@@ -65,7 +65,7 @@ public sealed class Quiz(
     private const int MistakesFirst = 3;
     private const int MistakesShown = 20;
     private const int AtOnce = 50;
-    private const int ParsedMost = 2_000;
+    private const int MaxParsed = 2_000;
 
     /// <summary>
     /// By their stored text. Thousands are asked the same few questions, and each answer shows all five again.
@@ -85,7 +85,7 @@ public sealed class Quiz(
         var before = sheet.Asked;
         var isOver = before.All(static row => row.Choice is not null || row.Body is null);
         var isNew =
-            before.Length == 0 || (asked.Again && isOver && before[^1].Nth < QuizRules.Round * QuizRules.RoundsMost);
+            before.Length == 0 || (asked.Again && isOver && before[^1].Nth < QuizRules.Round * QuizRules.MaxRounds);
         var (refusal, dealt) = isNew ? await Deal(by, today, sheet, cancellation) : (null, true);
         return refusal is not null
             ? (refusal, null)
@@ -361,7 +361,7 @@ public sealed class Quiz(
             round.Count > 0 && round[0].Nth <= QuizRules.Round ? PointsOf(round) : null,
             dealt
                 && round.Count > 0
-                && round[^1].Nth < QuizRules.Round * QuizRules.RoundsMost
+                && round[^1].Nth < QuizRules.Round * QuizRules.MaxRounds
                 && round.TrueForAll(static row => row.Choice is not null || row.Body is null),
             [
                 .. mistakes
@@ -401,7 +401,7 @@ public sealed class Quiz(
             return question;
         }
 
-        if (_parsed.Count >= ParsedMost)
+        if (_parsed.Count >= MaxParsed)
         {
             _parsed.Clear();
         }

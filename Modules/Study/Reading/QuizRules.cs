@@ -32,11 +32,11 @@ public static class QuizRules
     public const int Round = 5;
 
     /// <summary>After the first round whoever likes goes on, up to here.</summary>
-    public const int RoundsMost = 4;
-    public const int QuestionsMost = 10;
-    public const int OptionsMost = 6;
+    public const int MaxRounds = 4;
+    public const int MaxQuestions = 10;
+    public const int MaxOptions = 6;
     public const int TextCodePoints = 200;
-    private const int OptionsLeast = 2;
+    private const int MinOptions = 2;
     private const int EnoughPercent = 60;
 
     /// <summary>
@@ -72,12 +72,12 @@ public static class QuizRules
             }),
         ];
         return
-            cleaned.Length <= QuestionsMost
+            cleaned.Length <= MaxQuestions
             && cleaned.DistinctBy(static it => it.Id).Count() == cleaned.Length
             && cleaned.All(static it =>
                 RequestId.IsValid(it.Id)
-                && it.Options.Length <= OptionsMost
-                && (it.RightOnes ?? []).All(static option => option is >= 0 and < OptionsMost)
+                && it.Options.Length <= MaxOptions
+                && (it.RightOnes ?? []).All(static option => option is >= 0 and < MaxOptions)
                 && it.Options.Append(it.Text)
                     .Append(it.Why)
                     .All(static text => PlainText.CodePoints(text) <= TextCodePoints)
@@ -113,7 +113,7 @@ public static class QuizRules
 
     private static Bilingual? Lack(QuizQuestion it) =>
         it.Text.Length == 0 ? new("请填写题目", "write the question")
-        : it.Options.Length < OptionsLeast ? new("请至少写 2 个选项", "give at least 2 options")
+        : it.Options.Length < MinOptions ? new("请至少写 2 个选项", "give at least 2 options")
         : Array.IndexOf(it.Options, "") is >= 0 and var empty
             ? new($"请填写选项 {empty + 1}", $"fill in option {empty + 1}")
         : it.Options.Distinct().Count() < it.Options.Length

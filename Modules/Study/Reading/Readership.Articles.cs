@@ -34,7 +34,7 @@ public sealed partial class Readership
                 : body is null ? StudyRefusals.Text
                 : StudyRules.AskReady(text, null) is { } lacks ? lacks
                 : (await Articles(by.Member)).Count(static it => it is { Version: 0, Stage: not StudyStage.Refused })
-                >= StudyRules.ArticlesMost
+                >= StudyRules.MaxArticles
                     ? StudyRefusals.Articles
                 : new Changes()
                     .Audit(StudyActions.Article, asked.Id!, node.Id)

@@ -29,10 +29,10 @@ public sealed partial class Readership(
     IBulletins published
 ) : IFeature, IInterests, IStudyMaterial
 {
-    private const int NodesMost = 100;
+    private const int MaxNodes = 100;
     private const int RecentWeeks = 4;
-    private const int PlaceMost = 1_000;
-    private const int RepliesMost = 3;
+    private const int MaxPlace = 1_000;
+    private const int MaxReplies = 3;
     private static readonly TimeSpan Remembered = TimeSpan.FromDays(90);
 
     /// <summary>How long what somebody wrote is looked at for answers, and how long an answer is new.</summary>
@@ -111,7 +111,7 @@ public sealed partial class Readership(
         var found = await Find(by, await Of(by, OwnStudy.None), id, now)
             ?? await Find(by, await Of(by, await Own(by, default)), id, now);
         return found is not { Item: { WithdrawnAt: null, Text: var text } } ? Rulebook.NotFound
-            : asked.Place is < 0 or > PlaceMost || asked.Version < 1 || asked.Version > text.Version ? Rulebook.Invalid
+            : asked.Place is < 0 or > MaxPlace || asked.Version < 1 || asked.Version > text.Version ? Rulebook.Invalid
             : await commands.Run(
                 new Changes()
                     .Row(ReadingRows.Opened, by.Member, id, asked.Version, asked.Place, now)
@@ -131,7 +131,7 @@ public sealed partial class Readership(
             where n.dissolved_at is null and not (n.id in {mine.Nodes.ToArray()}) and (n.id in {offered} or n.id in (
                 select i.node from study_item i join study_text t on t.item = i.id and t.version = i.version
                     where t.open = 1 and i.withdrawn_at is null))
-            order by length(n.path), n.name, n.id limit {NodesMost}
+            order by length(n.path), n.name, n.id limit {MaxNodes}
             """,
             cancellation
         );
@@ -145,7 +145,7 @@ public sealed partial class Readership(
     public async Task<Refusal?> Choose(Actor by, ChooseStudy asked)
     {
         var (topics, follows) = ((asked.Topics ?? []).Distinct().ToArray(), (asked.Follows ?? []).Distinct().ToArray());
-        if (topics.Length > StudyRules.TopicsMost || follows.Length > StudyRules.FollowsMost)
+        if (topics.Length > StudyRules.MaxTopics || follows.Length > StudyRules.MaxFollows)
         {
             return StudyRefusals.Choices;
         }
@@ -183,7 +183,7 @@ public sealed partial class Readership(
 
         var items = Merge(
             await database.Query<Placed>(
-                $"{Shelves.Select} where t.studio = {studio.Id} and i.withdrawn_at is null order by p.at desc limit {Paging.Most}",
+                $"{Shelves.Select} where t.studio = {studio.Id} and i.withdrawn_at is null order by p.at desc limit {Paging.Max}",
                 cancellation
             ),
             reading,
@@ -237,7 +237,7 @@ public sealed partial class Readership(
                 join message m on m.gathering = r.item and m.seq = r.seq
             where p.member = {by.Member} and substr(p.item, 1, 2) = 's-' and p.at > {now - Answerable}
                 and r.member <> {by.Member} and r.gone is null and r.at > {now - Fresh}
-            order by r.at desc, r.item, r.seq limit {RepliesMost}
+            order by r.at desc, r.item, r.seq limit {MaxReplies}
             """,
             cancellation
         );

@@ -8,11 +8,11 @@ namespace Modules.Study;
 public sealed class ReadingBeats
 {
     /// <summary>Two beats that are further apart have nothing between them.</summary>
-    public static readonly TimeSpan GapMost = TimeSpan.FromSeconds(45);
+    public static readonly TimeSpan MaxGap = TimeSpan.FromSeconds(45);
     public static readonly TimeSpan ReportEvery = TimeSpan.FromMinutes(1);
 
     /// <summary>Pages that one reader can have open at a time, as far as time is counted.</summary>
-    private const int PagesMost = 20;
+    private const int MaxPages = 20;
 
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Reader> _readers = new(StringComparer.Ordinal);
@@ -26,7 +26,7 @@ public sealed class ReadingBeats
             if (
                 !_readers.TryGetValue(member, out var reader)
                 || reader.Pages.FindIndex(page =>
-                    page.Device == device && page.Item == item && now - page.Last <= GapMost
+                    page.Device == device && page.Item == item && now - page.Last <= MaxGap
                 )
                     is var at
                     && at < 0
@@ -57,8 +57,8 @@ public sealed class ReadingBeats
                 _readers.Add(member, reader = new Reader(now));
             }
 
-            reader.Pages.RemoveAll(page => now - page.Last > GapMost);
-            if (reader.Pages.Count < PagesMost)
+            reader.Pages.RemoveAll(page => now - page.Last > MaxGap);
+            if (reader.Pages.Count < MaxPages)
             {
                 reader.Pages.Add(new Page(device, item, now, now));
             }
@@ -83,7 +83,7 @@ public sealed class ReadingBeats
                 }
 
                 (reader.Done, reader.Since) = ([], now);
-                if (reader.Pages.TrueForAll(page => now - page.Last > GapMost))
+                if (reader.Pages.TrueForAll(page => now - page.Last > MaxGap))
                 {
                     _readers.Remove(member);
                 }

@@ -30,10 +30,10 @@ public sealed class ReadingBook(HubCalendar calendar, params ReadingStretch[] co
     public static readonly TimeSpan Open = TimeSpan.FromMinutes(5);
 
     /// <summary>An item counts in its reader's month from here on.</summary>
-    public static readonly TimeSpan OpenLeast = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan MinOpen = TimeSpan.FromSeconds(5);
 
     /// <summary>An item counts as read from here on.</summary>
-    public static readonly TimeSpan ReadLeast = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan MinRead = TimeSpan.FromMinutes(1);
 
     /// <summary>Minutes of a day that earn a point.</summary>
     public const int ReadingMinutes = 4,

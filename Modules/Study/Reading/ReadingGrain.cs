@@ -109,7 +109,7 @@ internal sealed class ReadingGrain(
                 key.Item,
                 (long)time.Read.TotalMilliseconds,
                 (long)time.Heard.TotalMilliseconds,
-                time.All >= ReadingBook.OpenLeast
+                time.All >= ReadingBook.MinOpen
             );
         }
 
@@ -213,7 +213,7 @@ internal sealed class ReadingGrain(
                 );
                 return new[]
                 {
-                    (PointRules.Read, day.Key, day.Count(static it => it.Read >= ReadingBook.ReadLeast)),
+                    (PointRules.Read, day.Key, day.Count(static it => it.Read >= ReadingBook.MinRead)),
                     (PointRules.Reading, day.Key, (int)(read / ReadingBook.ReadingMinutes)),
                     (PointRules.Listening, day.Key, (int)(heard / ReadingBook.ListeningMinutes)),
                 };

@@ -15,10 +15,10 @@ public enum Gone
 /// <summary>What a 心得 has to be to earn its point.</summary>
 public static class ReflectionRules
 {
-    public const int LettersLeast = 20;
-    public const double CopiedMost = 0.7;
-    public const double AlikeMost = 0.7;
-    public const int SpeechLeast = 15;
+    public const int MinLetters = 20;
+    public const double MaxCopied = 0.7;
+    public const double MaxAlike = 0.7;
+    public const int MinSpeech = 15;
 
     /// <summary>How long a member's own earlier ones are compared.</summary>
     public static readonly TimeSpan Remembered = TimeSpan.FromDays(90);
@@ -27,11 +27,11 @@ public static class ReflectionRules
     public static Worth Judge(Actor by, ClipRef? clip, PairSet text, PairSet article, IEnumerable<PairSet> others) =>
         Rights.Ask(by.Category, by.Relation, Right.EarnPoints) is not null ? Worth.Nothing
         : clip is not null
-            ? clip.Seconds >= SpeechLeast ? Worth.Point
+            ? clip.Seconds >= MinSpeech ? Worth.Point
                 : Worth.Silent
-        : text.Letters < LettersLeast ? Worth.Short
-        : text.From(article) >= CopiedMost ? Worth.Copied
-        : others.Any(other => other.IsLike(text, AlikeMost)) ? Worth.Alike
+        : text.Letters < MinLetters ? Worth.Short
+        : text.From(article) >= MaxCopied ? Worth.Copied
+        : others.Any(other => other.IsLike(text, MaxAlike)) ? Worth.Alike
         : Worth.Point;
 }
 

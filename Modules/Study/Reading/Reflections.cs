@@ -12,14 +12,14 @@ namespace Modules.Study;
 [PartOf(OptionalPart.Study)]
 public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeature, IDesk
 {
-    private const int RootsMost = 20;
+    private const int MaxRoots = 20;
 
     /// <summary>Answers that come with what they answer; the others are asked for.</summary>
     private const int AnswersFirst = 5;
-    private const int AnswersMost = 100;
+    private const int MaxAnswers = 100;
 
     /// <summary>Threads whose first page is held.</summary>
-    private const int HeldMost = 200;
+    private const int MaxHeld = 200;
 
     /// <summary>Only erasing changes a thread without moving its head.</summary>
     private static readonly TimeSpan HeldFor = TimeSpan.FromSeconds(1);
@@ -46,12 +46,12 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
             root is { } top
                 ? await Read(
                     item,
-                    $"r.root = {top} and r.seq > {Math.Max(top, after)} order by r.seq limit {AnswersMost + 1}",
+                    $"r.root = {top} and r.seq > {Math.Max(top, after)} order by r.seq limit {MaxAnswers + 1}",
                     cancellation
                 )
             : before is { } last ? await Read(item, First(item, last), cancellation)
             : await Newest(item, cancellation);
-        var shown = root is null ? RootsMost : AnswersMost;
+        var shown = root is null ? MaxRoots : MaxAnswers;
         var groups = rows.GroupBy(row => root is null ? row.Root : row.Seq).ToList();
         ReflectionView[] views = [.. groups.Take(shown).SelectMany(static rows => rows)];
         long[] mine = [.. views.Where(view => view.By == by.Member).Select(static view => view.Seq)];
@@ -143,7 +143,7 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
                     join study_item i on i.id = w.gathering join study_text t on t.item = i.id and t.version = i.version
                         join node n on n.id = i.node
                     where i.withdrawn_at is null and (i.node in {own} or n.parent in {own})
-                    order by w.at, i.id limit {Paging.Most}
+                    order by w.at, i.id limit {Paging.Max}
                     """,
                     cancellation
                 )
@@ -168,12 +168,12 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
             Stopwatch.GetTimestamp(),
             head == 0 ? [] : await Read(item, First(item, long.MaxValue), cancellation)
         );
-        if (_firstPages.Count >= HeldMost)
+        if (_firstPages.Count >= MaxHeld)
         {
             _firstPages.Clear();
         }
 
-        return (head > RootsMost ? _firstPages[item] = page : page).Views;
+        return (head > MaxRoots ? _firstPages[item] = page : page).Views;
     }
 
     private static Sql First(string item, long before) =>
@@ -193,7 +193,7 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
             where t.item = {item} and t.parent is null and t.seq < {before}
                 and (t.gone is null or t.gone = 'Hidden' or exists (select 1 from reflection a where a.item = t.item
                     and a.root = t.seq and a.seq > t.seq))
-            order by t.seq desc limit {RootsMost + 1}
+            order by t.seq desc limit {MaxRoots + 1}
             """;
 
     private async Task<ReflectionView[]> Read(string item, Sql which, CancellationToken cancellation) =>

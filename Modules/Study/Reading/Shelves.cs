@@ -33,7 +33,7 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
 
     /// <summary>Weeks further from today are rarely asked for, and not held.</summary>
     private const int WeeksHeld = 5;
-    private const int StoriesMost = 50;
+    private const int MaxStories = 50;
     private const string Stories = "stories";
 
     private readonly Lock _gate = new();
@@ -233,7 +233,7 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
                             select s.*, row_number() over (partition by s.place order by s.at desc, s.id) as nth from (
                                 {Select} where p.node in {nodes} and p.col = {StudyColumn.History}
                                     and i.withdrawn_at is null) s) latest
-                        where nth <= {StoriesMost} order by at desc, id
+                        where nth <= {MaxStories} order by at desc, id
                         """
                     )
                     : await Week(

@@ -34,12 +34,12 @@ public sealed class StudyApprovals(StudyService study) : IFeature, IApprovals
                     and not exists (select 1 from study_review r where r.item = i.id and r.revision = i.revision
                         and r.member = o.member)
                     and not exists (select 1 from study_writer w where w.item = i.id and w.member = o.member))))
-            order by i.edited_at limit {Paging.Most}
+            order by i.edited_at limit {Paging.Max}
             """;
         Sql unsigned = $"""
             i.urgent_at is not null and i.signed_at is null
                 and (i.node in {own} or (n.parent in {own} and i.urgent_at <= {now - StudyRules.SignWithin}))
-            order by i.edited_at limit {Paging.Most}
+            order by i.edited_at limit {Paging.Max}
             """;
         var requests = (await study.Items(unsigned, cancellation))
             .Select(static it => new OpenRequest(StudyService.SigningOf(it), LineOf(it)))

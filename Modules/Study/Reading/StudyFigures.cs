@@ -50,7 +50,7 @@ public sealed class StudyFigures(HubDatabase database) : IFeature
         var below = await database.Query<(string Id, string Name, string Path)>(
             $"""
             select id, name, path from node where parent = {node} and dissolved_at is null and kind <> {NodeKind.Group}
-                order by name, id limit {Paging.Most}
+                order by name, id limit {Paging.Max}
             """,
             cancellation
         );

@@ -122,9 +122,9 @@ public sealed record Placed(
 )
 {
     /// <summary>The lower the number, the higher the level. What members founded stands below the tree.</summary>
-    public int Level => Path.StartsWith("/b-", StringComparison.Ordinal) ? Path.AsSpan().Count('/') - 1 : LevelMost;
+    public int Level => Path.StartsWith("/b-", StringComparison.Ordinal) ? Path.AsSpan().Count('/') - 1 : MaxLevel;
 
-    private const int LevelMost = 99;
+    private const int MaxLevel = 99;
 }
 
 /// <summary>A text as readers see it.</summary>

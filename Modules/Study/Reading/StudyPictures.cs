@@ -20,7 +20,7 @@ public sealed class StudyPictures(MediaStore media, Readership readers, StudySer
             await media.SaveAsync(
                 new NewMedia(editor, item, MediaPurpose.Illustration, null, "image/jpeg", width, height)
                 {
-                    Most = MaxBytes,
+                    Max = MaxBytes,
                 },
                 new MemoryStream(jpeg),
                 cancellation

@@ -3,18 +3,18 @@ namespace Modules.Study;
 /// <summary>What may be published, by whom and how much. Pure.</summary>
 public static class StudyRules
 {
-    public const int ColumnMost = 5;
-    public const int NewsMost = 3;
-    public const int UrgentMost = 2;
-    public const int ReviewersMost = 3;
-    public const int TopicsMost = 10;
-    public const int FollowsMost = 20;
-    public const int ArticlesMost = 5;
+    public const int MaxColumn = 5;
+    public const int MaxNews = 3;
+    public const int MaxUrgent = 2;
+    public const int MaxReviewers = 3;
+    public const int MaxTopics = 10;
+    public const int MaxFollows = 20;
+    public const int MaxArticles = 5;
     public const int TitleCodePoints = 60;
     public const int TextCodePoints = 20_000;
     public const int NewsCodePoints = 300;
     public const int ReasonCodePoints = 200;
-    public const int UrgentReasonLeast = 10;
+    public const int MinUrgentReason = 10;
 
     /// <summary>Working days within which who sent in an article has an answer.</summary>
     public const int AnswerDays = 10;

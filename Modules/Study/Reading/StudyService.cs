@@ -117,7 +117,7 @@ public sealed class StudyService(
 ) : IFeature, INodeEnds, IDeskDeadlines
 {
     internal const string Notice = "study";
-    private const int StudiosMost = 50;
+    private const int MaxStudios = 50;
     private const string WithdrawnTitle = "已撤回";
 
     /// <summary>The revision that is stored now. Sent again after a lost answer it is the same.</summary>
@@ -322,8 +322,8 @@ public sealed class StudyService(
             return StudyRules.AskPublish(by, item.Node) is { } refusal ? refusal
                 : item.Version > 0 || item.Stage is not (StudyStage.Writing or StudyStage.Review) ? StudyRefusals.Stage
                 : why is null ? StudyRefusals.Reason
-                : PlainText.CodePoints(why) < StudyRules.UrgentReasonLeast ? StudyRefusals.UrgentReason
-                : await database.First<long>(UrgentToday(item.Node, now)) >= StudyRules.UrgentMost
+                : PlainText.CodePoints(why) < StudyRules.MinUrgentReason ? StudyRefusals.UrgentReason
+                : await database.First<long>(UrgentToday(item.Node, now)) >= StudyRules.MaxUrgent
                     ? StudyRefusals.UrgentFull
                 : await Told(await Publish(item, by, now, why), item);
         });
@@ -392,7 +392,7 @@ public sealed class StudyService(
             var stored = await Reviewers(node.Id, node.Kind, default);
             return !StudyRules.SetsReviewers(by, node.Path) ? StudyRefusals.Publisher
                 : Edits.Merge(asked, asked with { Reviewers = stored }, out var edit) is { } clash ? clash
-                : edit.Reviewers is < 0 or > StudyRules.ReviewersMost
+                : edit.Reviewers is < 0 or > StudyRules.MaxReviewers
                 || (edit.Reviewers == 0 && !StudyRules.MayGoWithout(node.Kind))
                     ? StudyRefusals.Policy
                 : new Changes()
@@ -442,7 +442,7 @@ public sealed class StudyService(
             $"""
             i.node = {node} and ((p.at >= {from} and p.at < {to}) or (p.at is null and i.plan_at >= {from} and i.plan_at < {to})
                 or (p.at is null and i.plan_at is null and i.stage <> 'Refused'))
-            order by coalesce(p.at, i.plan_at, i.edited_at), i.id limit {Paging.Most}
+            order by coalesce(p.at, i.plan_at, i.edited_at), i.id limit {Paging.Max}
             """,
             cancellation
         );
@@ -456,7 +456,7 @@ public sealed class StudyService(
 
     public Task<IReadOnlyList<StudioRow>> Studios(string node, CancellationToken cancellation = default) =>
         database.Query<StudioRow>(
-            $"{StudioSelect} where s.node = {node} order by s.name, s.id limit {StudiosMost}",
+            $"{StudioSelect} where s.node = {node} order by s.name, s.id limit {MaxStudios}",
             cancellation
         );
 
@@ -648,7 +648,7 @@ public sealed class StudyService(
         }
 
         var room =
-            urgent is not null ? (Sql)$"({UrgentToday(item.Node, now)}) < {StudyRules.UrgentMost}"
+            urgent is not null ? (Sql)$"({UrgentToday(item.Node, now)}) < {StudyRules.MaxUrgent}"
             : item.UrgentAt is null ? Room(item.Node, item.Id, item.Column, at)
             : (Sql)$"1 = 1";
         // Until a scheduled item appears there is nothing to correct, so its text is replaced.
@@ -740,7 +740,7 @@ public sealed class StudyService(
             (select count(*) from study_place q join study_item o on o.id = q.item
                 where q.node = {node} and q.col = {column} and q.at >= {from} and q.at < {to} and o.id <> {item}
                     and o.withdrawn_at is null and (o.urgent_at is null or o.node <> q.node))
-                < {(column == StudyColumn.News ? StudyRules.NewsMost : StudyRules.ColumnMost)}
+                < {(column == StudyColumn.News ? StudyRules.MaxNews : StudyRules.MaxColumn)}
             """;
         return room;
     }

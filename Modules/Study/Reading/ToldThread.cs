@@ -21,7 +21,7 @@ public static class ToldThread
         Worth[] worths =
         [
             .. said.Select(static it =>
-                PairSet.Of(it.Text).Letters < ReflectionRules.LettersLeast ? Worth.Short : Worth.Point
+                PairSet.Of(it.Text).Letters < ReflectionRules.MinLetters ? Worth.Short : Worth.Point
             ),
         ];
         var facts = new GatheringFacts(item, 1, 0, said[^1].At)

@@ -228,7 +228,7 @@ public sealed class ClassQueries(
             )
         )!;
 
-    private Task<IReadOnlyList<ClassBrief>> Briefs(Actor by, Sql condition, int limit = Paging.Most, int offset = 0) =>
+    private Task<IReadOnlyList<ClassBrief>> Briefs(Actor by, Sql condition, int limit = Paging.Max, int offset = 0) =>
         database.Query<ClassBrief>(
             $"""
             select c.id, c.title, n.name as node_name, c.online, c.state, c.starts_at, c.ends_at, c.course_minutes,

@@ -86,7 +86,7 @@ public sealed class TrainingBases(
         Sql upcoming =
             $"v.base = {id} and v.cancelled_at is null and v.starts_at >= {calendar.At(calendar.DateOf(clock.Now()), TimeOnly.MinValue)}";
         var visits = await database.Query<VisitRow>(
-            $"select id, base, starts_at, host, places from training_visit v where {upcoming} order by starts_at, id limit {Paging.Most}"
+            $"select id, base, starts_at, host, places from training_visit v where {upcoming} order by starts_at, id limit {Paging.Max}"
         );
         var bookings = await database.Query<(string Visit, string Member, string Name, int People)>(
             $"""
@@ -253,7 +253,7 @@ public sealed class TrainingBases(
         database.Query<BaseBrief>(
             $"""
             select id, name, address from training_base where node in ({nodes}) and removed_at is null
-            order by name, id limit {Paging.Most}
+            order by name, id limit {Paging.Max}
             """
         );
 

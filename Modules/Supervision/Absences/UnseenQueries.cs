@@ -144,7 +144,7 @@ public sealed class UnseenQueries(HubDatabase database) : IFeature, IDesk
     {
         string[] nodes =
         [
-            .. await database.Query<string>($"{Responsible.Nodes(officer, now)} limit {Paging.Most}", cancellation),
+            .. await database.Query<string>($"{Responsible.Nodes(officer, now)} limit {Paging.Max}", cancellation),
         ];
         return nodes.Length == 0
             ? []
@@ -171,7 +171,7 @@ public sealed class UnseenQueries(HubDatabase database) : IFeature, IDesk
     }
 
     // Presence is asked again here, so that a line ends the moment its member comes into any room.
-    private Task<IReadOnlyList<UnseenMember>> Read(Sql which, DateTimeOffset now, int most) =>
+    private Task<IReadOnlyList<UnseenMember>> Read(Sql which, DateTimeOffset now, int max) =>
         database.Query<UnseenMember>(
             $"""
             select x.member, x.name, x.node, x.node_name, x.path, x.since, x.last_present, x.missed, x.line_at,
@@ -189,7 +189,7 @@ public sealed class UnseenQueries(HubDatabase database) : IFeature, IDesk
             left join unseen_answer w on w.id = (select l.id from unseen_answer l where l.member = x.member
                 and l.at >= x.since order by l.at desc, l.id desc limit 1)
             left join member who on who.id = w.actor
-            where coalesce(x.last_present, 0) <= x.since order by x.since, x.member limit {most}
+            where coalesce(x.last_present, 0) <= x.since order by x.since, x.member limit {max}
             """
         );
 }

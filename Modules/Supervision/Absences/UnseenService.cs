@@ -35,7 +35,7 @@ public sealed class UnseenService(
     TimeProvider clock
 ) : IFeature
 {
-    private const int LeaveYearsMost = 2;
+    private const int MaxLeaveYears = 2;
     private static readonly TimeSpan Quiet = TimeSpan.FromDays(30);
 
     public Task<Refusal?> Answer(Actor by, string member, AnswerUnseen asked) =>
@@ -52,7 +52,7 @@ public sealed class UnseenService(
                 : asked.Answer is not (UnseenAnswer.Contacted or UnseenAnswer.Leave or UnseenAnswer.Searching)
                     ? Rulebook.Invalid
                 : asked.Answer == UnseenAnswer.Leave
-                && !(asked.Until >= today && asked.Until <= today.AddYears(LeaveYearsMost))
+                && !(asked.Until >= today && asked.Until <= today.AddYears(MaxLeaveYears))
                     ? UnseenRefusals.Leave
                 : line is { QuietUntil: not null } && line.Answer == asked.Answer ? UnseenRefusals.Answered
                 : line is null && (await queries.Absent([branch], now)).All(it => it.Member != member)

@@ -32,7 +32,7 @@ public sealed class AssessmentService(
     AssessmentQueries queries
 ) : IFeature
 {
-    private const int ScoreMost = 100;
+    private const int MaxScore = 100;
 
     public Task<Refusal?> Judge(Actor by, string id, JudgeCriterion asked) =>
         commands.Run(by.Member, asked.RequestId, $"judge {id} {asked.Period} {asked.Version}", async now =>
@@ -53,7 +53,7 @@ public sealed class AssessmentService(
                     period.Id != asked.Period || !queries.IsOpen(period) ? AssessmentRefusals.Period
                     : !scheme.Criteria.Any(it => it.Name == asked.Criterion && it.Figures.Length == 0)
                         ? Rulebook.Invalid
-                    : asked.Score is not (>= 0 and <= ScoreMost) ? AssessmentRefusals.JudgementScore
+                    : asked.Score is not (>= 0 and <= MaxScore) ? AssessmentRefusals.JudgementScore
                     : fact is null ? AssessmentRefusals.Text
                     : await database.First<long>(confirmed) > 0 ? AssessmentRefusals.Confirmed
                     : await database.First<long>($"select version from assessment_judgement where {key}")

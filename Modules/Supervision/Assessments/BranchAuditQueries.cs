@@ -298,7 +298,7 @@ public sealed class BranchAuditQueries(
                     $"(a.auditor = {officer.Member} or a.node in ({DeskScope.Near(DeskScope.NodesOf(officer))}))"
                 )}) audits
                 where open_findings > 0 or (reported_at is null and cancelled_at is null)
-                    order by day limit {Paging.Most}
+                    order by day limit {Paging.Max}
                 """,
                 cancellation
             )

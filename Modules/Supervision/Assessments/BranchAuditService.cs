@@ -25,7 +25,7 @@ public sealed class BranchAuditService(
 ) : IFeature, INodeEnds
 {
     private const int AheadMonths = 6;
-    private const int FindingsMost = 50;
+    private const int MaxFindings = 50;
 
     /// <summary>Answers the id of the audit.</summary>
     public Task<CommandOutcome> Announce(Actor by, string id, AnnounceAudit asked) =>
@@ -100,7 +100,7 @@ public sealed class BranchAuditService(
             Task.FromResult(
                 (
                     AskAuditing(audit, sides, () => asked.Text, now)
-                    ?? (audit.Findings >= FindingsMost ? AssessmentRefusals.AuditFindings : null)
+                    ?? (audit.Findings >= MaxFindings ? AssessmentRefusals.AuditFindings : null)
                 )
                     is { } refusal
                     ? refusal

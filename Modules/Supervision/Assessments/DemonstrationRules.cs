@@ -7,13 +7,13 @@ namespace Modules.Supervision;
 /// <summary>What an organisation needs to become, or stay, a demonstration unit.</summary>
 public sealed class DemonstrationRules(HubDatabase database) : IFeature
 {
-    private const int LeastTenths = 600;
-    internal const int ProgrammeMost = 60;
+    private const int MinTenths = 600;
+    internal const int MaxProgramme = 60;
 
     /// <summary>网络风气 is not one of the six, and a branch without flags has no score in it.</summary>
     public static bool Merits(Score score) =>
         score.Criteria.All(static it =>
-            it.Tenths >= LeastTenths
+            it.Tenths >= MinTenths
             || (it.Figures is [var only] && only.Definition == AssessmentFigures.FlagsInTime.Id)
         );
 
@@ -40,7 +40,7 @@ public sealed class DemonstrationRules(HubDatabase database) : IFeature
                 .SelectMany(static it => NodePaths.Upwards(it.Path)),
         ];
         return
-            PlainText.CodePoints(programme) > ProgrammeMost
+            PlainText.CodePoints(programme) > MaxProgramme
             || (
                 programme.Length == 0
                 && await database.First<long>(

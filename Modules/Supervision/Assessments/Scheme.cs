@@ -45,11 +45,11 @@ public sealed record SetScheme(
 
 public static class SchemeRules
 {
-    public const int TerritorialMost = 10;
-    public const int SectorMost = 6;
+    public const int MaxTerritorial = 10;
+    public const int MaxSector = 6;
     private const int Whole = 100;
-    private const int MeasuredLeast = 60;
-    private const int FiguresMost = 3;
+    private const int MinMeasured = 60;
+    private const int MaxFigures = 3;
 
     public static Criterion[] Clean(IEnumerable<Criterion?>? typed) =>
         [
@@ -60,16 +60,16 @@ public static class SchemeRules
             )),
         ];
 
-    public static Refusal? Ask(Criterion[] criteria, int most, Func<string, bool> isFigure) =>
-        criteria.Length > most ? AssessmentRefusals.SchemeTooMany
+    public static Refusal? Ask(Criterion[] criteria, int max, Func<string, bool> isFigure) =>
+        criteria.Length > max ? AssessmentRefusals.SchemeTooMany
         : criteria.Any(static it => it.Weight is < 1 or > Whole) || criteria.Sum(static it => it.Weight) != Whole
             ? AssessmentRefusals.SchemeWeights
         : criteria.DistinctBy(static it => it.Name).Count() < criteria.Length
         || criteria.Any(it =>
-            Texts.Required(() => it.Name) is null || it.Figures.Length > FiguresMost || !it.Figures.All(isFigure)
+            Texts.Required(() => it.Name) is null || it.Figures.Length > MaxFigures || !it.Figures.All(isFigure)
         )
             ? AssessmentRefusals.SchemeCriteria
-        : criteria.Where(static it => it.Figures.Length > 0).Sum(static it => it.Weight) < MeasuredLeast
+        : criteria.Where(static it => it.Figures.Length > 0).Sum(static it => it.Weight) < MinMeasured
             ? AssessmentRefusals.SchemeMeasured
         : null;
 

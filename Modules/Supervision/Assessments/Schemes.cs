@@ -36,7 +36,7 @@ public sealed class Schemes(
 {
     /// <summary>Stands where the others have the node of their office.</summary>
     public const string Territorial = "";
-    private const int AttachedMost = 2_000;
+    private const int MaxAttached = 2_000;
 
     public Period Running => Period.Of(Cycle.HalfYear, calendar.DateOf(clock.Now()));
 
@@ -66,7 +66,7 @@ public sealed class Schemes(
             office is null
                 ? []
                 : await database.Query<NamedNode>(
-                    $"select n.id, n.name {Attached(sector)} order by n.name, n.id limit {AttachedMost}"
+                    $"select n.id, n.name {Attached(sector)} order by n.name, n.id limit {MaxAttached}"
                 )
         );
     }
@@ -84,7 +84,7 @@ public sealed class Schemes(
             string[] named = office is null ? [] : [.. (asked.Nodes ?? []).Distinct()];
             var refusal = SchemeRules.Ask(
                 criteria,
-                office is null ? SchemeRules.TerritorialMost : SchemeRules.SectorMost,
+                office is null ? SchemeRules.MaxTerritorial : SchemeRules.MaxSector,
                 id => figures.Any(it => it.Defines.Any(known => known.Id == id))
             )
                 ?? (office is null ? SchemeRules.AskStars(asked.Stars) : await AskNamed(sector, named))
@@ -138,7 +138,7 @@ public sealed class Schemes(
         : RightRefusals.PersonnelOnly;
 
     private async Task<Refusal?> AskNamed(string sector, string[] named) =>
-        named.Length > Paging.Most
+        named.Length > Paging.Max
         || named.Any(static it => it is null || it.Contains('\0', StringComparison.Ordinal))
         || await database.First<long>($"select count(*) {Attached(sector)} and n.id in {named}") < named.Length
             ? AssessmentRefusals.SchemeNamed

@@ -93,7 +93,7 @@ public sealed class AttestationQueries(
             var ofNode in (
                 await Where(
                     $"a.issued_at is null and a.revoked_at is null and a.until > {now} and ({Parties.Kept(officer)})",
-                    Paging.Most
+                    Paging.Max
                 )
             ).GroupBy(static it => it.Path)
         )

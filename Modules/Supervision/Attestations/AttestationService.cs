@@ -19,11 +19,11 @@ public sealed class AttestationService(
     RestoreHold hold
 ) : IFeature
 {
-    private const int DaysMost = 90;
+    private const int MaxDays = 90;
 
     /// <summary>How long the first consent waits for the second.</summary>
     private const int WaitingDays = 30;
-    private const int WaitingMost = 5;
+    private const int MaxWaiting = 5;
 
     public Task<Refusal?> Ask(AskAttestation asked) =>
         contacts.Run(asked, asked.RequestId, "ask-attestation", (contact, now) =>
@@ -96,7 +96,7 @@ public sealed class AttestationService(
         if (
             Texts.Required(() => asked.Bank) is not { } bank
             || Texts.Required(() => asked.Purpose) is not { } purpose
-            || asked.Days is < 1 or > DaysMost
+            || asked.Days is < 1 or > MaxDays
         )
         {
             return AttestationRefusals.Fields;
@@ -106,13 +106,13 @@ public sealed class AttestationService(
         Sql waiting =
             $"select count(*) from attestation where enterprise = {enterprise} and node = {node} and issued_at is null and revoked_at is null and until > {now}";
         Sql same = $"{waiting} and bank = {bank} and purpose = {purpose}";
-        return await database.First<long>(same) > 0 || await database.First<long>(waiting) >= WaitingMost
+        return await database.First<long>(same) > 0 || await database.First<long>(waiting) >= MaxWaiting
             ? AttestationRefusals.Waiting
             : Parties
                 .Tell(await parties.Secretaries(path, now), id)
                 .Audit(AttestationActions.Ask, node, id)
                 .Must(
-                    $"update enterprise set node = node where id = {enterprise} and ({same}) = 0 and ({waiting}) < {WaitingMost}"
+                    $"update enterprise set node = node where id = {enterprise} and ({same}) = 0 and ({waiting}) < {MaxWaiting}"
                 )
                 .Must(
                     $"""

@@ -109,7 +109,7 @@ public sealed class BulletinQueries(
             $"""
             select b.id, b.title, n.name as node_name, x.agreed, x.at from bulletin_name x
                 join bulletin b on b.id = x.bulletin join node n on n.id = b.node
-            where x.member = {member} and b.withdrawn_at is null order by x.at desc, b.id limit {Paging.Most}
+            where x.member = {member} and b.withdrawn_at is null order by x.at desc, b.id limit {Paging.Max}
             """
         );
 

@@ -19,7 +19,7 @@ public sealed class ContractService(
 ) : IFeature, IDesk, INodeEnds, IDeskDeadlines
 {
     /// <summary>Unanswered filings of one sender.</summary>
-    private const int OpenMost = 5;
+    private const int MaxOpen = 5;
 
     /// <summary>Every name gets the same answer, so an employer cannot find out who holds a post.</summary>
     public Task<Refusal?> File(FileContract asked) =>
@@ -205,11 +205,11 @@ public sealed class ContractService(
         Sql open = $"select count(*) from contract_filing where {sender} and state = 'Open'";
         Sql same = $"{open} and kind = {kind} and effective_on = {day} and named = {named}";
         return await database.First<long>(same) > 0 ? ContractRefusals.Filed
-            : await database.First<long>(open) >= OpenMost ? ContractRefusals.ContractsOpen
+            : await database.First<long>(open) >= MaxOpen ? ContractRefusals.ContractsOpen
             : Parties
                 .Tell([member, .. await parties.Above(path, member, now)], id)
                 .Audit(ContractActions.File, node, id)
-                .Must($"update node set name = name where id = {node} and ({same}) = 0 and ({open}) < {OpenMost}")
+                .Must($"update node set name = name where id = {node} and ({same}) = 0 and ({open}) < {MaxOpen}")
                 .Must(
                     $"""
                     insert into contract_filing (id, node, member, named, contact, kind, effective_on, text, at, late,

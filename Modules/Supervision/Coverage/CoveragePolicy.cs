@@ -51,7 +51,7 @@ public sealed class CoveragePolicies(CommandRunner commands, HubDatabase databas
                 $"""
                 select version, starts, ties_most, visit_every, large_ties, social_ties, mass_months, source
                     from coverage_policy
-                where root = {Subtree.RootOf(path)} order by version desc limit {Paging.Most}
+                where root = {Subtree.RootOf(path)} order by version desc limit {Paging.Max}
                 """,
                 cancellation
             ),

@@ -30,7 +30,7 @@ public sealed record AwardUnit(
     [Text(60)] string? Title,
     [Text(200)] string? Reason,
     [property: JsonRequired] DateOnly Until,
-    [Optional, Text(DemonstrationRules.ProgrammeMost)] string? Programme
+    [Optional, Text(DemonstrationRules.MaxProgramme)] string? Programme
 );
 
 /// <summary>Reviews a demonstration unit: it is kept until another day. By an officer above it.</summary>
@@ -94,11 +94,11 @@ public sealed class CoverageService(
     TimeProvider clock
 ) : IFeature, IDueSource
 {
-    private const int GoalMost = 1_000;
-    private const int TargetYearsMost = 5;
+    private const int MaxGoal = 1_000;
+    private const int MaxTargetYears = 5;
 
     /// <summary>A demonstration unit is reviewed at least that often.</summary>
-    private const int UnitYearsMost = 3;
+    private const int MaxUnitYears = 3;
 
     /// <summary>Targets that are measured at one turn of the clock; the others wait for the next.</summary>
     private const int MeasuredAtOnce = 200;
@@ -120,8 +120,8 @@ public sealed class CoverageService(
             var refusal =
                 taken == asked.Id ? Rulebook.Conflict
                 : CoverageMeasures.All.All(it => it.Id != asked.Measure) ? CoverageRefusals.Measure
-                : asked.Goal is < 1 or > GoalMost ? CoverageRefusals.Goal
-                : asked.Until <= today || asked.Until > today.AddYears(TargetYearsMost) ? CoverageRefusals.Period
+                : asked.Goal is < 1 or > MaxGoal ? CoverageRefusals.Goal
+                : asked.Until <= today || asked.Until > today.AddYears(MaxTargetYears) ? CoverageRefusals.Period
                 : source is null ? CoverageRefusals.Text
                 : taken is not null ? CoverageRefusals.Running
                 : null;
@@ -357,7 +357,7 @@ public sealed class CoverageService(
             $"""
             select d.id, d.node, n.name as node_name, d.title, d.reason, d.since, d.until, d.reviewed_at, d.review,
                 d.programme
-            {below} order by d.since desc, d.id limit {Paging.Most}
+            {below} order by d.since desc, d.id limit {Paging.Max}
             """,
             cancellation
         );
@@ -475,7 +475,7 @@ public sealed class CoverageService(
     private Refusal? AskUntil(DateOnly until, DateTimeOffset now)
     {
         var today = calendar.DateOf(now);
-        return until <= today || until > today.AddYears(UnitYearsMost) ? CoverageRefusals.DemonstrationPeriod : null;
+        return until <= today || until > today.AddYears(MaxUnitYears) ? CoverageRefusals.DemonstrationPeriod : null;
     }
 
     /// <summary>

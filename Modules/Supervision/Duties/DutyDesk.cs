@@ -18,7 +18,7 @@ public sealed class DutyDesk(HubDatabase database, DutyPolicies policies, DutyPl
     public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var nodes = await database.Query<(string Id, string Path, string Name)>(
-            $"select id, path, name from node where id in ({Responsible.Nodes(officer, now)} limit {Paging.Most})",
+            $"select id, path, name from node where id in ({Responsible.Nodes(officer, now)} limit {Paging.Max})",
             cancellation
         );
         if (nodes.Count == 0)
@@ -41,7 +41,7 @@ public sealed class DutyDesk(HubDatabase database, DutyPolicies policies, DutyPl
             select n.id, n.name, d.ends_at, d.duty from node n cross join duty d
             where (n.id in {ids} or n.parent in {ids}) and d.node = n.id and d.ends_at > {now - MissedNotices.Shown}
                 and d.ends_at <= {now} and d.state = 'Missed' and d.reason is null
-            limit {Paging.Most}
+            limit {Paging.Max}
             """,
             cancellation
         );

@@ -24,7 +24,7 @@ public sealed record SetDutyPolicy(
 public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, PartSwitches parts, HubCalendar calendar)
     : IFeature
 {
-    private const int DutiesMost = 30;
+    private const int MaxDuties = 30;
     private static readonly JsonSerializerOptions Json = new() { Converters = { new JsonStringEnumConverter() } };
 
     public async Task<DutyVersions> Versions(CancellationToken cancellation = default) =>
@@ -97,7 +97,7 @@ public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, P
 
     // Dues are billed by the month, and a term has its own end.
     private static bool IsList(DutyRule[] duties) =>
-        duties.Length is > 0 and <= DutiesMost
+        duties.Length is > 0 and <= MaxDuties
         && duties.DistinctBy(static it => it.Id).Count() == duties.Length
         && duties.DistinctBy(static it => it.Zh).Count() == duties.Length
         && duties.All(static it =>

@@ -129,7 +129,7 @@ public sealed class DutyProofs(
 
         // A meeting that is no longer a yearly one goes back to the year of its date.
         var served = new ServedDuties(gathering.Type, chosen) { ForYear = wrongYear is null ? signed.ForYear : null };
-        return chosen.Length > Serving.Most ? (DutyRefusals.DutiesMost, null)
+        return chosen.Length > Serving.Max ? (DutyRefusals.MaxDuties, null)
             : chosen.Except(await Offered(gathering, versions)).Any() ? (DutyRefusals.NotNamed, null)
             : (null, served);
     }

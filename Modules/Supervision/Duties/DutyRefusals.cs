@@ -2,7 +2,7 @@ namespace Modules.Supervision;
 
 public static class DutyRefusals
 {
-    public static readonly Refusal DutiesMost = new(
+    public static readonly Refusal MaxDuties = new(
         "duty.most",
         "一次会议最多计为三项任务。",
         "One gathering serves at most three duties.",

@@ -59,7 +59,7 @@ internal sealed record DutyGathering(
     public string Owner => Host == Hosted.Group ? Parent! : Node;
 
     public string[] Proposed(DutyRule[] rules) =>
-        [.. Serving.Named(Host, Type, Words(rules), rules).Take(Serving.Most)];
+        [.. Serving.Named(Host, Type, Words(rules), rules).Take(Serving.Max)];
 
     public string[] Duties(DutyRule[] rules) =>
         Confirmed?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? Proposed(rules);

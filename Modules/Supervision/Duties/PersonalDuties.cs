@@ -207,7 +207,7 @@ public sealed class PersonalDuties(
             from (
                 select id, officer as other, day, 0 as entered, denied_at, at, note, for_year from talk where member = {member}
                 union all select id, member, day, 1, denied_at, at, note, for_year from talk where officer = {member}) t
-            join member m on m.id = t.other order by t.entered, t.day desc, t.at desc, t.id limit {Paging.Most}
+            join member m on m.id = t.other order by t.entered, t.day desc, t.at desc, t.id limit {Paging.Max}
             """,
             cancellation
         );

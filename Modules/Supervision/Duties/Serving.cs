@@ -37,7 +37,7 @@ public enum Hosted
 /// <summary>Which duties a gathering serves, and what each of them asks of it.</summary>
 public static class Serving
 {
-    public const int Most = 3;
+    public const int Max = 3;
 
     /// <summary>
     /// The kinds that can take place within another, such as a lesson within a theme day, with their duties.

@@ -31,7 +31,7 @@ public sealed record SetContactPolicy(
 /// <summary>Keeps every version of the policy.</summary>
 public sealed class ContactPolicies(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
 {
-    private const int AnswerDaysMost = 60;
+    private const int MaxAnswerDays = 60;
     private static readonly ContactPolicy Default = new(0, PassMark: 60, AnswerDays: 10, "", "", DateOnly.MinValue);
 
     public async Task<ContactPolicy> At(DateTimeOffset now) =>
@@ -49,7 +49,7 @@ public sealed class ContactPolicies(CommandRunner commands, HubDatabase database
             || Texts.Required(() => asked.Source) is not { } source
                 ? Rulebook.PolicyReason
             : asked.PassMark is < 1 or > 100
-            || asked.AnswerDays is < 1 or > AnswerDaysMost
+            || asked.AnswerDays is < 1 or > MaxAnswerDays
             || asked.Since < calendar.DateOf(now)
                 ? ContactRefusals.Policy
             : asked.Version != (await Versions())[0].Version ? SettingRefusals.Changed

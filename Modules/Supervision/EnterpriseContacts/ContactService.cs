@@ -47,7 +47,7 @@ public sealed class ContactService(
     TimeProvider clock
 ) : IFeature
 {
-    private const int LinesMost = 20;
+    private const int MaxLines = 20;
 
     /// <summary>Null alike for a link that is unknown, revoked or expired, or whose enterprise has ended.</summary>
     public Task<EnterpriseContact?> Holder(string? link, CancellationToken cancellation = default) =>
@@ -132,7 +132,7 @@ public sealed class ContactService(
                     else 0 end as is_valid
             from enterprise_contact c join member m on m.id = c.given_by join enterprise e on e.id = c.enterprise
             where c.enterprise = {enterprise} order by case when c.ended_at is null then 0 else 1 end, c.given_at desc,
-                c.id limit {LinesMost}
+                c.id limit {MaxLines}
             """
         );
 

@@ -23,12 +23,12 @@ internal static class PersonalLink
     private const int Length = 22;
 
     /// <summary>Fewer different characters were typed by hand: chance gives them once in billions.</summary>
-    private const int DifferentLeast = 9;
+    private const int MinDifferent = 9;
 
     public static bool IsSound(string? link) =>
         link is { Length: Length }
         && link.All(static c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_')
-        && link.Distinct().Count() >= DifferentLeast;
+        && link.Distinct().Count() >= MinDifferent;
 
     public static string Hash(string? link) =>
         Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes(link ?? "")));

@@ -54,7 +54,7 @@ public sealed record HandbookPart(int Part, int Books, long Bytes, [property: Js
 public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock)
     : IFeature
 {
-    public const int BranchesMost = 1_000;
+    public const int MaxBranches = 1_000;
 
     private DateTimeOffset Oldest => clock.Now() - CleanUp.Age;
 
@@ -96,7 +96,7 @@ public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, H
         {
             var id = Ids.New("j-");
             return Task.FromResult(
-                branches is 0 or > BranchesMost
+                branches is 0 or > MaxBranches
                     ? HandbookRefusals.Branches
                     : Drop($"({Own(by, node.Id)}) or started_at <= {Oldest}")
                         .Must(
@@ -137,7 +137,7 @@ public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, H
                 or n.path >= {Paths.End(top.Path)})
                 and n.id in (select h.node from node_history h join node p on p.id = h.parent
                     where h.until > {span.Begins(calendar)} and p.path >= {top.Path} and p.path < {Paths.End(top.Path)})
-            order by n.path limit {Paging.Most}
+            order by n.path limit {Paging.Max}
             """
         );
 
@@ -150,7 +150,7 @@ public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, H
         var branches = await database.Query<(string Id, string Name, string Path)>(
             $"""
             select n.id, n.name, n.path from node n where n.path >= {top.Path} and n.path < {Paths.End(top.Path)}
-                and {DutyList.Ran(span.Begins(calendar), span.Ends(calendar))} order by n.path limit {BranchesMost + 1}
+                and {DutyList.Ran(span.Begins(calendar), span.Ends(calendar))} order by n.path limit {MaxBranches + 1}
             """
         );
         string[] above = [.. branches.SelectMany(it => Between(it.Path)).Distinct()];

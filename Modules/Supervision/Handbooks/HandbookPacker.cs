@@ -32,7 +32,7 @@ public sealed class HandbookPacker(
     private const int MaxParts = 80;
 
     /// <summary>A job of another process that has said nothing for so long has lost that process.</summary>
-    private static readonly TimeSpan SilenceMost = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan MaxSilence = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan Beat = TimeSpan.FromSeconds(30);
 
     private readonly SemaphoreSlim _turn = new(1);
@@ -77,7 +77,7 @@ public sealed class HandbookPacker(
         await jobs.Of(by, node) is var job
         && job is { State: HandbookJobState.Running }
         && !work.IsRunningHere(job.Id)
-        && job.AliveAt < clock.Now() - SilenceMost
+        && job.AliveAt < clock.Now() - MaxSilence
             ? job with
             {
                 State = HandbookJobState.Failed,
@@ -178,7 +178,7 @@ public sealed class HandbookPacker(
                 new NewMedia(RosterAct.Hub.Actor, null, MediaPurpose.File, null, "application/zip", 0, 0)
                 {
                     Name = $"{FileNames.Part(node.Name)}-{title}{range}工作手册.zip",
-                    Most = file.Length,
+                    Max = file.Length,
                 },
                 file,
                 stopping

@@ -4,7 +4,7 @@ namespace Modules.Supervision;
 public readonly record struct HandbookSpan(DateOnly From, DateOnly To)
 {
     private const int FirstYear = 2000;
-    private const int YearsMost = 5;
+    private const int MaxYears = 5;
 
     public IEnumerable<Period> Years =>
         Enumerable
@@ -23,7 +23,7 @@ public readonly record struct HandbookSpan(DateOnly From, DateOnly To)
         }
 
         var last = to ?? new DateOnly(first.Year, 12, 31);
-        return last >= first && last < first.AddYears(YearsMost) ? new HandbookSpan(first, last) : null;
+        return last >= first && last < first.AddYears(MaxYears) ? new HandbookSpan(first, last) : null;
     }
 
     public bool Holds(DateOnly day) => day >= From && day <= To;

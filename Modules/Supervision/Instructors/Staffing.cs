@@ -120,7 +120,7 @@ public sealed class Staffing(
                 union all
                 select c.id, inside.cluster, inside.steps + 1 from inside join node c on c.parent = inside.id
                     or c.sector_parent = inside.id
-                where c.dissolved_at is null and c.kind <> 'Cluster' and inside.steps < {TreeRules.DepthMost})
+                where c.dissolved_at is null and c.kind <> 'Cluster' and inside.steps < {TreeRules.MaxDepth})
             select i.id as node, k.id as cluster, k.name, k.path, i.steps,
                 case when {Subtree.Below(path)} then 1 else 0 end as below,
                 (select count(*) from enterprise e where e.node = n.id and e.state = 'Active') as enterprises,

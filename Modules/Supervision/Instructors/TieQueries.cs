@@ -51,7 +51,7 @@ public sealed class TieQueries(
 {
     /// <summary>Visits that are still owed stand on the desk in the last days of their period.</summary>
     private const int VisitsShownDays = 30;
-    private const int OfferedMost = 5;
+    private const int MaxOffered = 5;
 
     public int Position => 40;
 
@@ -150,7 +150,7 @@ public sealed class TieQueries(
             $"n.id in (select id from node where id in {line} union select id from node where parent in {line.TakeLast(2).ToArray()})";
         return
         [
-            .. (await Holders(path, $"{near} and (n.id in {line} or o.role = 'Instructor')", Paging.Most, cancellation))
+            .. (await Holders(path, $"{near} and (n.id in {line} or o.role = 'Instructor')", Paging.Max, cancellation))
                 .OrderBy(static it => it.Kind)
                 .ThenBy(static it => it.Enterprises)
                 .ThenByDescending(static it => it.Path.Length),
@@ -299,7 +299,7 @@ public sealed class TieQueries(
             Sql around =
                 $"select id from node where id in ({node}, {above}) union select id from node where parent = {above} and {kind} = 'Instructor'";
             var near = (
-                await Holders(path, $"n.id in ({around}) and {TieSql.KindOfPost} = {kind}", Paging.Most, cancellation)
+                await Holders(path, $"n.id in ({around}) and {TieSql.KindOfPost} = {kind}", Paging.Max, cancellation)
             ).ToList();
             // The same organisation is nearer than those beside and above it.
             near = near.Exists(it => it.Node == node) ? near.FindAll(it => it.Node == node) : near;
@@ -317,7 +317,7 @@ public sealed class TieQueries(
                         [
                             .. free.Where(it => it.Enterprises == fewest)
                                 .DistinctBy(static it => it.Member)
-                                .Take(OfferedMost),
+                                .Take(MaxOffered),
                         ]
                     )
                 );

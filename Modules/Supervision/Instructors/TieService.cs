@@ -73,14 +73,14 @@ public sealed class TieService(
 
             var changes = new Changes();
             orphans.ForEach(it => changes.Must(Ended(it.Id, now)).TellPage(it.Node, Notice, id).TellDesk(it.Node));
-            var most = (await policies.On(post.Path, calendar.DateOf(now))).TiesMost;
+            var max = (await policies.On(post.Path, calendar.DateOf(now))).TiesMost;
             return changes
                 .Must(Tied(id, holder.Member, kind, post.Id, now, by.Member))
                 .Audit(InstructorActions.Tie, holder.Member, $"{id} {kind}")
                 .Tell(holder.Member, Notice, id)
                 .Tell(holder.Member, NoticeKinds.Desk, post.Id)
                 .TellPage(enterprise.Node, Notice, id)
-                .Answer((await ties.OfMember(holder.Member)).Length >= most ? Overloaded : "");
+                .Answer((await ties.OfMember(holder.Member)).Length >= max ? Overloaded : "");
         });
 
     public Task<Refusal?> End(Actor by, string id, EndTie asked) =>

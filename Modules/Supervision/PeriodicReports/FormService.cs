@@ -49,7 +49,7 @@ public sealed class FormService(
                 : asked.Deadline < today || asked.Deadline < period.Value.First || asked.Deadline > today.AddYears(1)
                     ? ReportRefusals.FormDeadline
                 : figures.Length + questions.Length == 0 ? ReportRefusals.FormEmpty
-                : questions.Length > QuestionRules.Most ? ReportRefusals.FormQuestions
+                : questions.Length > QuestionRules.Max ? ReportRefusals.FormQuestions
                 : questions
                     .Select(it => QuestionRules.Ask(it.Text, it.Kind, catalogue.All))
                     .FirstOrDefault(static it => it is not null);

@@ -10,15 +10,15 @@ namespace Modules.Supervision;
 /// </summary>
 public static class QuestionRules
 {
-    public const int Most = 5;
-    public const int TextMost = 500;
+    public const int Max = 5;
+    public const int MaxText = 500;
 
     /// <summary>Questions with the same gist are one question.</summary>
     public static string GistOf(string text) => Folded.Of(text);
 
     public static Refusal? Ask(string text, QuestionKind kind, IEnumerable<Definition> catalogue)
     {
-        if (GistOf(text).Length == 0 || PlainText.CodePoints(text) > TextMost)
+        if (GistOf(text).Length == 0 || PlainText.CodePoints(text) > MaxText)
         {
             return ReportRefusals.FormText;
         }
@@ -47,7 +47,7 @@ public static class QuestionRules
                 ? number.ToString(CultureInfo.InvariantCulture)
             : Money.Parse(text) is { } fen ? Money.Yuan(fen).ToString("0.##", CultureInfo.InvariantCulture)
             : null,
-            var text => PlainText.CodePoints(text) is > 0 and <= TextMost ? text : null,
+            var text => PlainText.CodePoints(text) is > 0 and <= MaxText ? text : null,
         };
 
     // Things that are only named after pictures or notes.

@@ -13,7 +13,7 @@ public enum QuestionKind
     Text,
 }
 
-public sealed record AskedQuestion([Text(QuestionRules.TextMost)] string? Text, QuestionKind? Kind);
+public sealed record AskedQuestion([Text(QuestionRules.MaxText)] string? Text, QuestionKind? Kind);
 
 /// <summary>A form for all branches below an organisation.</summary>
 /// <param name="Basis">The rule or decision that calls for it.</param>
@@ -40,7 +40,7 @@ public sealed record WithdrawForm(string? RequestId);
 /// <param name="Seen">The report's <c>stamp</c> as it was shown, so that nobody vouches for figures that they did not see.</param>
 public sealed record SendReport(
     string? RequestId,
-    [Optional, Text(QuestionRules.TextMost, Lines = true)] string?[]? Answers,
+    [Optional, Text(QuestionRules.MaxText, Lines = true)] string?[]? Answers,
     [Optional] string? Seen
 );
 
@@ -49,7 +49,7 @@ public sealed record SendReport(
 public sealed record CorrectAnswer(
     string? RequestId,
     int Question,
-    [Text(QuestionRules.TextMost, Lines = true)] string? Answer,
+    [Text(QuestionRules.MaxText, Lines = true)] string? Answer,
     [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason,
     FieldValues? Was = null
 ) : IEdit;

@@ -93,8 +93,8 @@ public static class ReportRefusals
                 "give only a number, such as 20000, without a unit"
             ),
             _ => (
-                $"请填写回答，最多 {QuestionRules.TextMost} 个字",
-                $"write an answer of up to {QuestionRules.TextMost} characters"
+                $"请填写回答，最多 {QuestionRules.MaxText} 个字",
+                $"write an answer of up to {QuestionRules.MaxText} characters"
             ),
         };
         return Answer with { Zh = $"第 {place + 1} 个问题：{zh}。", En = $"Question {place + 1}: {en}." };

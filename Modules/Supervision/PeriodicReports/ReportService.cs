@@ -187,7 +187,7 @@ public sealed class ReportService(
                         case when r.node in ({Responsible.Nodes(officer, now)}) then 1 else 0 end
                     from report r join report_form f on f.id = r.form
                     where r.sent_at is null and f.shown_at <= {now} and r.node in ({DeskScope.Answered(own)})
-                    order by f.due_at, r.node limit {Paging.Most}
+                    order by f.due_at, r.node limit {Paging.Max}
                     """,
                     cancellation
                 );

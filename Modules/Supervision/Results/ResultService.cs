@@ -76,9 +76,9 @@ public sealed class ResultService(
 {
     public const string Notice = "result";
     internal const int ConfirmDays = 5;
-    private const int TextMost = 500;
-    private const int PeopleMost = 50;
-    private const int WaitingMost = 20;
+    private const int MaxText = 500;
+    private const int MaxPeople = 50;
+    private const int MaxWaiting = 20;
     private static readonly DateOnly Earliest = new(2000, 1, 1);
 
     public Task<CommandOutcome> Enter(Actor by, EnterResult asked) =>
@@ -100,14 +100,14 @@ public sealed class ResultService(
             var refusal =
                 title is null ? ResultRefusals.Title
                 : asked.Day is not { } day || day < Earliest || day > calendar.DateOf(now) ? ResultRefusals.Day
-                : link.Length > 0 && (link.Length > TextMost || link.Any(char.IsWhiteSpace) || !Prose.IsSafe(link))
+                : link.Length > 0 && (link.Length > MaxText || link.Any(char.IsWhiteSpace) || !Prose.IsSafe(link))
                     ? ResultRefusals.Link
-                : people.Length > PeopleMost
+                : people.Length > MaxPeople
                 || people.Any(static it => it is null || it.Contains('\0', StringComparison.Ordinal))
                 || await database.First<int>($"select count(*) from {Roster(node)} and m.id in {people}")
                     < people.Length
                     ? ResultRefusals.People
-                : Rights.AskPersonnel(by, node.Path) is not null && await database.First<int>(waiting) >= WaitingMost
+                : Rights.AskPersonnel(by, node.Path) is not null && await database.First<int>(waiting) >= MaxWaiting
                     ? ResultRefusals.ResultsWaiting
                 : null;
             return refusal
@@ -235,7 +235,7 @@ public sealed class ResultService(
                     select r.id, r.node, r.title, r.at, r.due_at,
                         case when r.node in ({Responsible.Nodes(officer, now)}) then 1 else 0 end
                     from result r where r.state = 'Waiting' and {Decides(officer)}
-                    order by r.due_at limit {Paging.Most}
+                    order by r.due_at limit {Paging.Max}
                     """,
                     cancellation
                 )
@@ -277,7 +277,7 @@ public sealed class ResultService(
             var node => node,
         };
 
-    private async Task<ResultList> Read(Sql which, int offset, int most = Paging.Default)
+    private async Task<ResultList> Read(Sql which, int offset, int max = Paging.Default)
     {
         var lines = await database.Query<ResultLine>(
             $"""
@@ -286,7 +286,7 @@ public sealed class ResultService(
             from result r join node n on n.id = r.node left join member m on m.id = r.decided_by
             where {which}
             order by case when r.state = 'Waiting' then 0 else 1 end, r.day desc,
-                r.id limit {most + 1L} offset {offset}
+                r.id limit {max + 1L} offset {offset}
             """
         );
         var people = (
@@ -299,8 +299,8 @@ public sealed class ResultService(
             )
         ).ToLookup(static it => it.Result);
         return new ResultList(
-            [.. lines.Take(most).Select(it => it with { People = [.. people[it.Id]] })],
-            lines.Count > most
+            [.. lines.Take(max).Select(it => it with { People = [.. people[it.Id]] })],
+            lines.Count > max
         );
     }
 }

@@ -102,7 +102,7 @@ public sealed class Goals(
     TimeProvider clock
 ) : IFeature, INodeEnds
 {
-    private const int Most = 5;
+    private const int Max = 5;
     private const int NewcomerDays = 31;
 
     private DateOnly Today => calendar.DateOf(clock.Now());
@@ -120,7 +120,7 @@ public sealed class Goals(
             return !IsAgreeing(term, asked.Year) ? SecretaryFileRefusals.GoalTime
                 : text is null ? AssessmentRefusals.Text
                 : proof is null ? TaskRefusals.Proof
-                : await database.First<long>(count) >= Most ? SecretaryFileRefusals.GoalsMost
+                : await database.First<long>(count) >= Max ? SecretaryFileRefusals.MaxGoals
                 : Tell(term, by)
                     .Audit(SecretaryFileActions.Goal, member, id)
                     .Must(Proposed(id, term, asked.Year, text, proof, by.Member, now));
@@ -210,7 +210,7 @@ public sealed class Goals(
                 at)
             select {id}, {term.Member}, {term.Node}, {term.Role}, {year}, {text}, {proof.Kind}, {proof.Subject},
                 {proof.Origin}, {proof.Target}, 0, {by}, {at}
-            where (select count(*) from goal where member = {term.Member} and year = {year}) < {Most}
+            where (select count(*) from goal where member = {term.Member} and year = {year}) < {Max}
             """;
 
     internal async Task<GoalView[]> Of(Actor by, FileTerm[] visible, int year, CancellationToken cancellation)

@@ -8,7 +8,7 @@ public static class SecretaryFileRefusals
         "Goals are agreed in January, or in the December before, or within 31 days of taking the post. They are marked in December, or in January at the latest."
     );
 
-    public static readonly Refusal GoalsMost = new(
+    public static readonly Refusal MaxGoals = new(
         "goal.most",
         "一年最多 5 项目标。",
         "There are at most 5 goals a year."

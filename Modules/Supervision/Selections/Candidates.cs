@@ -14,7 +14,7 @@ public sealed class Candidates(
 ) : IFeature
 {
     /// <summary>Applications without an account in one selection: a flood fills no more than this.</summary>
-    private const int StrangersMost = 1_000;
+    private const int MaxStrangers = 1_000;
     internal const int DisputeDays = 5;
 
     /// <param name="by">
@@ -146,7 +146,7 @@ public sealed class Candidates(
             && recommender is null
             && await database.First<long>(
                 $"select count(*) from selection_application where selection = {id} and member is null"
-            ) >= StrangersMost
+            ) >= MaxStrangers
                 ? SelectionRefusals.Full
             : null;
         return refusal is not null ? refusal

@@ -129,7 +129,7 @@ internal sealed record Application(
 )
 {
     /// <summary>Two scores that are further apart need a third.</summary>
-    private const int ApartMost = 20;
+    private const int MaxApart = 20;
 
     public GivenScore[] Scores { get; init; } = [];
 
@@ -137,7 +137,7 @@ internal sealed record Application(
     public bool IsExamined =>
         Of(ScorePart.First) is { } first
         && Of(ScorePart.Second) is { } second
-        && (Math.Abs(first - second) <= ApartMost || Of(ScorePart.Third) is not null);
+        && (Math.Abs(first - second) <= MaxApart || Of(ScorePart.Third) is not null);
 
     public int? Of(ScorePart part) => Array.Find(Scores, it => it.Part == part)?.Score;
 

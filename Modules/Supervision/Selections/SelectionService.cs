@@ -20,8 +20,8 @@ public sealed class SelectionService(
     HubCalendar calendar
 ) : IFeature
 {
-    private const int PublicDaysLeast = 10;
-    private const int PublicDaysMost = 180;
+    private const int MinPublicDays = 10;
+    private const int MaxPublicDays = 180;
 
     public Task<CommandOutcome> Open(Actor by, OpenSelection asked) =>
         commands.RunFor(by.Member, asked.RequestId, $"open-selection {asked.Enterprise}", async now =>
@@ -36,8 +36,8 @@ public sealed class SelectionService(
                 : Texts.Required(() => asked.Title) is not { } title || Texts.Required(() => asked.Text) is not { } text
                     ? SelectionRefusals.Post
                 : asked.LastDay is not { } last
-                || last < today.AddDays(PublicDaysLeast)
-                || last > today.AddDays(PublicDaysMost)
+                || last < today.AddDays(MinPublicDays)
+                || last > today.AddDays(MaxPublicDays)
                     ? SelectionRefusals.Days
                 : ClassRules.Clean(asked.Questions ?? []) is not { } questions ? StudyRefusals.Question
                 : QuizRules.AskReady(questions) is { } unready ? unready
@@ -167,7 +167,7 @@ public sealed class SelectionService(
                 : asked
                     is {
                         Result: SelectionResult.Appointment,
-                        Years: null or < OfficeService.YearsLeast or > OfficeService.YearsMost
+                        Years: null or < OfficeService.MinYears or > OfficeService.MaxYears
                     }
                     ? OfficeRefusals.Term
                 : null;

@@ -70,7 +70,7 @@ public sealed class Proofs(
     TimeProvider clock
 ) : IFeature
 {
-    private const int CountMost = 999;
+    private const int MaxCount = 999;
 
     public static readonly (GatheringType Kind, string Duty)[] Gatherings =
     [
@@ -101,12 +101,12 @@ public sealed class Proofs(
                 Proof.NoOrigin,
                 plan.Target.Value
             ),
-            { Kind: ProofKind.Gatherings, Target: >= 1 and <= CountMost }
+            { Kind: ProofKind.Gatherings, Target: >= 1 and <= MaxCount }
                 when Gatherings
                     .Select(static it => it.Kind.ToString())
                     .FirstOrDefault(it => it.Equals(plan.Subject, StringComparison.OrdinalIgnoreCase))
                     is { } kind => new Proof(plan.Kind, kind, 0, plan.Target.Value),
-            { Kind: ProofKind.Results or ProofKind.Bulletins or ProofKind.Visits, Target: >= 1 and <= CountMost } =>
+            { Kind: ProofKind.Results or ProofKind.Bulletins or ProofKind.Visits, Target: >= 1 and <= MaxCount } =>
                 new Proof(plan.Kind, "", 0, plan.Target.Value),
             _ => null,
         };

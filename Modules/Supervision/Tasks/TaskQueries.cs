@@ -156,7 +156,7 @@ public sealed class TaskQueries(
                 select id, name from node
                 where path >= {book.Path} and path < {Paths.End(book.Path)} and dissolved_at is null
                     and name like {Like.Word(name)} escape '!'
-                order by length(path), name, id limit {Paging.Most}
+                order by length(path), name, id limit {Paging.Max}
                 """,
                 cancellation
             );

@@ -77,7 +77,7 @@ public sealed class TaskReminders(
 
     internal async Task SendDue(DateTimeOffset now)
     {
-        Sql first = $"select id from task_measure where remind_at <= {now} order by remind_at limit {Paging.Most}";
+        Sql first = $"select id from task_measure where remind_at <= {now} order by remind_at limit {Paging.Max}";
         var due = await tasks.Measures($"m.id in ({first})");
         if (due.Length > 0)
         {

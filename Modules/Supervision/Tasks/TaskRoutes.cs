@@ -11,7 +11,7 @@ namespace Modules.Supervision;
 [OpenToUnconfirmed]
 public sealed class TaskRoutes : IRoutes
 {
-    private const long FileMost = 2L << 20;
+    private const long MaxFile = 2L << 20;
     private static readonly ExportFile File = ExportFile.Xlsx("task-book");
 
     public void Map(IEndpointRouteBuilder api)
@@ -98,7 +98,7 @@ public sealed class TaskRoutes : IRoutes
     {
         var (refusal, book) = await tasks.Issued(by, id);
         return refusal
-            ?? await TableUpload.Take<TaskImport>(context, FileMost, TaskRefusals.File, async (file, choices) =>
+            ?? await TableUpload.Take<TaskImport>(context, MaxFile, TaskRefusals.File, async (file, choices) =>
                 Answers.Either(await sheet.Import(by, book!, requestId, file, choices, write: check != true))
             );
     }

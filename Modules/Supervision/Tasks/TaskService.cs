@@ -17,9 +17,9 @@ public sealed class TaskService(
     HubCalendar calendar
 ) : IFeature, INodeEnds
 {
-    public const int MeasuresMost = 500;
-    private const int SupportMost = 10;
-    private const int YearsMost = 5;
+    public const int MaxMeasures = 500;
+    private const int MaxSupport = 10;
+    private const int MaxYears = 5;
 
     /// <summary>Answers the id of the book.</summary>
     public Task<CommandOutcome> Open(Actor by, string node, OpenTaskBook asked) =>
@@ -50,7 +50,7 @@ public sealed class TaskService(
                     forbidden
                     ?? (
                         asked.Measures is not { Length: > 0 } ? Rulebook.Invalid
-                        : asked.Measures.Length > MeasuresMost ? TaskRefusals.BookSize
+                        : asked.Measures.Length > MaxMeasures ? TaskRefusals.BookSize
                         : null
                     )
                 ) is
@@ -82,7 +82,7 @@ public sealed class TaskService(
                     .Measures!.Select(Clean)
                     .Where(it => taken.Add((it.Area!, it.Task!, it.Title!, it.Lead!.Node, it.Lead.Role))),
             ];
-            if (known.Length + plans.Length > MeasuresMost)
+            if (known.Length + plans.Length > MaxMeasures)
             {
                 return TaskRefusals.BookSize;
             }
@@ -262,7 +262,7 @@ public sealed class TaskService(
     /// <param name="nodes">The paths of the organisations that may be named.</param>
     internal Refusal? Ask(MeasurePlan? it, IReadOnlyDictionary<string, string> nodes, DateOnly today) =>
         it is null || Clean(it) is not { Area: not null, Task: not null, Title: not null } ? AssessmentRefusals.Text
-        : it.Support?.Length > SupportMost
+        : it.Support?.Length > MaxSupport
         || !PostsOf(it)
             .All(post => post is { Node: not null } && nodes.ContainsKey(post.Node) && Rights.IsOfficer(post.Role))
             ? TaskRefusals.Post
@@ -271,7 +271,7 @@ public sealed class TaskService(
     private static string PageOf(string book) => $"/org/tasks/{book}";
 
     private static Refusal? AskDeadline(DateOnly? day, DateOnly today) =>
-        day >= today && day <= today.AddYears(YearsMost) ? null : TaskRefusals.DeadlinePast;
+        day >= today && day <= today.AddYears(MaxYears) ? null : TaskRefusals.DeadlinePast;
 
     private static IEnumerable<TaskPost?> PostsOf(MeasurePlan? it) => [it?.Lead, .. it?.Support ?? []];
 

@@ -46,7 +46,7 @@ public sealed class TaskSheet(
         ("党建指导员", Role.Instructor),
     ];
 
-    private const int ProblemsMost = 50;
+    private const int MaxProblems = 50;
 
     private static readonly TableField Area = new(
         "area",
@@ -108,7 +108,7 @@ public sealed class TaskSheet(
     private static readonly TableField Target = new("target", "目标", "target", "目标值?|指标值|target");
 
     private static readonly TableKind Kind = new(
-        TaskService.MeasuresMost,
+        TaskService.MaxMeasures,
         new TableShape([Measure], [Area, Job, Unit, Lead, Support, Deadline, Evidence, Target])
     )
     {
@@ -188,7 +188,7 @@ public sealed class TaskSheet(
 
         if (problems.Count > 0 || !write)
         {
-            return (null, new TaskImport(0, 0, [.. problems.Take(ProblemsMost)], reading.Preview()));
+            return (null, new TaskImport(0, 0, [.. problems.Take(MaxProblems)], reading.Preview()));
         }
 
         var (refusal, result) = await tasks.Add(by, book.Id, new AddMeasures(request, [.. plans]));

@@ -60,7 +60,7 @@ public sealed class SelfReviewService(
             var upload = new NewMedia(by.Member, null, MediaPurpose.SelfReview, null, "application/octet-stream", 0, 0)
             {
                 Name = name,
-                Most = PlanRules.MaxPaperBytes,
+                Max = PlanRules.MaxPaperBytes,
             };
             var file = await media.SaveAsync(upload, content);
             var stored = await reviews.Find(by.Member, year);

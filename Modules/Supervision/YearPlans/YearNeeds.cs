@@ -49,7 +49,7 @@ public sealed class YearNeeds(
             .OrderBy(static it => it.Month.First)
             .ThenBy(static it => it.Rank)
             .GroupBy(it => (it.Month, it.Host.Id, combine && it.Combines ? "" : it.Rule.Id))
-            .SelectMany(static together => together.Chunk(Serving.Most));
+            .SelectMany(static together => together.Chunk(Serving.Max));
 
     /// <summary>Of the periods that have a day left after today.</summary>
     internal async Task<List<MeetingNeed>> Of(NodeRow branch, Period year) =>

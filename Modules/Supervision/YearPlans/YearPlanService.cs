@@ -167,7 +167,7 @@ public sealed class YearPlanService(
                 )
                 .OrderBy(static it => it.Rank),
         ];
-        if (ids.Length is 0 or > Serving.Most || (duties.Length > 1 && !duties.All(static it => it.Combines)))
+        if (ids.Length is 0 or > Serving.Max || (duties.Length > 1 && !duties.All(static it => it.Combines)))
         {
             return (YearPlanRefusals.Duties, []);
         }

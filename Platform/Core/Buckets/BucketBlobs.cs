@@ -12,7 +12,7 @@ public sealed partial class BucketBlobs(HubDatabase database, Bucket bucket, Res
     : IFeature
 {
     /// <summary>What is no larger is fetched in one request, and checked against its hash.</summary>
-    private const int WholeMost = 1024 * 1024;
+    private const int MaxWhole = 1024 * 1024;
 
     /// <summary>Rows in one statement, and requests at once.</summary>
     private const int Some = 200,
@@ -94,7 +94,7 @@ public sealed partial class BucketBlobs(HubDatabase database, Bucket bucket, Res
             )
         )
         {
-            if (bytes is 0 or > WholeMost)
+            if (bytes is 0 or > MaxWhole)
             {
                 // Asked now, so that a store that is away is known before an answer begins.
                 if (await bucket.LengthAsync(name, cancellation) == bytes)

@@ -9,5 +9,5 @@ namespace Platform.Core;
 public static class LongCalls
 {
     /// <summary>As long as anybody waits, as <see cref="TimeSpan.Parse(string)"/> reads it.</summary>
-    public const string Most = "00:01:00";
+    public const string Max = "00:01:00";
 }

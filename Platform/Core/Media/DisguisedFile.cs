@@ -17,7 +17,7 @@ public static class DisguisedFile
 
     /// <summary>Of random bytes one in ten is a control character; text has next to none.</summary>
     private const int BytesPerControl = 25;
-    private const int ControlsLeast = 4;
+    private const int MinControls = 4;
 
     private static readonly string[] Documents = [".docx", ".doc", ".wps", ".pptx", ".ppt", ".dps", ".pdf", ".xlsx"];
     private static readonly string[] Others =
@@ -61,6 +61,6 @@ public static class DisguisedFile
             controls += sign < ' ' && sign is not ((byte)'\t' or (byte)'\n' or (byte)'\r') ? 1 : 0;
         }
 
-        return controls >= Math.Max(ControlsLeast, head.Length / BytesPerControl);
+        return controls >= Math.Max(MinControls, head.Length / BytesPerControl);
     }
 }

@@ -46,7 +46,7 @@ public static class Geotags
             || head.StartsWith("MM\0*"u8)
             || head.StartsWith("GIF8"u8)
             || (head.StartsWith("RIFF"u8) && head[8..].StartsWith("WEBP"u8))
-            || (file.Length <= UploadLimits.FileMost && IsHeif(file));
+            || (file.Length <= UploadLimits.MaxFile && IsHeif(file));
     }
 
     private static ReadOnlySpan<byte> Head(Stream file)

@@ -18,14 +18,14 @@ internal static class MatroskaChecksums
     private const int MaxHeaderBytes = 12;
 
     /// <summary>Tags nest without limit, and each level may cost a pass over the whole file.</summary>
-    private const int DepthMost = 8;
+    private const int MaxDepth = 8;
 
     /// <summary>Recomputes the checksums of the elements that hold tags, innermost first.</summary>
     public static void RenewAroundTags(Stream file) => Renew(file, 0, file.Length, depth: 0);
 
     private static void Renew(Stream file, long start, long end, int depth)
     {
-        for (var at = start; depth < DepthMost && Read(file, at, end) is { } element; )
+        for (var at = start; depth < MaxDepth && Read(file, at, end) is { } element; )
         {
             at += element.Header;
             if (element.Id is Segment or Tags or Tag or SimpleTag)

@@ -94,11 +94,11 @@ public sealed record NewMedia(
     public string? Name { get; init; }
 
     /// <summary>Bytes that it may have.</summary>
-    public long Most { get; init; } = MediaStore.MostBytes;
+    public long Max { get; init; } = MediaStore.MaxBytes;
 }
 
 /// <summary>
-/// The stream is longer than <see cref="NewMedia.Most"/>, or does not fit into its chat; nothing was saved.
+/// The stream is longer than <see cref="NewMedia.Max"/>, or does not fit into its chat; nothing was saved.
 /// </summary>
 public sealed class MediaTooLargeException : Exception
 {
@@ -121,7 +121,7 @@ public sealed class MediaTooLargeException : Exception
 public sealed class MediaStore(HubDatabase database, TimeProvider time, BucketBlobs? bucket = null) : IFeature
 {
     /// <summary>10 MB, but for large files and videos of a chat.</summary>
-    public const int MostBytes = 10 * 1024 * 1024;
+    public const int MaxBytes = 10 * 1024 * 1024;
 
     private const string InsertSql = """
         insert into media (id, owner, gathering, consultation, transfer, purpose, original, content_type, bytes, sha256,
@@ -154,7 +154,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time, BucketBl
     /// Saves what the stream holds from its start on and answers its row. Its <see cref="Geotags"/> are erased first, in
     /// the stream itself. Only the hub's own resources come read-only.
     /// </summary>
-    /// <exception cref="MediaTooLargeException">More than <see cref="NewMedia.Most"/>, or than its chat has room for.</exception>
+    /// <exception cref="MediaTooLargeException">More than <see cref="NewMedia.Max"/>, or than its chat has room for.</exception>
     public async Task<MediaRow> SaveAsync(NewMedia media, Stream content, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(media);
@@ -162,8 +162,8 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time, BucketBl
         var inChat = media.Gathering is { } place && RoomId.IsChat(place);
         Sql used = $"select cast(coalesce(sum(bytes), 0) as bigint) from media where gathering = {media.Gathering}";
         if (
-            content.Length > media.Most
-            || (inChat && await database.First<long>(used, cancellation) + content.Length > UploadLimits.ChatMost)
+            content.Length > media.Max
+            || (inChat && await database.First<long>(used, cancellation) + content.Length > UploadLimits.MaxChat)
         )
         {
             throw new MediaTooLargeException();
@@ -206,7 +206,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time, BucketBl
                     await transaction.Execute(
                         $"update node set name = name where id = {RoomId.NodeOfChat(media.Gathering!)}"
                     );
-                    if ((await transaction.Query<long>(used))[0] + row.Bytes > UploadLimits.ChatMost)
+                    if ((await transaction.Query<long>(used))[0] + row.Bytes > UploadLimits.MaxChat)
                     {
                         return false;
                     }

@@ -8,10 +8,10 @@ internal static class Mp3Probe
     private const int Id3Header = 10;
 
     /// <summary>Room for the tags that may follow the last frame.</summary>
-    private const int TrailerMost = 4096;
+    private const int MaxTrailer = 4096;
 
     /// <summary>At least 40 minutes, which is over every limit: there is no need to read on.</summary>
-    private const int FramesMost = 100_000;
+    private const int MaxFrames = 100_000;
     private static readonly int[] Mpeg1Kilobits = [0, 32, 40, 48, 56, 64, 80, 96, 112, 128, 160, 192, 224, 256, 320];
     private static readonly int[] Mpeg2Kilobits = [0, 8, 16, 24, 32, 40, 48, 56, 64, 80, 96, 112, 128, 144, 160];
     private static readonly int[] Mpeg1Rates = [44_100, 48_000, 32_000];
@@ -25,7 +25,7 @@ internal static class Mp3Probe
             ? Id3Header + (header[6] << 21 | header[7] << 14 | header[8] << 7 | header[9])
             : 0;
         var (length, frames, duration) = (file.Length, 0, 0.0);
-        for (; frames < FramesMost && at + header.Length <= length; frames++)
+        for (; frames < MaxFrames && at + header.Length <= length; frames++)
         {
             file.Position = at;
             file.ReadExactly(header);
@@ -38,7 +38,7 @@ internal static class Mp3Probe
             duration += seconds;
         }
 
-        return frames == FramesMost || (frames > 2 && length - at <= TrailerMost)
+        return frames == MaxFrames || (frames > 2 && length - at <= MaxTrailer)
             ? new Recording("audio/mpeg", duration)
             : null;
     }

@@ -2,8 +2,8 @@ namespace Platform.Core;
 
 internal sealed partial class Mp4Probe
 {
-    private const int MetadataMost = 64 * 1024;
-    private static readonly byte[] Zeros = new byte[MetadataMost];
+    private const int MaxMetadata = 64 * 1024;
+    private static readonly byte[] Zeros = new byte[MaxMetadata];
 
     /// <summary>Never more than the file holds, unless a hostile one names the same bytes again and again.</summary>
     private long _erased;
@@ -37,7 +37,7 @@ internal sealed partial class Mp4Probe
     /// <summary>Android writes ©xyz, 3GPP loci, an iPhone a key that ends in ISO6709, and XMP GPSLatitude.</summary>
     private bool MayHoldLocation(Box box)
     {
-        if (box.End - box.Start > MetadataMost)
+        if (box.End - box.Start > MaxMetadata)
         {
             return true;
         }

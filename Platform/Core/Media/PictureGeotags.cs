@@ -11,8 +11,8 @@ internal sealed class PictureGeotags(byte[] bytes)
 {
     private const int GpsTag = 0x8825;
     private const int EntryBytes = 12;
-    private const int ValueMost = 1024;
-    private const int VideosMost = 4;
+    private const int MaxValue = 1024;
+    private const int MaxVideos = 4;
 
     /// <summary>Bounds the work that a hostile file can cause. A photo has some dozens.</summary>
     private int _entriesLeft = 1_000_000;
@@ -29,7 +29,7 @@ internal sealed class PictureGeotags(byte[] bytes)
         EraseXmp([.. "Latitude"u8]);
         EraseXmp([.. "Longitude"u8]);
         EraseXmp([.. "Altitude"u8]);
-        foreach (var type in Find([.. "ftyp"u8]).Where(static at => at >= 4).Take(VideosMost))
+        foreach (var type in Find([.. "ftyp"u8]).Where(static at => at >= 4).Take(MaxVideos))
         {
             using var video = new MemoryStream(bytes, type - 4, bytes.Length - type + 4);
             Recording.RemoveLocation(video);
@@ -78,7 +78,7 @@ internal sealed class PictureGeotags(byte[] bytes)
                 5 or 10 or 12 => 8,
                 _ => 1,
             };
-            if (width * Number(tiff, entry + 4, 4) is > 4 and <= ValueMost and var length)
+            if (width * Number(tiff, entry + 4, 4) is > 4 and <= MaxValue and var length)
             {
                 Clear(tiff, Number(tiff, entry + 8, 4), length);
             }
@@ -129,7 +129,7 @@ internal sealed class PictureGeotags(byte[] bytes)
                 [(byte)'>', ..] => rest[1..],
                 _ => [],
             };
-            if (value[..Math.Min(value.Length, ValueMost)].IndexOfAny("\"'<"u8) is > 0 and var end)
+            if (value[..Math.Min(value.Length, MaxValue)].IndexOfAny("\"'<"u8) is > 0 and var end)
             {
                 value[..end].Fill((byte)' ');
             }

@@ -14,7 +14,7 @@ public sealed class PostgresBlobs(HubDatabase database, BucketBlobs? bucket) : I
         """;
 
     /// <summary>What is larger is read piece by piece, as far as somebody plays or loads it.</summary>
-    private const int WholeMost = 10 * 1024 * 1024;
+    private const int MaxWhole = 10 * 1024 * 1024;
 
     private const string SweepSql = """
         delete from media_blob b
@@ -52,7 +52,7 @@ public sealed class PostgresBlobs(HubDatabase database, BucketBlobs? bucket) : I
     public async Task<Stream?> OpenAsync(string sha256, CancellationToken cancellation) =>
         await database.First<(long Length, byte[]? Bytes)?>(
             $"""
-            select octet_length(bytes)::bigint as length, case when octet_length(bytes) <= {WholeMost}
+            select octet_length(bytes)::bigint as length, case when octet_length(bytes) <= {MaxWhole}
                 then bytes end as bytes from media_blob where sha256 = {sha256}
             """,
             cancellation
@@ -79,7 +79,7 @@ public sealed class PostgresBlobs(HubDatabase database, BucketBlobs? bucket) : I
     private sealed class Pieces(HubDatabase database, BucketBlobs? bucket, string sha256, long length)
         : RemoteStream(length)
     {
-        private const int PieceMost = 1024 * 1024;
+        private const int MaxPiece = 1024 * 1024;
         private byte[] _piece = [];
         private long _start;
 
@@ -92,7 +92,7 @@ public sealed class PostgresBlobs(HubDatabase database, BucketBlobs? bucket) : I
             {
                 _start = Position;
                 _piece = await database.First<byte[]>(
-                    $"select substring(bytes from {(int)(_start + 1)}::int for {PieceMost}::int) from media_blob where sha256 = {sha256}",
+                    $"select substring(bytes from {(int)(_start + 1)}::int for {MaxPiece}::int) from media_blob where sha256 = {sha256}",
                     cancellation
                 ) ?? [];
                 _moved = _piece.Length == 0 && bucket is not null ? await bucket.OpenAsync(sha256, cancellation) : null;

@@ -8,9 +8,9 @@ namespace Platform.Core;
 /// </summary>
 public sealed class ResumableUploads(HubDatabase database, MediaStore media, TimeProvider clock) : IFeature
 {
-    public const int PartMost = 1024 * 1024;
-    public const long FileMost = 200L * 1024 * 1024;
-    private const long DayMost = 3 * FileMost;
+    public const int MaxPart = 1024 * 1024;
+    public const long MaxFile = 200L * 1024 * 1024;
+    private const long MaxDay = 3 * MaxFile;
 
     /// <summary>A smaller part counts as this much towards the day's limit, which bounds the number of rows.</summary>
     private const long PartWeight = 128 * 1024;
@@ -33,8 +33,8 @@ public sealed class ResumableUploads(HubDatabase database, MediaStore media, Tim
         var received = await Received(member, upload, cancellation);
         var refusal =
             offset < 0 || part.Length == 0 ? Rulebook.Invalid
-            : offset > FileMost - part.Length ? MediaRefusals.LessonSize
-            : await UsedToday(member, cancellation) + part.Length > DayMost ? MediaRefusals.Day
+            : offset > MaxFile - part.Length ? MediaRefusals.LessonSize
+            : await UsedToday(member, cancellation) + part.Length > MaxDay ? MediaRefusals.Day
             : null;
         if (refusal is not null || offset != received)
         {

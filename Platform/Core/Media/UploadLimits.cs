@@ -11,8 +11,8 @@ public static class UploadLimits
     public const int FileNameLength = 120;
 
     /// <summary>50 MB.</summary>
-    public const long FileMost = 50L * 1024 * 1024;
+    public const long MaxFile = 50L * 1024 * 1024;
 
     /// <summary>5 GB for all that was sent in one chat.</summary>
-    public const long ChatMost = 5L * 1024 * 1024 * 1024;
+    public const long MaxChat = 5L * 1024 * 1024 * 1024;
 }

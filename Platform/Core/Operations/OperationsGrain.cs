@@ -8,8 +8,8 @@ namespace Platform.Core;
 internal sealed class OperationsGrain(TimeProvider clock) : Grain, IOperationsGrain
 {
     /// <summary>Samples kept of one node: three minutes.</summary>
-    public const int SamplesMost = 180;
-    public const int NodesMost = 256;
+    public const int MaxSamples = 180;
+    public const int MaxNodes = 256;
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(10);
 
     private readonly Dictionary<string, Told> _nodes = new(StringComparer.Ordinal);
@@ -19,7 +19,7 @@ internal sealed class OperationsGrain(TimeProvider clock) : Grain, IOperationsGr
         Forget();
         if (!_nodes.TryGetValue(report.Sample.Node, out var told))
         {
-            if (_nodes.Count >= NodesMost)
+            if (_nodes.Count >= MaxNodes)
             {
                 return Task.CompletedTask;
             }
@@ -29,7 +29,7 @@ internal sealed class OperationsGrain(TimeProvider clock) : Grain, IOperationsGr
 
         (told.At, told.Rooms) = (clock.Now(), report.Rooms);
         told.Samples.Enqueue(report.Sample);
-        if (told.Samples.Count > SamplesMost)
+        if (told.Samples.Count > MaxSamples)
         {
             told.Samples.Dequeue();
         }

@@ -8,7 +8,7 @@ namespace Platform.Core;
 /// </summary>
 public static class ProviderCalls
 {
-    public static readonly TimeSpan Most = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan Max = TimeSpan.FromSeconds(10);
 
     /// <param name="statusOnly">Nothing is read but the status: who answers may do so without end.</param>
     public static HttpClient Create(SocketsHttpHandler? how = null, bool statusOnly = false)
@@ -16,7 +16,7 @@ public static class ProviderCalls
         how ??= new SocketsHttpHandler();
         (how.AllowAutoRedirect, how.PooledConnectionLifetime) = (false, TimeSpan.FromMinutes(5));
         // No log of its own: addresses hold tokens.
-        return new HttpClient(new Leaving(how, statusOnly)) { Timeout = Most, MaxResponseContentBufferSize = 1 << 20 };
+        return new HttpClient(new Leaving(how, statusOnly)) { Timeout = Max, MaxResponseContentBufferSize = 1 << 20 };
     }
 
     /// <summary>A fault of a call after which nobody can have got anything.</summary>

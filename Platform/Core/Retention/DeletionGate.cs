@@ -51,7 +51,7 @@ public sealed partial class DeletionGate(HubDatabase database, ClockGuard clock,
             ?? new LastRun(now, 0, 0, 0);
         var days = Math.Max(1, (long)(now - last.At).TotalDays);
         var allowed = Math.Min(last.Allowed, due);
-        if ((last.Held > 0 && due >= last.Held) || await IsUnusual(deletion, due - allowed, last.Most, days))
+        if ((last.Held > 0 && due >= last.Held) || await IsUnusual(deletion, due - allowed, last.Max, days))
         {
             await Save(kind, last with { At = now, Held = due }, last);
             Held(due, kind);
@@ -59,9 +59,9 @@ public sealed partial class DeletionGate(HubDatabase database, ClockGuard clock,
         }
 
         var gone = await deletion.Delete();
-        var most = allowed > 0 ? last.Most : Math.Max(last.Most, gone / days);
+        var max = allowed > 0 ? last.Max : Math.Max(last.Max, gone / days);
         // What has given way to a gathering was let through already.
-        await Save(kind, new LastRun(now, most, 0, Math.Max(0, due - gone)), last);
+        await Save(kind, new LastRun(now, max, 0, Math.Max(0, due - gone)), last);
         if (gone > 0)
         {
             var names = string.Concat(deletion.Names.Select(static it => $", {it}"));
@@ -84,7 +84,7 @@ public sealed partial class DeletionGate(HubDatabase database, ClockGuard clock,
             _ => 50,
         };
 
-    private static async Task<bool> IsUnusual(Deletion deletion, long amount, long most, long days)
+    private static async Task<bool> IsUnusual(Deletion deletion, long amount, long max, long days)
     {
         if (amount == 0 || FloorOf(deletion.Kind) is not { } floor)
         {
@@ -97,14 +97,14 @@ public sealed partial class DeletionGate(HubDatabase database, ClockGuard clock,
         }
 
         var daily = amount / days;
-        return days > MaxDaysAway || (daily > floor && daily > TimesUsual * most && daily * Parts > await countAll());
+        return days > MaxDaysAway || (daily > floor && daily > TimesUsual * max && daily * Parts > await countAll());
     }
 
     // A confirmation that came during the run stays.
     private Task<int> Save(DataKind kind, LastRun run, LastRun read) =>
         database.Execute(
             $"""
-            insert into deletion (kind, at, most, held, allowed) values ({kind}, {run.At}, {run.Most}, {run.Held}, {run.Allowed})
+            insert into deletion (kind, at, most, held, allowed) values ({kind}, {run.At}, {run.Max}, {run.Held}, {run.Allowed})
             on conflict (kind) do update set at = excluded.at, most = excluded.most, held = excluded.held, allowed = excluded.allowed
             where deletion.allowed = {read.Allowed}
             """
@@ -120,5 +120,5 @@ public sealed partial class DeletionGate(HubDatabase database, ClockGuard clock,
     private partial void Held(long count, DataKind kind);
 
     [method: ExplicitConstructor]
-    private sealed record LastRun(DateTimeOffset At, long Most, long Held, long Allowed);
+    private sealed record LastRun(DateTimeOffset At, long Max, long Held, long Allowed);
 }

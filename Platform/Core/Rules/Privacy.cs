@@ -22,7 +22,7 @@ public sealed record PrivacySettings([property: Id(0)] Audience Audience, [prope
 {
     public static readonly PrivacySettings Default = new(Audience.Members, []);
 
-    public const int ConflictsMost = 20;
+    public const int MaxConflicts = 20;
 
     /// <summary>The path of the branch, for a member who is in one of its 党小组.</summary>
     [Id(3)]

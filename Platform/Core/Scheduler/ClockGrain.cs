@@ -12,7 +12,7 @@ internal sealed class ClockGrain(
 ) : Grain, IClockGrain, IDisposable
 {
     /// <summary>Every silo wakes it; the work is done at most this often.</summary>
-    private static readonly TimeSpan Least = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Min = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
     private readonly DueRounds _rounds = new(services, sources);
@@ -21,7 +21,7 @@ internal sealed class ClockGrain(
 
     public async Task Wake()
     {
-        if (_last is { } last && clock.GetElapsedTime(last) < Least)
+        if (_last is { } last && clock.GetElapsedTime(last) < Min)
         {
             return;
         }

@@ -41,7 +41,7 @@ public sealed class UnfinishedWork(
         await Finished(id);
         var described = new NewMedia(Owner, null, MediaPurpose.Input, null, "application/octet-stream", 0, 0);
         var file = input is { Length: > 0 }
-            ? await media.SaveAsync(described with { Most = input.Length }, input)
+            ? await media.SaveAsync(described with { Max = input.Length }, input)
             : null;
         await database.Execute(
             $"""

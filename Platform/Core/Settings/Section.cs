@@ -41,11 +41,11 @@ public sealed class AppliesAttribute(Applies applies) : Attribute
 
 /// <summary>Bounds of a number, or of a span in seconds. Without them it may be anything from 0 up.</summary>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class BetweenAttribute(double least, double most) : Attribute
+public sealed class BetweenAttribute(double min, double max) : Attribute
 {
-    public double Least => least;
+    public double Min => min;
 
-    public double Most => most;
+    public double Max => max;
 }
 
 /// <summary>An options class and its settings.</summary>

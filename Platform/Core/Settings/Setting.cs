@@ -30,7 +30,7 @@ public sealed partial class Setting(string key, string standard, Applies applies
     /// <summary>Stands for the number in the keys of a list of objects: <c>Payments:Merchants:#:Id</c>.</summary>
     public const string AnyIndex = "#";
 
-    private const int TextMost = 8_000;
+    private const int MaxText = 8_000;
 
     public string Key => key;
 
@@ -117,9 +117,9 @@ public sealed partial class Setting(string key, string standard, Applies applies
                 );
             return
                 misread
-                || text.Length > TextMost
+                || text.Length > MaxText
                 || value is Uri { IsAbsoluteUri: false } or Uri { IsFile: true }
-                || (size is { } it && !(it >= (Bounds?.Least ?? 0) && it <= (Bounds?.Most ?? double.MaxValue)))
+                || (size is { } it && !(it >= (Bounds?.Min ?? 0) && it <= (Bounds?.Max ?? double.MaxValue)))
                 ? null
                 : Text(value);
         }
@@ -215,10 +215,10 @@ public sealed partial class Setting(string key, string standard, Applies applies
         };
 
     private string Range(Func<double, object> unit) =>
-        Bounds is null ? " from 0 up" : $" from {Text(unit(Bounds.Least))} to {Text(unit(Bounds.Most))}";
+        Bounds is null ? " from 0 up" : $" from {Text(unit(Bounds.Min))} to {Text(unit(Bounds.Max))}";
 
     private string RangeInChinese(Func<double, object> unit) =>
-        Bounds is null ? "，不小于 0" : $"，从 {Text(unit(Bounds.Least))} 到 {Text(unit(Bounds.Most))}";
+        Bounds is null ? "，不小于 0" : $"，从 {Text(unit(Bounds.Min))} 到 {Text(unit(Bounds.Max))}";
 
     [GeneratedRegex("(Secret|Password|Passphrase|Token|PrivateKey|^Database)$")]
     private static partial Regex SecretName();

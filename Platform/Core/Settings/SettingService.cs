@@ -54,8 +54,8 @@ public sealed class SettingService(
     IOperatorDirectory operators
 ) : IFeature
 {
-    private const int EditsMost = 50,
-        HistoryMost = 20;
+    private const int MaxEdits = 50,
+        MaxHistory = 20;
 
     private readonly Lock _following = new();
     private long _followed;
@@ -73,7 +73,7 @@ public sealed class SettingService(
 
     /// <summary>Refused where somebody else has changed one of them since the operator saw it.</summary>
     public Task<Refusal?> Save(string by, SaveSettings asked) =>
-        asked.Edits is not { Count: > 0 and <= EditsMost }
+        asked.Edits is not { Count: > 0 and <= MaxEdits }
         || asked.Edits.Any(static edit => edit is not { Key: not null, Value: not null })
         || asked.Edits.DistinctBy(static edit => edit.Key).Count() < asked.Edits.Count
             ? Task.FromResult<Refusal?>(Rulebook.Invalid)
@@ -233,8 +233,8 @@ public sealed class SettingService(
             value.Source,
             value.Place,
             setting.Kind,
-            setting.Bounds?.Least,
-            setting.Bounds?.Most,
+            setting.Bounds?.Min,
+            setting.Bounds?.Max,
             setting.IsSecret,
             setting.Applies,
             waits,
@@ -252,7 +252,7 @@ public sealed class SettingService(
                             )
                     )
                     .Reverse()
-                    .Take(HistoryMost),
+                    .Take(MaxHistory),
             ]
         );
     }

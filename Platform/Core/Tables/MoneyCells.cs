@@ -6,7 +6,7 @@ namespace Platform.Core;
 /// <summary>Tells amounts from codes, ids and counters, which are whole numbers too.</summary>
 public static class MoneyCells
 {
-    private const int DaysMost = 31;
+    private const int MaxDays = 31;
     private const int CodeDigits = 5;
 
     public static bool IsAmount(string squeezed) => Amount.IsMatch(squeezed);
@@ -27,7 +27,7 @@ public static class MoneyCells
             || (
                 !OfMoney.IsMatch(heading)
                 && (
-                    numbers.Max() <= DaysMost
+                    numbers.Max() <= MaxDays
                     || (numbers.Length > 1 && numbers.Zip(numbers[1..]).All(static it => it.Second == it.First + 1))
                     || cells.All(it => it.Length >= CodeDigits && it.Length == cells[0].Length && it[^1] != '0')
                 )

@@ -50,10 +50,10 @@ public readonly record struct ColumnSet(UInt128 Bits)
 public sealed record Table(string Sheet, int Count, IEnumerable<TableRow> Rows)
 {
     /// <summary>Columns of a sheet. One with content further right is refused.</summary>
-    public const int ColumnsMost = 256;
+    public const int MaxColumns = 256;
 
     /// <summary>Characters of a cell that an import takes.</summary>
-    public const int CellMost = 2_000;
+    public const int MaxCell = 2_000;
 
     public bool IsHidden { get; init; }
 

@@ -21,14 +21,14 @@ public sealed class TableException(string kind, string zh, string en, int line =
             )
         );
 
-    internal static TableException TooManySheets(int most) =>
-        new("too-many-sheets", $"文件超过 {most} 个工作表", $"the file has more than {most} sheets");
+    internal static TableException TooManySheets(int max) =>
+        new("too-many-sheets", $"文件超过 {max} 个工作表", $"the file has more than {max} sheets");
 
     internal static TableException TooWide(int line) =>
         new(
             "too-wide",
-            $"表格超过 {Table.ColumnsMost} 列",
-            $"the table has more than {Table.ColumnsMost} columns",
+            $"表格超过 {Table.MaxColumns} 列",
+            $"the table has more than {Table.MaxColumns} columns",
             line
         );
 
@@ -37,11 +37,11 @@ public sealed class TableException(string kind, string zh, string en, int line =
 
     internal static TableException Disguised() => new("encoding", DisguisedFile.Zh, DisguisedFile.En);
 
-    internal static TableException Swollen(long most, int line = 1) =>
+    internal static TableException Swollen(long max, int line = 1) =>
         new(
             "broken",
-            $"文件解压后过大：这一部分最多 {Math.Max(1, most >> 20)} MB。请把表格复制到新文件里再试",
-            $"the file unpacks to too much: this part may have {Math.Max(1, most >> 20)} MB. Copy the table into a new file",
+            $"文件解压后过大：这一部分最多 {Math.Max(1, max >> 20)} MB。请把表格复制到新文件里再试",
+            $"the file unpacks to too much: this part may have {Math.Max(1, max >> 20)} MB. Copy the table into a new file",
             line
         );
 

@@ -7,10 +7,10 @@ namespace Platform.Core;
 public sealed class TableFile(string form, IReadOnlyList<Table> tables, IDisposable? owner = null) : IDisposable
 {
     /// <summary>A province of 260,000 members is some 30 MB as text and 15 MB as a workbook.</summary>
-    public const long BytesMost = 256L << 20;
+    public const long MaxBytes = 256L << 20;
 
     /// <summary>A committee may keep a sheet for each of its branches.</summary>
-    public const int SheetsMost = 1_000;
+    public const int MaxSheets = 1_000;
 
     /// <summary>
     /// <c>XLSX</c>, <c>XLS</c> (also for WPS's ET), <c>HTML</c>, <c>XML</c>, or the encoding of delimited text.
@@ -26,9 +26,9 @@ public sealed class TableFile(string form, IReadOnlyList<Table> tables, IDisposa
     /// <exception cref="TableException">It holds no table that can be read.</exception>
     public static TableFile Open(Stream stream)
     {
-        if (stream.Length > BytesMost)
+        if (stream.Length > MaxBytes)
         {
-            throw TableException.TooLarge(BytesMost);
+            throw TableException.TooLarge(MaxBytes);
         }
 
         Span<byte> head = stackalloc byte[DisguisedFile.HeadBytes];

@@ -10,8 +10,8 @@ internal sealed partial class TableHeadings
     /// <summary>Rows at the top of a sheet in which the headings are looked for.</summary>
     public const int Depth = 40;
 
-    private const int RowsMost = 3;
-    private const int HeadingMost = 60;
+    private const int MaxRows = 3;
+    private const int MaxHeading = 60;
 
     /// <summary>The rank of a column that somebody chose: before every heading.</summary>
     private const int Chosen = -1;
@@ -75,14 +75,14 @@ internal sealed partial class TableHeadings
         var below = 0;
         for (
             var first = 0;
-            first < top.Count && (best?.Shape is null || first <= best.First + RowsMost || best.Known < 2);
+            first < top.Count && (best?.Shape is null || first <= best.First + MaxRows || best.Known < 2);
             first++
         )
         {
             var isWhole = false;
             for (
                 var rows = 1;
-                rows <= RowsMost
+                rows <= MaxRows
                     && first + rows <= top.Count
                     && first >= below
                     && CanHead(top[first + rows - 1], rows > 1);
@@ -122,7 +122,7 @@ internal sealed partial class TableHeadings
         if (
             Rows == 0
             || Shape is null
-            || !row.Cells.Any(cell => cell.Length <= HeadingMost && Shape.Key.Rank(Words(cell).Bare) is not null)
+            || !row.Cells.Any(cell => cell.Length <= MaxHeading && Shape.Key.Rank(Words(cell).Bare) is not null)
         )
         {
             return null;
@@ -147,7 +147,7 @@ internal sealed partial class TableHeadings
                 .Contains(TableText.Squeeze(again.Texts[column]), StringComparison.Ordinal);
     }
 
-    private int Score => Known + (Shape is null ? 0 : Table.ColumnsMost);
+    private int Score => Known + (Shape is null ? 0 : Table.MaxColumns);
 
     private static int Filled(TableRow row) =>
         row.Cells.Index().Count(it => !string.IsNullOrWhiteSpace(it.Item) && !row.Merged.Has(it.Index));
@@ -156,7 +156,7 @@ internal sealed partial class TableHeadings
     private static bool CanHead(TableRow row, bool isLower) =>
         (!isLower || Filled(row) >= 2)
         && !row.Cells.Any(cell =>
-            (isLower ? AnyNumber : LongNumber).IsMatch(TableText.Squeeze(TableText.Shorten(cell, HeadingMost)))
+            (isLower ? AnyNumber : LongNumber).IsMatch(TableText.Squeeze(TableText.Shorten(cell, MaxHeading)))
         );
 
     // Whoever assigns a column by its place and not by a heading has seen that there is none.
@@ -183,7 +183,7 @@ internal sealed partial class TableHeadings
             string[] parts =
             [
                 .. lines
-                    .Select(it => TableText.Shorten(TableText.AsWritten(it[column]), HeadingMost))
+                    .Select(it => TableText.Shorten(TableText.AsWritten(it[column]), MaxHeading))
                     .Where(static it => it != "")
                     .Distinct(),
             ];
@@ -297,7 +297,7 @@ internal sealed partial class TableHeadings
 
     private static List<string> Values(int column, List<TableRow> rows) =>
         [
-            .. rows.Select(it => TableText.Tidy(TableText.Shorten(it[column], Table.CellMost)))
+            .. rows.Select(it => TableText.Tidy(TableText.Shorten(it[column], Table.MaxCell)))
                 .Where(static it => !TableText.IsNothing(it)),
         ];
 

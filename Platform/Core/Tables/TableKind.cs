@@ -97,9 +97,9 @@ public sealed record TableShape(TableField[] Needs, TableField[] Takes)
 }
 
 /// <summary>What one import reads.</summary>
-/// <param name="RowsMost">Records of all sheets together.</param>
+/// <param name="MaxRows">Records of all sheets together.</param>
 /// <param name="Shapes">A sheet has the first of them that fits.</param>
-public sealed record TableKind(int RowsMost, params TableShape[] Shapes)
+public sealed record TableKind(int MaxRows, params TableShape[] Shapes)
 {
     public IReadOnlyList<TableField> Fields { get; } =
     [.. Shapes.SelectMany(static it => it.Needs.Concat(it.Takes)).Distinct()];

@@ -7,7 +7,7 @@ namespace Platform.Core;
 /// </summary>
 internal static class TableLines
 {
-    private const int LabelMost = 200;
+    private const int MaxLabel = 200;
 
     /// <summary>Null: it is a record, or has to be judged as one.</summary>
     /// <param name="above">What the line above it was.</param>
@@ -22,7 +22,7 @@ internal static class TableLines
                 && !row.Merged.Has(column)
                 && !IsSerial(row, column, headings)
                 && !(
-                    row.Cells[column].Length <= TableText.NothingMost
+                    row.Cells[column].Length <= TableText.MaxNothing
                     && TableText.IsNothing(TableText.Tidy(row.Cells[column]))
                 )
             )
@@ -37,7 +37,7 @@ internal static class TableLines
         }
 
         var key = headings.ColumnOf(headings.Shape!.Key);
-        var label = TableText.Squeeze(TableText.Shorten(row[first], LabelMost));
+        var label = TableText.Squeeze(TableText.Shorten(row[first], MaxLabel));
         var hasKey = !string.IsNullOrWhiteSpace(row[key]);
         if (IsTotal(label) || (first < key && IsTotal(row[key])))
         {
@@ -124,10 +124,10 @@ internal static class TableLines
     }
 
     public static bool IsTotal(string cell) =>
-        cell.Length <= LabelMost && cell.AsSpan().ContainsAny("计总共Tt") && Total.IsMatch(TableText.Squeeze(cell));
+        cell.Length <= MaxLabel && cell.AsSpan().ContainsAny("计总共Tt") && Total.IsMatch(TableText.Squeeze(cell));
 
     private static bool IsExample(string cell) =>
-        cell.Length <= LabelMost && cell.Contains('例') && Example.IsMatch(TableText.Squeeze(cell));
+        cell.Length <= MaxLabel && cell.Contains('例') && Example.IsMatch(TableText.Squeeze(cell));
 
     // Below its headings a template says how to fill each column in.
     private static bool IsHints(TableRow row, TableHeadings headings)
@@ -136,14 +136,14 @@ internal static class TableLines
         var hints = cells.Count(IsHint);
         return (hints >= 2 && hints * 2 >= cells.Count) || (key.NamesPeople && IsHint(row[headings.ColumnOf(key)]));
 
-        static bool IsHint(string cell) => Hint.IsMatch(TableText.Squeeze(TableText.Shorten(cell, LabelMost)));
+        static bool IsHint(string cell) => Hint.IsMatch(TableText.Squeeze(TableText.Shorten(cell, MaxLabel)));
     }
 
     private static string NextAfter(TableRow row, int column) =>
         TableText.Squeeze(
             TableText.Shorten(
                 row.Cells.Skip(column + 1).FirstOrDefault(static it => !string.IsNullOrWhiteSpace(it), ""),
-                LabelMost
+                MaxLabel
             )
         );
 

@@ -5,7 +5,7 @@ namespace Platform.Core;
 /// <summary>The names of the people whom a table may mention. Offices tell namesakes apart by a digit: 张伟1, 张伟（2）, 张伟②.</summary>
 public sealed class TableNames(IEnumerable<string> names)
 {
-    private const int NameMost = 16;
+    private const int MaxName = 16;
 
     private readonly HashSet<string> _bare = [.. names.Select(Bare)];
 
@@ -41,7 +41,7 @@ public sealed class TableNames(IEnumerable<string> names)
 
     public string? AtStartOf(ReadOnlySpan<char> key)
     {
-        for (var length = Math.Min(NameMost, key.Length); length > 1; length--)
+        for (var length = Math.Min(MaxName, key.Length); length > 1; length--)
         {
             if (_bare.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(key[..length], out var name))
             {

@@ -3,7 +3,7 @@ namespace Platform.Core;
 /// <summary>This part: columns that no known heading gives away, and that are found by their cells.</summary>
 public sealed partial class TableReading
 {
-    private const int NameMost = 4;
+    private const int MaxName = 4;
 
     /// <param name="findsNeeded">Only where no sheet can be read otherwise, or any list with a date would pass for a ledger.</param>
     private TableSheet SheetOf(Table table, bool findsNeeded)
@@ -66,7 +66,7 @@ public sealed partial class TableReading
                 from it in sheet.OtherColumns()
                 let names = sheet
                     .FirstValues(it.Column)
-                    .SelectMany(cell => People.In(TableText.Shorten(cell, FormerMost)))
+                    .SelectMany(cell => People.In(TableText.Shorten(cell, MaxFormer)))
                     .Distinct()
                     .Count()
                 where names > (_kind.Signs.Harmless.IsMatch(it.Heading) ? 1 : 0)
@@ -132,7 +132,7 @@ public sealed partial class TableReading
                 .Where(it =>
                     People.Has(it.Name)
                     || (
-                        it.Name.Length is > 1 and <= NameMost
+                        it.Name.Length is > 1 and <= MaxName
                         && !it.Name.Contains('否')
                         && !_kind.Signs.Harmless.IsMatch(it.Name)
                         && sheet.FirstValues(it.Column) is [_, ..] cells

@@ -3,8 +3,8 @@ namespace Platform.Core;
 /// <summary>This part: lines that the file itself speaks against. They are left out until somebody ticks them.</summary>
 public sealed partial class TableReading
 {
-    private const int DoubtsMost = 20_000;
-    private const int NamedMost = 5;
+    private const int MaxDoubts = 20_000;
+    private const int MaxNamed = 5;
 
     private readonly Dictionary<(string Sheet, int Line, string Zh), TableDoubt> _doubts = [];
     private readonly HashSet<LineChoice> _taken;
@@ -25,7 +25,7 @@ public sealed partial class TableReading
     {
         var (sheet, isTaken) = (record.Sheet.Name, IsTaken(record));
         record.IsHeld = !isTaken;
-        if (_doubts.Count < DoubtsMost)
+        if (_doubts.Count < MaxDoubts)
         {
             _doubts[(sheet, record.Line, cause.Zh)] = new TableDoubt(
                 cause.Kind,
@@ -59,7 +59,7 @@ public sealed partial class TableReading
         record.IsHeld = false;
     }
 
-    private IEnumerable<TableDoubt> FirstHeld => _doubts.Values.Where(static it => it.Taken == false).Take(NamedMost);
+    private IEnumerable<TableDoubt> FirstHeld => _doubts.Values.Where(static it => it.Taken == false).Take(MaxNamed);
 
     private TableDoubt[]? Doubts()
     {

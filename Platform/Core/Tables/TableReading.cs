@@ -15,11 +15,11 @@ namespace Platform.Core;
 public sealed partial class TableReading
 {
     /// <summary>A file that is wrong throughout stops being read after so many problems.</summary>
-    public const int ProblemsMost = 100_000;
+    public const int MaxProblems = 100_000;
 
-    private const int PlacesMost = 200;
-    private const int ItemsMost = 2_000;
-    private const int FormerMost = 100;
+    private const int MaxPlaces = 200;
+    private const int MaxItems = 2_000;
+    private const int MaxFormer = 100;
 
     /// <summary>
     /// Lines of a sheet that may be titles, headings and signatures, when its length is judged before it is read.
@@ -99,7 +99,7 @@ public sealed partial class TableReading
 
         using var records = sheet.Read(Problems).GetEnumerator();
         var (isNumbered, unread) = (false, new UnreadCells(sheet, _kind.Signs, People));
-        while (Problems.Count < ProblemsMost && Next(records, sheet))
+        while (Problems.Count < MaxProblems && Next(records, sheet))
         {
             var (record, before) = (records.Current, Problems.Count);
             if (record.Row.IsHidden)
@@ -169,7 +169,7 @@ public sealed partial class TableReading
     public void Note(string kind, string zh, string en, string? item = null)
     {
         var (_, count, items) = _notes.TryGetValue((kind, zh), out var known) ? known : (en, 0, []);
-        if (item is not null && items.Count < ItemsMost)
+        if (item is not null && items.Count < MaxItems)
         {
             items.Add(item);
         }
@@ -193,7 +193,7 @@ public sealed partial class TableReading
                 "former",
                 "表格表明 {n} 人已不在本组织，不导入",
                 "People who have left, as the table says, and are not imported: {n}",
-                TableText.Shorten($"{record.Text(record.Sheet.Shape!.Key)}：{why}", FormerMost)
+                TableText.Shorten($"{record.Text(record.Sheet.Shape!.Key)}：{why}", MaxFormer)
             );
         }
     }
@@ -236,7 +236,7 @@ public sealed partial class TableReading
                     .GroupBy(static it =>
                         (it.Kind, it.Field, it.Kind.EndsWith("twice", StringComparison.Ordinal) ? "" : it.Zh)
                     )
-                    .Take(PlacesMost)
+                    .Take(MaxPlaces)
                     .Select(Group),
             ]
         )
@@ -277,7 +277,7 @@ public sealed partial class TableReading
             field?.Id,
             all.Count,
             [
-                .. all.Take(PlacesMost)
+                .. all.Take(MaxPlaces)
                     .Select(it => new ProblemPlace(
                         it.Sheet,
                         it.Line,
@@ -309,9 +309,9 @@ public sealed partial class TableReading
     // Just above the limit only counting tells. An import would fill the memory before it came to the last record.
     private bool IsTooLong()
     {
-        if (_count <= _kind.RowsMost || _count > _kind.RowsMost + ((long)OtherLines * Sheets.Count))
+        if (_count <= _kind.MaxRows || _count > _kind.MaxRows + ((long)OtherLines * Sheets.Count))
         {
-            return _count > _kind.RowsMost;
+            return _count > _kind.MaxRows;
         }
 
         var records = 0;
@@ -320,14 +320,14 @@ public sealed partial class TableReading
             Glance(sheet, _ => records++);
         }
 
-        return records > _kind.RowsMost;
+        return records > _kind.MaxRows;
     }
 
     private void Judge()
     {
         if (IsTooLong())
         {
-            Problems.Add(TableException.TooMany(_kind.RowsMost).Problem);
+            Problems.Add(TableException.TooMany(_kind.MaxRows).Problem);
             Sheets = [];
             return;
         }
@@ -389,7 +389,7 @@ public sealed partial class TableReading
         try
         {
             return records.MoveNext()
-                && (++_records <= _kind.RowsMost ? true : throw TableException.TooMany(_kind.RowsMost));
+                && (++_records <= _kind.MaxRows ? true : throw TableException.TooMany(_kind.MaxRows));
         }
         catch (TableException fault)
         {

@@ -65,7 +65,7 @@ public sealed class TableRecord(TableSheet sheet, TableRow row)
     private static string Written(string raw) =>
         !PlainText.IsBlank(raw)
         && TableText.AsWritten(raw) is var written
-        && !(written.Length <= TableText.NothingMost && TableText.IsNothing(TableText.Tidy(written)))
+        && !(written.Length <= TableText.MaxNothing && TableText.IsNothing(TableText.Tidy(written)))
             ? written
             : "";
 

@@ -5,10 +5,10 @@ namespace Platform.Core;
 /// <summary>One sheet while it is read: its headings, its records, and all that its preview will say.</summary>
 public sealed class TableSheet
 {
-    private const int PassedMost = 100;
-    private const int ProblemRowsMost = 200;
-    private const int ShownCellMost = 300;
-    private const int PassedTextMost = 60;
+    private const int MaxPassed = 100;
+    private const int MaxProblemRows = 200;
+    private const int MaxShownCell = 300;
+    private const int MaxPassedText = 60;
 
     private readonly Table _table;
     private readonly TableKind _kind;
@@ -24,7 +24,7 @@ public sealed class TableSheet
     private readonly Dictionary<int, LineResult> _results = [];
 
     /// <summary>Columns that have content in some record.</summary>
-    private readonly bool[] _used = new bool[Table.ColumnsMost];
+    private readonly bool[] _used = new bool[Table.MaxColumns];
     private readonly HashSet<TableField> _doubted = [];
     private readonly Dictionary<TableField, int[]> _columnsByField = [];
     private int _passedCount;
@@ -35,7 +35,7 @@ public sealed class TableSheet
         (_table, _kind, _choices) = (table, kind, choices);
         var choice = choices.Sheets.LastOrDefault(it => it.Sheet == Name);
         _corrected = choices
-            .Cells.Where(it => it.Sheet == Name && it.Column is >= 0 and < Table.ColumnsMost)
+            .Cells.Where(it => it.Sheet == Name && it.Column is >= 0 and < Table.MaxColumns)
             .ToLookup(static it => it.Line);
         _leftOut = [.. choices.Lines.Where(it => it.Sheet == Name).Select(static it => it.Line)];
         _page = choice?.Page ?? 0;
@@ -133,7 +133,7 @@ public sealed class TableSheet
     public int[] ColumnsOf(TableField field) =>
         _columnsByField.TryGetValue(field, out var known)
             ? known
-            : _columnsByField[field] = [.. Enumerable.Range(0, Table.ColumnsMost).Where(it => FieldAt(it) == field)];
+            : _columnsByField[field] = [.. Enumerable.Range(0, Table.MaxColumns).Where(it => FieldAt(it) == field)];
 
     /// <summary>
     /// Those that no single field has and nobody has left out, with their squeezed headings. Their cells may still speak
@@ -154,7 +154,7 @@ public sealed class TableSheet
                     it.Cells.Count(static cell => !string.IsNullOrWhiteSpace(cell)) > 1
                     && !Array.Exists(it.Cells, TableLines.IsTotal)
                 )
-                .Select(it => TableText.Tidy(TableText.Shorten(it[column], Table.CellMost)))
+                .Select(it => TableText.Tidy(TableText.Shorten(it[column], Table.MaxCell)))
                 .Where(static it => !TableText.IsNothing(it)),
         ];
 
@@ -168,7 +168,7 @@ public sealed class TableSheet
 
     public TableField? FieldAt(int column) => _headings?.AnyFieldOf(column);
 
-    public static string Beginning(TableRow row) => TableText.Shorten(TextOf(row), PassedTextMost);
+    public static string Beginning(TableRow row) => TableText.Shorten(TextOf(row), MaxPassedText);
 
     public bool IsChosen(TableField field) => _headings?.IsChosen(field) == true;
 
@@ -257,7 +257,7 @@ public sealed class TableSheet
     /// <summary>Keeps a row with a problem for the preview, whatever its page.</summary>
     public void Show(TableRow row)
     {
-        if (_shown.Count < TablePreview.PageSize + ProblemRowsMost)
+        if (_shown.Count < TablePreview.PageSize + MaxProblemRows)
         {
             _shown[row.Line] = row;
         }
@@ -296,7 +296,7 @@ public sealed class TableSheet
         ];
         var texts = _headings?.Texts ?? [];
         var columns = Enumerable
-            .Range(0, Table.ColumnsMost)
+            .Range(0, Table.MaxColumns)
             .Where(it =>
                 texts.ElementAtOrDefault(it) is { Length: > 0 }
                 || _used[it]
@@ -327,7 +327,7 @@ public sealed class TableSheet
                 ? null
                 : field;
 
-        static string Shown(string cell) => TableText.Shorten(TableText.AsWritten(cell), ShownCellMost);
+        static string Shown(string cell) => TableText.Shorten(TableText.AsWritten(cell), MaxShownCell);
     }
 
     private bool SetsAside(string caption) =>
@@ -410,7 +410,7 @@ public sealed class TableSheet
             Totals.CheckTotal(row, TextOf(row));
         }
 
-        if (_passedCount++ < PassedMost || kind == LineKind.Chosen)
+        if (_passedCount++ < MaxPassed || kind == LineKind.Chosen)
         {
             _passed.Add(new PassedLine(row.Line, kind, Beginning(row)));
         }
@@ -421,9 +421,9 @@ public sealed class TableSheet
             string.Join(
                 ' ',
                 row.Cells.Where((_, column) => !row.Merged.Has(column))
-                    .Select(static it => TableText.AsWritten(TableText.Shorten(it, ShownCellMost)))
+                    .Select(static it => TableText.AsWritten(TableText.Shorten(it, MaxShownCell)))
                     .Where(static it => it != "")
             ),
-            ShownCellMost
+            MaxShownCell
         );
 }

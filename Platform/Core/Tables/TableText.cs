@@ -11,7 +11,7 @@ namespace Platform.Core;
 public static class TableText
 {
     /// <summary>Characters of the longest way to write that a cell is empty.</summary>
-    internal const int NothingMost = 4;
+    internal const int MaxNothing = 4;
 
     /// <summary>Spaces of every width, and marks of direction that enclose nothing at the end of a cell.</summary>
     private static readonly char[] Blank =
@@ -100,7 +100,7 @@ public static class TableText
 
     /// <summary>True for a tidied cell that is empty or says so: 无, —, /.</summary>
     public static bool IsNothing(string tidy) =>
-        tidy.Length <= NothingMost && (!tidy.AsSpan().ContainsAnyExcept(Dashes) || Nothing.Contains(tidy));
+        tidy.Length <= MaxNothing && (!tidy.AsSpan().ContainsAnyExcept(Dashes) || Nothing.Contains(tidy));
 
     /// <summary>Digits and signs of a number or phone: every blank and hyphen taken out.</summary>
     public static string Compact(string tidy) =>
@@ -142,8 +142,8 @@ public static class TableText
     public static bool IsNo(string tidy) => tidy is "否" or "不是" or "N" or "n" or "×" or "✗" or "✘" or "0" or "FALSE";
 
     /// <summary>The beginning of a cell, to be shown in a sentence or a list.</summary>
-    public static string Shorten(string text, int most) =>
-        text.Length <= most ? text : $"{text[..(char.IsHighSurrogate(text[most - 1]) ? most - 1 : most)]}…";
+    public static string Shorten(string text, int max) =>
+        text.Length <= max ? text : $"{text[..(char.IsHighSurrogate(text[max - 1]) ? max - 1 : max)]}…";
 
     private static Regex Numeral => field ??= Regexes.Compile("[〇○零一二三四五六七八九十]+");
 

@@ -5,8 +5,8 @@ namespace Platform.Core;
 /// <summary>Looks at what an import does not read of one sheet, for anything that could change a line's result.</summary>
 internal sealed class UnreadCells
 {
-    private const int CellMost = 200;
-    private const int QuotedMost = 30;
+    private const int MaxCell = 200;
+    private const int MaxQuoted = 30;
 
     private readonly TableSheet _sheet;
     private readonly TableSigns _signs;
@@ -21,7 +21,7 @@ internal sealed class UnreadCells
         (_sheet, _signs, _people) = (sheet, signs, people);
         _columns =
         [
-            .. from it in sheet.OtherColumns(Table.ColumnsMost)
+            .. from it in sheet.OtherColumns(Table.MaxColumns)
             let read = sheet.FieldAt(it.Column)
             where read is null ? !signs.Harmless.IsMatch(it.Heading) : read.IsRemark || read.IsPartlyRead
             select (it.Column, it.Heading, read is { IsRemark: true } || signs.StateHeadings.IsMatch(it.Heading)),
@@ -54,7 +54,7 @@ internal sealed class UnreadCells
 
         foreach (var (column, heading, mayHoldState) in _columns.TakeWhile(it => it.Column < record.Row.Cells.Length))
         {
-            var cell = TableText.Squeeze(TableText.Shorten(record.Plain(column), CellMost));
+            var cell = TableText.Squeeze(TableText.Shorten(record.Plain(column), MaxCell));
             if (cell.Length == 0 || (column == 0 && cell.Length < 4 && _sheet.IsNumbered(record.Row)))
             {
                 continue;
@@ -62,7 +62,7 @@ internal sealed class UnreadCells
 
             if (mayHoldState && IsState(heading, cell))
             {
-                var (name, word) = (NameOf(column), TableText.Shorten(cell, QuotedMost));
+                var (name, word) = (NameOf(column), TableText.Shorten(cell, MaxQuoted));
                 yield return new DoubtCause(
                     "state",
                     $"“{name}”一列写着“{word}”",

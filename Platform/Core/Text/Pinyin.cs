@@ -9,7 +9,7 @@ namespace Platform.Core;
 public static class Pinyin
 {
     /// <summary>Ways of reading one text: past them no more are told.</summary>
-    private const int WaysMost = 8;
+    private const int MaxWays = 8;
 
     private static readonly ILookup<Rune, string> Readings = Read();
 
@@ -25,7 +25,7 @@ public static class Pinyin
         foreach (var rune in text.EnumerateRunes().Where(Readings.Contains))
         {
             ways = ways.SelectMany(way => Readings[rune].Select(reading => (string[])[.. way, reading]))
-                .Take(WaysMost)
+                .Take(MaxWays)
                 .ToArray();
         }
 

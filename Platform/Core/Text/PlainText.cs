@@ -13,7 +13,7 @@ public static class PlainText
     /// <summary>Code points of a message, and of its draft.</summary>
     public const int MaxMessage = 2_000;
 
-    private const int CombiningMost = 8;
+    private const int MaxCombining = 8;
     private const int ZeroWidthJoiner = 0x200D;
 
     /// <summary>
@@ -49,7 +49,7 @@ public static class PlainText
                 category is UnicodeCategory.NonSpacingMark or UnicodeCategory.EnclosingMark ? combining + 1
                 : rune.Value == ZeroWidthJoiner ? combining
                 : 0;
-            if (combining <= CombiningMost)
+            if (combining <= MaxCombining)
             {
                 clean.Append(rune.ToString());
             }

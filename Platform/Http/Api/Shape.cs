@@ -8,14 +8,14 @@ namespace Platform.Http;
 /// </summary>
 public static class Shape
 {
-    public const int IdMost = 64;
+    public const int MaxId = 64;
 
     /// <summary>UTF-16 units that are read of a text: more than any field takes.</summary>
-    public const int TextMost = 16_384;
-    public const int PictureSideMost = 20_000;
+    public const int MaxText = 16_384;
+    public const int MaxPictureSide = 20_000;
 
     /// <summary>An id of the hub: letters, digits, hyphen and underscore.</summary>
-    public static bool Id([NotNullWhen(true)] string? id) => id is { Length: > 0 and <= IdMost } && Plain(id);
+    public static bool Id([NotNullWhen(true)] string? id) => id is { Length: > 0 and <= MaxId } && Plain(id);
 
     public static bool ClientId([NotNullWhen(true)] string? id) =>
         id is { Length: > 0 and <= RequestId.MaxLength } && Plain(id);
@@ -26,11 +26,11 @@ public static class Shape
     /// </summary>
     public static string Short(string? text) =>
         text is null ? ""
-        : text.Length > TextMost ? text[..TextMost]
+        : text.Length > MaxText ? text[..MaxText]
         : text;
 
     public static bool Picture(string? media, int width, int height) =>
-        Id(media) && width is > 0 and <= PictureSideMost && height is > 0 and <= PictureSideMost;
+        Id(media) && width is > 0 and <= MaxPictureSide && height is > 0 and <= MaxPictureSide;
 
     private static bool Plain(string id)
     {

@@ -6,7 +6,7 @@ namespace Platform.Http;
 public static partial class FileNames
 {
     /// <summary>File systems hold 255 bytes of a name, and a Chinese character takes three.</summary>
-    private const int PartMost = 30;
+    private const int MaxPart = 30;
 
     /// <summary>Without what Windows forbids in a name. May be empty.</summary>
     public static string Part(string text) =>
@@ -16,7 +16,7 @@ public static partial class FileNames
                     .EnumerateRunes()
                     .Select(static it => it.ToString())
                     .Where(static it => !"\\/:*?\"<>|".Contains(it, StringComparison.Ordinal))
-                    .Take(PartMost)
+                    .Take(MaxPart)
             )
             .Trim(' ', '.');
 

@@ -13,8 +13,8 @@ namespace Platform.Http;
 /// </summary>
 public static class TableUpload
 {
-    private const int ChoicesBytesMost = 1 << 20;
-    private const int ChoicesMost = 10_000;
+    private const int MaxChoicesBytes = 1 << 20;
+    private const int MaxChoices = 10_000;
 
     /// <summary>For a file that fits into memory, which it never leaves.</summary>
     /// <param name="unreadable">
@@ -63,18 +63,18 @@ public static class TableUpload
             MediaTypeHeaderValue.TryParse(request.ContentType, out var type) && type.MediaType == "multipart/form-data"
                 ? HeaderUtilities.RemoveQuotes(type.Boundary).Value
                 : null;
-        var (most, tooLarge) = (
-            bytesMost + (boundary is null ? 0 : ChoicesBytesMost),
+        var (max, tooLarge) = (
+            bytesMost + (boundary is null ? 0 : MaxChoicesBytes),
             TableException.TooLarge(bytesMost).Problem.Refusing(rule)
         );
-        if (request.ContentLength > most)
+        if (request.ContentLength > max)
         {
             return (tooLarge, TableChoices.None);
         }
 
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
         {
-            limit.MaxRequestBodySize = most;
+            limit.MaxRequestBodySize = max;
         }
 
         try
@@ -141,10 +141,10 @@ public static class TableUpload
     // JSON can put a null anywhere.
     private static bool IsWhole(TableChoices? choices) =>
         choices is { Columns: { } columns, Sheets: { } sheets, Cells: { } cells, Lines: { } lines, Values: { } values }
-        && columns.Length <= Table.ColumnsMost * 4
-        && sheets.Length + cells.Length + lines.Length + values.Count <= ChoicesMost
-        && choices.SamePeople is { Length: <= ChoicesMost }
-        && choices is { Taken.Length: <= ChoicesMost, Shares.Length: <= ChoicesMost }
+        && columns.Length <= Table.MaxColumns * 4
+        && sheets.Length + cells.Length + lines.Length + values.Count <= MaxChoices
+        && choices.SamePeople is { Length: <= MaxChoices }
+        && choices is { Taken.Length: <= MaxChoices, Shares.Length: <= MaxChoices }
         && choices.Taken.All(static it => it?.Sheet is not null)
         && choices.Shares.All(static it => it is { Sheet: not null, Member: not null })
         && choices.SamePeople.All(static it => it is { Sheet: not null, Member: not null })
@@ -152,6 +152,6 @@ public static class TableUpload
         && columns.All(static it => it is not null)
         && sheets.All(static it => it?.Sheet is not null)
         && lines.All(static it => it?.Sheet is not null)
-        && cells.All(static it => it is { Sheet: not null, Text.Length: <= Table.CellMost })
-        && values.Values.All(static it => it is { Length: <= Table.CellMost });
+        && cells.All(static it => it is { Sheet: not null, Text.Length: <= Table.MaxCell })
+        && values.Values.All(static it => it is { Length: <= Table.MaxCell });
 }

@@ -14,7 +14,7 @@ public sealed class MediaConverter(
 ) : IWebFeature, IDisposable
 {
     private const int PictureSeconds = 60;
-    private const int SecondsMost = 3600;
+    private const int MaxSeconds = 3600;
 
     /// <summary>ffmpeg's filter for at most 1280 px, with even sides. Before 4.3 it has no <c>force_divisible_by</c>.</summary>
     public const string Shrink =
@@ -25,7 +25,7 @@ public sealed class MediaConverter(
         "zscale=t=linear:npl=100,format=gbrpf32le,zscale=p=bt709,tonemap=hable:desat=0,zscale=t=bt709:m=bt709:r=tv";
 
     /// <summary>As the client draws a photo.</summary>
-    private static readonly PictureSize Photo = new(1600, 1600, MediaStore.MostBytes);
+    private static readonly PictureSize Photo = new(1600, 1600, MediaStore.MaxBytes);
 
     /// <summary>libheif renamed it in 1.18.</summary>
     private readonly MediaTool _heif = new(["heif-dec", "heif-convert"], atOnce: 2, log);
@@ -73,7 +73,7 @@ public sealed class MediaConverter(
             return await ReplaceAsync(
                 file,
                 _ffmpeg,
-                SecondsMost,
+                MaxSeconds,
                 MediaRefusals.RecordingType,
                 (folder, deadline) => EncodeAsync(folder, video.IsHdr, deadline),
                 cancellation
@@ -111,7 +111,7 @@ public sealed class MediaConverter(
         Task<bool> RunAsync(string filters) =>
             _ffmpeg.RunAsync(
                 folder,
-                $"-nostdin -y -v error -protocol_whitelist file -f mov -max_pixels {PictureFacts.PixelsMost} -threads 2 -i in "
+                $"-nostdin -y -v error -protocol_whitelist file -f mov -max_pixels {PictureFacts.MaxPixels} -threads 2 -i in "
                     + $"-map 0:V:0 -map 0:a:0? -map_metadata -1 -map_chapters -1 -t {UploadLimits.VideoSeconds} "
                     + $"-filter_threads 2 -vf fps=30,{filters},format=yuv420p -threads 2 "
                     + "-c:v libx264 -preset veryfast -crf 24 -maxrate 3M -bufsize 6M "

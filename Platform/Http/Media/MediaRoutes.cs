@@ -77,17 +77,17 @@ public sealed class MediaRoutes : IRoutes
         }
 
         var chat = gathering is { Length: > 0 } && RoomId.IsChat(gathering);
-        var most =
-            owner.TakesVideo ? PictureUpload.VideoBodyMost
-            : owner.TakesFiles ? PictureUpload.FileBodyMost
-            : PictureUpload.BodyMost;
+        var max =
+            owner.TakesVideo ? PictureUpload.MaxVideoBody
+            : owner.TakesFiles ? PictureUpload.MaxFileBody
+            : PictureUpload.MaxBody;
         // Before a refusal too: where the rest of the body may not come in, the connection ends and nobody reads the refusal.
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
         {
-            size.MaxRequestBodySize = most;
+            size.MaxRequestBodySize = max;
         }
 
-        using var turn = await allowance.AskAsync(member, context.Request.ContentLength ?? most, chat, cancellation);
+        using var turn = await allowance.AskAsync(member, context.Request.ContentLength ?? max, chat, cancellation);
         if (turn.Refusal is { } full)
         {
             return Answers.Refused(full);
@@ -132,7 +132,7 @@ public sealed class MediaRoutes : IRoutes
                 {
                     Consultation = place.Consultation,
                     Name = upload.FileName,
-                    Most = UploadLimits.FileMost,
+                    Max = UploadLimits.MaxFile,
                 },
                 file,
                 cancellation
@@ -155,7 +155,7 @@ public sealed class MediaRoutes : IRoutes
                 )
                 {
                     Seconds = upload.Seconds,
-                    Most = SpooledClip.VideoMost,
+                    Max = SpooledClip.MaxVideo,
                 },
                 clip.Open(),
                 cancellation

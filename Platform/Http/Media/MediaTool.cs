@@ -24,7 +24,7 @@ public sealed partial class MediaTool(string[] names, int atOnce, ILogger log) :
     public SemaphoreSlim Turns { get; } = new(atOnce);
 
     /// <summary>Bytes that the files in its folder may have.</summary>
-    public long FolderMost { get; init; } = 2 * SpooledClip.VideoMost;
+    public long MaxFolder { get; init; } = 2 * SpooledClip.MaxVideo;
 
     /// <summary>Lets a test run it as on a system that cannot confine.</summary>
     internal bool IsNeverConfined { get; set; }
@@ -225,7 +225,7 @@ public sealed partial class MediaTool(string[] names, int atOnce, ILogger log) :
         try
         {
             return !ToolMemory.OfNode.Allows(process, MemoryOf(process.Id))
-                || folder.EnumerateFiles().Sum(static it => it.Length) > FolderMost;
+                || folder.EnumerateFiles().Sum(static it => it.Length) > MaxFolder;
         }
         catch (Exception gone) when (gone is InvalidOperationException or ArgumentException or IOException)
         {

@@ -15,9 +15,9 @@ public readonly record struct PictureFacts(PictureKind Kind, int Width, int Heig
     /// <summary>
     /// Most pixels a picture may unfold to (50 million): more is a decompression bomb for the phones that show it.
     /// </summary>
-    public const long PixelsMost = 50_000_000;
+    public const long MaxPixels = 50_000_000;
 
-    public bool Bomb => (long)Width * Height > PixelsMost;
+    public bool Bomb => (long)Width * Height > MaxPixels;
 
     public string ContentType =>
         Kind switch

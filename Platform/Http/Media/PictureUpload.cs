@@ -12,21 +12,21 @@ namespace Platform.Http;
 public sealed class PictureUpload(Spool spools, MediaConverter converter, string member, bool clips, bool files)
     : IAsyncDisposable
 {
-    public const long PictureMost = 10 * 1024 * 1024;
-    public const long ThumbMost = 200 * 1024;
+    public const long MaxPicture = 10 * 1024 * 1024;
+    public const long MaxThumb = 200 * 1024;
 
     /// <summary>Both pictures with the multipart frame around them.</summary>
-    public const long BodyMost = PictureMost + ThumbMost + (16 * 1024);
+    public const long MaxBody = MaxPicture + MaxThumb + (16 * 1024);
 
     /// <summary>The same for a room or chat, which takes videos.</summary>
-    public const long VideoBodyMost = SpooledClip.VideoMost + (16 * 1024);
+    public const long MaxVideoBody = SpooledClip.MaxVideo + (16 * 1024);
 
     /// <summary>The same for a place that takes files, but no videos.</summary>
-    public const long FileBodyMost = UploadLimits.FileMost + (16 * 1024);
+    public const long MaxFileBody = UploadLimits.MaxFile + (16 * 1024);
 
-    private const int PartsMost = 8;
-    private const int BoundaryMost = 100;
-    private static readonly PictureSize ThumbSize = new(360, 360, ThumbMost);
+    private const int MaxParts = 8;
+    private const int MaxBoundary = 100;
+    private static readonly PictureSize ThumbSize = new(360, 360, MaxThumb);
 
     public SpooledPicture? Picture { get; private set; }
 
@@ -52,7 +52,7 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
         if (
             !MediaTypeHeaderValue.TryParse(request.ContentType, out var type)
             || !type.MediaType.Equals("multipart/form-data", StringComparison.OrdinalIgnoreCase)
-            || HeaderUtilities.RemoveQuotes(type.Boundary) is not { Length: > 0 and <= BoundaryMost } boundary
+            || HeaderUtilities.RemoveQuotes(type.Boundary) is not { Length: > 0 and <= MaxBoundary } boundary
         )
         {
             return MediaRefusals.Type;
@@ -61,7 +61,7 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
         var reader = new MultipartReader(boundary.Value!, request.Body);
         for (var parts = 0; await reader.ReadNextSectionAsync(cancellation) is { } section; parts++)
         {
-            if (parts >= PartsMost)
+            if (parts >= MaxParts)
             {
                 return Rulebook.Invalid;
             }
@@ -111,7 +111,7 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
         using var small = new MemoryStream(
             await HeavyWork.Compute(() => SmallPicture.From(bytes, ThumbSize)?.Jpeg ?? [])
         );
-        return (await SpooledPicture.TakeAsync(spools, null, small, ThumbMost, cancellation)).Picture;
+        return (await SpooledPicture.TakeAsync(spools, null, small, MaxThumb, cancellation)).Picture;
     }
 
     /// <summary>Where a video can only go as a file, it is converted as one. If that fails, it goes as it is.</summary>
@@ -122,7 +122,7 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
             await converter.HevcToH264Async(file, member, MediaRefusals.ClipSize, cancellation);
         }
 
-        return file.Length > UploadLimits.FileMost ? MediaRefusals.FileSize : null;
+        return file.Length > UploadLimits.MaxFile ? MediaRefusals.FileSize : null;
     }
 
     private async Task<Refusal?> TakeAsync(MultipartSection section, CancellationToken cancellation)
@@ -135,19 +135,19 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
                     spools,
                     converter,
                     section.Body,
-                    PictureMost,
+                    MaxPicture,
                     cancellation
                 );
                 return wrong;
             case "thumb" when Thumb is null:
-                (Thumb, wrong) = await SpooledPicture.TakeAsync(spools, null, section.Body, ThumbMost, cancellation);
+                (Thumb, wrong) = await SpooledPicture.TakeAsync(spools, null, section.Body, MaxThumb, cancellation);
                 return wrong;
             case "voice" or "video" when clips && Clip is null:
                 ClipKind = name == "voice" ? ClipKind.Voice : ClipKind.Video;
                 (Clip, wrong) = await SpooledClip.TakeAsync(
                     spools,
                     section.Body,
-                    ClipKind == ClipKind.Voice ? SpooledClip.VoiceMost : SpooledClip.VideoMost,
+                    ClipKind == ClipKind.Voice ? SpooledClip.MaxVoice : SpooledClip.MaxVideo,
                     ClipKind == ClipKind.Voice
                         ? null
                         : file => converter.HevcToH264Async(file, member, MediaRefusals.ClipSize, cancellation),
@@ -163,7 +163,7 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
                 File = spools.Create();
                 return
                     FileName.Length is 0 or > UploadLimits.FileNameLength
-                    || !await Spool.CopyAsync(section.Body, File, UploadLimits.FileMost, cancellation)
+                    || !await Spool.CopyAsync(section.Body, File, UploadLimits.MaxFile, cancellation)
                     ? MediaRefusals.FileSize
                     : await MakeViewableAsync(File, cancellation);
             case "seconds" or "width" or "height":

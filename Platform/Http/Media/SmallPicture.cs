@@ -24,7 +24,7 @@ public sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
 
     /// <summary>Null unless the bytes are a complete JPEG, PNG, WebP or GIF of a sane size.</summary>
     /// <param name="upright">The pixels have been turned already, whatever its Exif says.</param>
-    public static SmallPicture? From(byte[] bytes, PictureSize most, bool upright = false)
+    public static SmallPicture? From(byte[] bytes, PictureSize max, bool upright = false)
     {
         if (PictureHeader.Read(bytes) is not { Bomb: false })
         {
@@ -38,7 +38,7 @@ public sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
             return null;
         }
 
-        var size = codec.GetScaledDimensions(Math.Min(1, DecodingScale(codec, most)));
+        var size = codec.GetScaledDimensions(Math.Min(1, DecodingScale(codec, max)));
         if ((long)size.Width * size.Height > MaxDecodedPixels)
         {
             return null;
@@ -55,21 +55,21 @@ public sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
 
         bitmap.SetImmutable();
         using var image = SKImage.FromBitmap(bitmap);
-        return Shrink(image, upright ? SKEncodedOrigin.TopLeft : codec.EncodedOrigin, most);
+        return Shrink(image, upright ? SKEncodedOrigin.TopLeft : codec.EncodedOrigin, max);
     }
 
-    public static SmallPicture Of(SKBitmap picture, PictureSize most)
+    public static SmallPicture Of(SKBitmap picture, PictureSize max)
     {
         using var image = SKImage.FromBitmap(picture);
-        return Shrink(image, SKEncodedOrigin.TopLeft, most);
+        return Shrink(image, SKEncodedOrigin.TopLeft, max);
     }
 
-    private static float DecodingScale(SKCodec codec, PictureSize most)
+    private static float DecodingScale(SKCodec codec, PictureSize max)
     {
         var (wide, high) = (codec.Info.Width, codec.Info.Height);
-        if (!most.IsBulk)
+        if (!max.IsBulk)
         {
-            return 1.5f * most.Width / Math.Min(wide, high);
+            return 1.5f * max.Width / Math.Min(wide, high);
         }
 
         if (codec.EncodedOrigin >= SKEncodedOrigin.LeftTop)
@@ -78,10 +78,10 @@ public sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
         }
 
         // A JPEG is decoded in eighths of its size.
-        return MathF.Ceiling(8 * Math.Min(most.Width / wide, most.Height / high)) / 8;
+        return MathF.Ceiling(8 * Math.Min(max.Width / wide, max.Height / high)) / 8;
     }
 
-    private static SmallPicture Shrink(SKImage image, SKEncodedOrigin origin, PictureSize most)
+    private static SmallPicture Shrink(SKImage image, SKEncodedOrigin origin, PictureSize max)
     {
         // Phones store a photo as the sensor saw it, with a note on how to turn it.
         var (degrees, mirrored) = origin switch
@@ -96,7 +96,7 @@ public sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
             _ => (0, false),
         };
         var (wide, high) = degrees % 180 == 0 ? (image.Width, image.Height) : (image.Height, image.Width);
-        for (var scale = Math.Min(1, Math.Min(most.Width / wide, most.Height / high)); ; scale *= ShrinkStep)
+        for (var scale = Math.Min(1, Math.Min(max.Width / wide, max.Height / high)); ; scale *= ShrinkStep)
         {
             var (width, height) = (
                 Math.Max(1, (int)MathF.Round(wide * scale)),
@@ -114,13 +114,13 @@ public sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
                 -image.Height / 2f,
                 new SKSamplingOptions(
                     SKFilterMode.Linear,
-                    most.IsBulk && scale > 0.5f ? SKMipmapMode.None : SKMipmapMode.Linear
+                    max.IsBulk && scale > 0.5f ? SKMipmapMode.None : SKMipmapMode.Linear
                 )
             );
             foreach (var quality in Qualities)
             {
                 using var jpeg = small.Encode(SKEncodedImageFormat.Jpeg, quality);
-                if (jpeg.Size <= most.Bytes)
+                if (jpeg.Size <= max.Bytes)
                 {
                     return new SmallPicture(jpeg.ToArray(), width, height);
                 }

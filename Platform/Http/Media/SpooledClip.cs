@@ -8,10 +8,10 @@ namespace Platform.Http;
 public sealed class SpooledClip : IAsyncDisposable
 {
     /// <summary>2 MB: a minute of speech at 256 kbit/s, eight times what phones record.</summary>
-    public const long VoiceMost = 2 * 1024 * 1024;
+    public const long MaxVoice = 2 * 1024 * 1024;
 
     /// <summary>200 MB, because a video may be taken with the phone's camera.</summary>
-    public const long VideoMost = 200L * 1024 * 1024;
+    public const long MaxVideo = 200L * 1024 * 1024;
 
     private readonly FileStream _file;
 
@@ -27,12 +27,12 @@ public sealed class SpooledClip : IAsyncDisposable
     }
 
     /// <summary>
-    /// Copies at most <paramref name="most"/> bytes and looks at them; a refusal where they are more or no recording.
+    /// Copies at most <paramref name="max"/> bytes and looks at them; a refusal where they are more or no recording.
     /// </summary>
     public static async Task<(SpooledClip? Clip, Refusal? Refusal)> TakeAsync(
         Spool spools,
         Stream source,
-        long most,
+        long max,
         Func<Stream, Task<Refusal?>>? convert,
         CancellationToken cancellation
     )
@@ -40,7 +40,7 @@ public sealed class SpooledClip : IAsyncDisposable
         var file = spools.Create();
         try
         {
-            if (!await Spool.CopyAsync(source, file, most, cancellation))
+            if (!await Spool.CopyAsync(source, file, max, cancellation))
             {
                 await file.DisposeAsync();
                 return (null, MediaRefusals.ClipSize);

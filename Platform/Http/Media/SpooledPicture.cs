@@ -30,20 +30,20 @@ public sealed class SpooledPicture : IAsyncDisposable
     }
 
     /// <summary>
-    /// Copies at most <paramref name="most"/> bytes and looks at them; a refusal where they are more or no picture.
+    /// Copies at most <paramref name="max"/> bytes and looks at them; a refusal where they are more or no picture.
     /// </summary>
     public static async Task<(SpooledPicture? Picture, Refusal? Refusal)> TakeAsync(
         Spool spools,
         MediaConverter? converter,
         Stream source,
-        long most,
+        long max,
         CancellationToken cancellation
     )
     {
         var file = spools.Create();
         try
         {
-            var refusal = await Spool.CopyAsync(source, file, most, cancellation) ? null : MediaRefusals.Size;
+            var refusal = await Spool.CopyAsync(source, file, max, cancellation) ? null : MediaRefusals.Size;
             var heic = Geotags.IsHeif(file);
             refusal ??= converter is null ? null : await converter.HeicToJpegAsync(file, cancellation);
             var facts = refusal is null ? await LookAsync(file, cancellation) : null;

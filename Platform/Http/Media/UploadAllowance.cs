@@ -34,7 +34,7 @@ public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<Uplo
     /// <summary>
     /// Uploads of one member at once; what is under way counts towards the day's limit as if it were in.
     /// </summary>
-    private const int AtOnceMost = 4;
+    private const int MaxAtOnce = 4;
     private const long Megabyte = 1024 * 1024;
     private static readonly TimeSpan Day = TimeSpan.FromHours(24);
 
@@ -60,11 +60,11 @@ public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<Uplo
 
         try
         {
-            var most = options.Value.DayMegabytes * Megabyte;
+            var max = options.Value.DayMegabytes * Megabyte;
             var full =
-                most > 0
+                max > 0
                 && !ownLimit
-                && await media.SavedAsync(member, clock.GetUtcNow() - Day, cancellation) + running > most;
+                && await media.SavedAsync(member, clock.GetUtcNow() - Day, cancellation) + running > max;
             return new Turn(full ? MediaRefusals.Day : null, () => End(member, bytes));
         }
         catch
@@ -80,7 +80,7 @@ public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<Uplo
         lock (_running)
         {
             var (count, running) = _running.GetValueOrDefault(member);
-            if (count >= AtOnceMost)
+            if (count >= MaxAtOnce)
             {
                 return null;
             }

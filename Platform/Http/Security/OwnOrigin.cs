@@ -18,7 +18,7 @@ public sealed partial class OwnOrigin(RequestDelegate next, ILogger<OwnOrigin> l
     /// Foreign origins that are logged, once each: whoever runs the hub finds the one that should be its own among
     /// them.
     /// </summary>
-    private const int ToldMost = 100;
+    private const int MaxTold = 100;
 
     private readonly ConcurrentDictionary<string, bool> _told = new(StringComparer.OrdinalIgnoreCase);
 
@@ -87,7 +87,7 @@ public sealed partial class OwnOrigin(RequestDelegate next, ILogger<OwnOrigin> l
             !Unobserved.Covers(request)
             && Uri.TryCreate(told, UriKind.Absolute, out var page)
             && page.Scheme is "http" or "https"
-            && _told.Count < ToldMost
+            && _told.Count < MaxTold
             && _told.TryAdd(page.GetLeftPart(UriPartial.Authority), true)
         )
         {

@@ -79,7 +79,7 @@ public sealed class Recorded
     /// <summary>
     /// Sets of tags kept apart; what comes beyond shares one series, so that no client can fill the memory.
     /// </summary>
-    public const int SeriesMost = 256;
+    public const int MaxSeries = 256;
     private const string Overflow = "overflow=\"true\"";
 
     /// <summary>Stays on what overflows. The hub has more routes than series, and its faults come last.</summary>
@@ -227,13 +227,13 @@ public sealed class Recorded
             }
 
             var labels = PrometheusText.Labels(tags);
-            var key = _series.Count < SeriesMost || _series.ContainsKey(labels) ? labels : OverflowOf(tags);
+            var key = _series.Count < MaxSeries || _series.ContainsKey(labels) ? labels : OverflowOf(tags);
             if (!_series.TryGetValue(key, out var series))
             {
                 _series.Add(key, series = new Series(key, Bounds));
             }
 
-            if (_recent.Count == SeriesMost)
+            if (_recent.Count == MaxSeries)
             {
                 _recent.Clear();
             }

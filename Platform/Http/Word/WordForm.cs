@@ -12,7 +12,7 @@ namespace Platform.Http;
 /// </summary>
 public static partial class WordForm
 {
-    private const int ShownMost = 20;
+    private const int MaxShown = 20;
 
     /// <summary>The names between the braces, each once, without blanks.</summary>
     public static string[] Placeholders(WordprocessingDocument form) =>
@@ -139,7 +139,7 @@ public static partial class WordForm
     private static string NameOf(Match match)
     {
         var name = string.Concat(match.Groups["name"].Value.Where(static it => !char.IsWhiteSpace(it)));
-        return string.Concat(name.EnumerateRunes().Take(ShownMost));
+        return string.Concat(name.EnumerateRunes().Take(MaxShown));
     }
 
     private static bool IsPlain(Paragraph paragraph) => paragraph.ParagraphProperties?.SectionProperties is null;

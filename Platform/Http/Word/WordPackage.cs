@@ -21,10 +21,10 @@ public enum WordFault
 /// <summary>Looks into an uploaded Word file before the hub passes copies of it on under its own name.</summary>
 public static partial class WordPackage
 {
-    private const long UnpackedMost = 20 * 1024 * 1024;
-    private const long XmlMost = 2 * 1024 * 1024;
-    private const int EntriesMost = 300;
-    private const int DepthMost = 100;
+    private const long MaxUnpackedAllowed = 20 * 1024 * 1024;
+    private const long MaxXml = 2 * 1024 * 1024;
+    private const int MaxEntriesAllowed = 300;
+    private const int MaxDepth = 100;
 
     private static readonly string[] ActiveParts =
     [
@@ -87,8 +87,8 @@ public static partial class WordPackage
         {
             using var package = new ZipArchive(file, ZipArchiveMode.Read, leaveOpen: true);
             if (
-                package.Entries.Count > EntriesMost
-                || package.Entries.Sum(static it => Math.Min(it.Length, int.MaxValue)) > UnpackedMost
+                package.Entries.Count > MaxEntriesAllowed
+                || package.Entries.Sum(static it => Math.Min(it.Length, int.MaxValue)) > MaxUnpackedAllowed
             )
             {
                 return (WordFault.TooLarge, "");
@@ -126,7 +126,7 @@ public static partial class WordPackage
             return null;
         }
 
-        if (bytes.Length > XmlMost || IsTooDeep(bytes))
+        if (bytes.Length > MaxXml || IsTooDeep(bytes))
         {
             return (WordFault.TooLarge, "");
         }
@@ -155,7 +155,7 @@ public static partial class WordPackage
         using var reader = Reader(bytes);
         while (reader.Read())
         {
-            if (reader.Depth > DepthMost)
+            if (reader.Depth > MaxDepth)
             {
                 return true;
             }

@@ -13,11 +13,11 @@ public static class WordPictures
     public static readonly PictureSize Size = new(1400, 2000, 400 * 1024) { IsBulk = true };
 
     /// <summary>150 × 210 mm, in English Metric Units.</summary>
-    private const long WidthMost = 5_400_000,
-        HeightMost = 7_560_000;
+    private const long MaxWidth = 5_400_000,
+        MaxHeight = 7_560_000;
 
     /// <summary>A small picture is not enlarged beyond 96 pixels an inch.</summary>
-    private const long PerPixelMost = 9_525;
+    private const long MaxPerPixel = 9_525;
 
     /// <param name="id">Unlike that of any other drawing in the document.</param>
     public static Run Add(MainDocumentPart main, MediaRow picture, string name, uint id)
@@ -28,7 +28,7 @@ public static class WordPictures
             part.FeedData(bytes);
         }
 
-        var perPixel = Math.Min(PerPixelMost, Math.Min(WidthMost / picture.Width, HeightMost / picture.Height));
+        var perPixel = Math.Min(MaxPerPixel, Math.Min(MaxWidth / picture.Width, MaxHeight / picture.Height));
         var (width, height, title) = (picture.Width * perPixel, picture.Height * perPixel, CellText.ForXml(name));
         var content = new Pic.Picture(
             new Pic.NonVisualPictureProperties(

@@ -109,8 +109,8 @@ internal static class WordTables
         var lines = cells.Max(static it =>
             WordText.Lines(it.Text).Sum(line => 1 + (line.Length / Math.Max(1, (it.Width / CharacterWidth) - 1)))
         );
-        var least = new TableRowHeight { Val = height };
-        return lines > UnbrokenLines ? new TableRowProperties(least) : new TableRowProperties(new CantSplit(), least);
+        var min = new TableRowHeight { Val = height };
+        return lines > UnbrokenLines ? new TableRowProperties(min) : new TableRowProperties(new CantSplit(), min);
     }
 
     private static int[] Widths(WordLook look, int[] shares) =>

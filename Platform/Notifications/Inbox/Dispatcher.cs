@@ -7,7 +7,7 @@ namespace Platform.Notifications;
 /// <summary>
 /// Carries lines of the inbox out of the hub. A line that is being sent is set aside for a while: a process that dies
 /// meanwhile, or a provider that does not answer, leaves it to a later round. Each attempt is noted before it is made, so
-/// that who may have got a message on one channel gets it again there, and on another only after <see cref="TriesMost"/>.
+/// that who may have got a message on one channel gets it again there, and on another only after <see cref="MaxTries"/>.
 /// </summary>
 public sealed class Dispatcher(
     HubDatabase database,
@@ -31,7 +31,7 @@ public sealed class Dispatcher(
     private const int Beside = 4;
 
     /// <summary>A provider that has not answered so often is passed over, where somebody has another channel.</summary>
-    private const int TriesMost = 2;
+    private const int MaxTries = 2;
 
     /// <summary>After this time, a message that has not been sent is due again.</summary>
     private static readonly TimeSpan SetAside = TimeSpan.FromMinutes(1);
@@ -316,7 +316,7 @@ public sealed class Dispatcher(
             {
                 (Miss.Refused, _) or (Miss.Dropped, false) => Fate.Refused,
                 // Who may have got it waits for this way, though not for long where there is another.
-                (Miss.Unsure, _) or (Miss.Away, true) => letter.Tries < TriesMost || letter.Ways.Length == 1
+                (Miss.Unsure, _) or (Miss.Away, true) => letter.Tries < MaxTries || letter.Ways.Length == 1
                     ? Fate.Waits
                     : Fate.Silent,
                 (Miss.Away, false) => Fate.Away,

@@ -49,7 +49,7 @@ internal sealed record DueLine(
             LastAt = LastAt,
             Sent = Sent,
             FoundersToday = FoundersToday,
-            FoundersMost = Founded,
+            MaxFounders = Founded,
             Sms = Ticked,
             IsEmergency = IsEmergency,
         };

@@ -59,7 +59,7 @@ public sealed record Unread(Urgency Urgency, DateTimeOffset At)
     public int? FoundersToday { get; init; }
 
     /// <summary>So many of those are enough.</summary>
-    public int FoundersMost { get; init; } = Escalation.FoundersMost;
+    public int MaxFounders { get; init; } = Escalation.MaxFounders;
 }
 
 /// <summary>What happens to a line at its turn.</summary>
@@ -81,10 +81,10 @@ public static class Escalation
     public static readonly TimeSpan ShownWithin = TimeSpan.FromSeconds(10);
     public static readonly TimeSpan SmsAfter = TimeSpan.FromMinutes(3);
     public static readonly TimeSpan SoonAfter = TimeSpan.FromMinutes(10);
-    public const int GatheringMost = 3;
+    public const int MaxGathering = 3;
 
     /// <summary>Unless the organisation has decided otherwise.</summary>
-    public const int FoundersMost = MessagePolicy.UsualFounded;
+    public const int MaxFounders = MessagePolicy.UsualFounded;
 
     /// <summary>Between two messages to one person: 企业微信 drops silently what goes beyond 30 a minute.</summary>
     public static readonly TimeSpan Apart = TimeSpan.FromSeconds(3);
@@ -105,8 +105,8 @@ public static class Escalation
             line.Settled
             || line.Urgency == Urgency.Never
             || now >= LapsesAt(line, days)
-            || line.Sent >= GatheringMost
-            || line.FoundersToday >= line.FoundersMost
+            || line.Sent >= MaxGathering
+            || line.FoundersToday >= line.MaxFounders
             || (line.RangAt is not null && (!line.Sms || line.FoundersToday is not null))
             || (line.Urgency == Urgency.Digest && now >= LastTurn(line, quiet, days))
         )

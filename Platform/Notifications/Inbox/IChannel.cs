@@ -33,10 +33,10 @@ public sealed record MessageCard(string Text, string Path, DateTimeOffset Until)
     public bool ForOperator { get; init; }
 
     /// <summary>Cuts between characters: a provider that cuts bytes leaves half of one.</summary>
-    internal static string Cut(string text, int most)
+    internal static string Cut(string text, int max)
     {
         var bytes = 0;
-        return string.Concat(text.EnumerateRunes().TakeWhile(rune => (bytes += rune.Utf8SequenceLength) <= most));
+        return string.Concat(text.EnumerateRunes().TakeWhile(rune => (bytes += rune.Utf8SequenceLength) <= max));
     }
 }
 

@@ -132,7 +132,7 @@ public sealed class InboxService(
                 select r.at, r.channel, r.outcome, max(r.times) as times,
                     max(coalesce({about}, '')) as about from reach r
                 where r.member = {member} group by r.at, r.channel, r.outcome
-                    order by r.at desc, r.channel limit {Paging.Most}
+                    order by r.at desc, r.channel limit {Paging.Max}
                 """,
                 cancellation
             )

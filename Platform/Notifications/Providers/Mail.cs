@@ -72,7 +72,7 @@ public sealed class Mail(
 ) : IChannel, ITriable, IFeature
 {
     private const int ImplicitTls = 465;
-    private static readonly TimeSpan CallMost = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxCall = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Again = TimeSpan.FromMinutes(1);
     private static readonly ProviderUse Use = new("Mail", "邮件", "Mail");
     private DateTimeOffset _until;
@@ -250,7 +250,7 @@ public sealed class Mail(
 
     private static async Task Within(Func<CancellationToken, Task> call)
     {
-        using var end = new CancellationTokenSource(CallMost);
+        using var end = new CancellationTokenSource(MaxCall);
         await call(end.Token);
     }
 }

@@ -37,7 +37,7 @@ public sealed class WebPush(
     ProviderErrors errors
 ) : IChannel, IFeature, IDisposable
 {
-    private const int BrowsersMost = 10;
+    private const int MaxBrowsers = 10;
     private const int Beside = 16;
 
     /// <summary>
@@ -59,10 +59,10 @@ public sealed class WebPush(
     private static readonly TimeSpan Again = TimeSpan.FromMinutes(1);
 
     /// <summary>However long a service asks to be left alone.</summary>
-    private static readonly TimeSpan AwayMost = TimeSpan.FromHours(1);
+    private static readonly TimeSpan MaxAway = TimeSpan.FromHours(1);
 
     /// <summary>So many people's browsers in a row have to fail before it is the service that does.</summary>
-    private const int SilentMost = 3;
+    private const int MaxSilent = 3;
 
     /// <summary>Until when a push service is left alone, by its address with the port.</summary>
     private readonly ConcurrentDictionary<string, DateTimeOffset> _away = new(StringComparer.OrdinalIgnoreCase);
@@ -115,7 +115,7 @@ public sealed class WebPush(
                     $"""
                     delete from push_browser where member = {member} and endpoint not in (
                         select endpoint from push_browser where member = {member}
-                            order by at desc, endpoint limit {BrowsersMost})
+                            order by at desc, endpoint limit {MaxBrowsers})
                     """
                 )
                 .May(
@@ -230,7 +230,7 @@ public sealed class WebPush(
                 && Wait(refused.Headers?.RetryAfter) is { } wait
             )
             {
-                _away[service] = clock.Now() + (wait < AwayMost ? wait : AwayMost);
+                _away[service] = clock.Now() + (wait < MaxAway ? wait : MaxAway);
                 return Miss.Away;
             }
 
@@ -274,7 +274,7 @@ public sealed class WebPush(
     /// </summary>
     private void Fail(string service, string member)
     {
-        if (_failed.AddOrUpdate(service, [member], (_, others) => others.Add(member)).Count >= SilentMost)
+        if (_failed.AddOrUpdate(service, [member], (_, others) => others.Add(member)).Count >= MaxSilent)
         {
             _away[service] = clock.Now() + Again;
             _failed.TryRemove(service, out _);

@@ -34,7 +34,7 @@ public static class AccountLimits
     /// <summary>Of the code that a new member gets from an import or a declaration. Handing out thousands takes weeks.</summary>
     public static readonly TimeSpan FirstCodeLife = TimeSpan.FromDays(30);
     public static readonly TimeSpan Fresh = TimeSpan.FromMinutes(15);
-    public const int SessionsMost = 10;
+    public const int MaxSessions = 10;
 }
 
 /// <summary>
@@ -136,7 +136,7 @@ public sealed class AccountService(HubDatabase database) : IFeature
         );
 
     /// <summary>
-    /// Opens a session and ends the oldest beyond <see cref="AccountLimits.SessionsMost"/>. Null: the password is
+    /// Opens a session and ends the oldest beyond <see cref="AccountLimits.MaxSessions"/>. Null: the password is
     /// another by now, or the account is locked.
     /// </summary>
     /// <param name="was">The hash that the password was checked against.</param>
@@ -179,7 +179,7 @@ public sealed class AccountService(HubDatabase database) : IFeature
                     delete from session
                     where member = {member} and id not in (
                         select id from session where member = {member}
-                            order by opened_at desc, id desc limit {AccountLimits.SessionsMost})
+                            order by opened_at desc, id desc limit {AccountLimits.MaxSessions})
                     returning id
                     """
                 );

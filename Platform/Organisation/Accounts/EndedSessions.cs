@@ -11,16 +11,16 @@ public sealed class EndedSessions(HubDatabase database) : IFeature, IDueSource
     /// <summary>At least so long after its commit an end stays listed.</summary>
     public static readonly TimeSpan Listed = TimeSpan.FromMinutes(1);
 
-    private const int ListMost = 5_000;
+    private const int MaxList = 5_000;
     private const int Chunk = 1_000;
 
-    private static readonly Sql List = $"select id from ended_session limit {ListMost}";
+    private static readonly Sql List = $"select id from ended_session limit {MaxList}";
 
     public Job Job { get; } = new("session-cleanup", "清理已退出的登录", "Clear ended sessions");
 
     /// <summary>Null if they are too many to list.</summary>
     public async Task<HashSet<string>?> Lately() =>
-        await database.QueryAside<string>(List) is { Count: < ListMost } ids ? [.. ids] : null;
+        await database.QueryAside<string>(List) is { Count: < MaxList } ids ? [.. ids] : null;
 
     /// <summary>Changes in a failover, which can lose a session without listing it.</summary>
     public async Task<string> Server() => (await database.QueryAside<string>(database.ServerIdentity))[0];

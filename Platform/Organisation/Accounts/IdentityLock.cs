@@ -147,6 +147,6 @@ public static class IdentityLock
                     select 1 from office o where o.member = r.member and substr(o.node, 1, 2) = 'b-'
                         and o.ended_at is null
                         and o.role not in ('Operations', 'Publicist', 'Instructor'))))
-            order by r.at limit {Paging.Most}
+            order by r.at limit {Paging.Max}
             """;
 }

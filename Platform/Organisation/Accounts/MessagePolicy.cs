@@ -27,9 +27,9 @@ public sealed record MessagePolicy(
 )
 {
     public const int UsualFounded = 2;
-    public const int FoundedMost = 10;
-    public const int ProofMonthsMost = 36;
-    public const int OutsideDaysMost = 30;
+    public const int MaxFounded = 10;
+    public const int MaxProofMonths = 36;
+    public const int MaxOutsideDays = 30;
     public static readonly MessagePolicy Usual = new(
         0,
         Topic: false,
@@ -93,10 +93,10 @@ public sealed class MessagePolicies(HubDatabase database, CommandRunner commands
             var refusal = Rights.AskPolicy(by)
                 ?? (
                     reason is null || source is null ? Rulebook.PolicyReason
-                    : asked.Founded is < 0 or > MessagePolicy.FoundedMost
+                    : asked.Founded is < 0 or > MessagePolicy.MaxFounded
                     || asked.Sms < 0
-                    || asked.ProofMonths is < 1 or > MessagePolicy.ProofMonthsMost
-                    || asked.OutsideDays is < 1 or > MessagePolicy.OutsideDaysMost
+                    || asked.ProofMonths is < 1 or > MessagePolicy.MaxProofMonths
+                    || asked.OutsideDays is < 1 or > MessagePolicy.MaxOutsideDays
                     || asked.FactorOver < 0
                     || !Moments.Is(asked.Since)
                         ? Rulebook.Invalid

@@ -39,12 +39,12 @@ public sealed record FactorAdded(bool IsFirst, IReadOnlyList<string> Ended);
 public sealed class SecondFactors(HubDatabase database, TimeProvider clock) : IFeature
 {
     public const int RecoveryCodes = 10;
-    public const int PasskeysMost = 10;
+    public const int MaxPasskeys = 10;
 
     /// <summary>Wrong codes in a row before the first wait.</summary>
     public const int Free = 5;
     private static readonly TimeSpan WaitFirst = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan WaitMost = TimeSpan.FromHours(1);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromHours(1);
     private static readonly TimeSpan OfferLife = TimeSpan.FromMinutes(15);
 
     public async Task<Factors> Of(string member) =>
@@ -169,7 +169,7 @@ public sealed class SecondFactors(HubDatabase database, TimeProvider clock) : IF
             app.Failures + 1 < Free
                 ? TimeSpan.Zero
                 : TimeSpan.FromTicks(
-                    Math.Min(WaitMost.Ticks, WaitFirst.Ticks << Math.Min(app.Failures + 1 - Free, 10))
+                    Math.Min(MaxWait.Ticks, WaitFirst.Ticks << Math.Min(app.Failures + 1 - Free, 10))
                 );
         if (
             app.NextAt > now
@@ -217,7 +217,7 @@ public sealed class SecondFactors(HubDatabase database, TimeProvider clock) : IF
         $"""
             insert into passkey (id, member, host, public_key, counter, name, at)
             select {key.Id}, {member}, {key.Host}, {key.PublicKey}, {key.Counter}, {key.Name}, {key.At}
-            where (select count(*) from passkey where member = {member}) < {PasskeysMost} on conflict do nothing
+            where (select count(*) from passkey where member = {member}) < {MaxPasskeys} on conflict do nothing
             """;
 
     private Task<FactorAdded?> Add(string member, string session, string offer, string[] recovery, Sql insert) =>

@@ -8,7 +8,7 @@ public static class ClubRefusals
         "Only a branch, joint branch, general branch or committee can adopt a life group."
     );
 
-    public static readonly Refusal Most = new(
+    public static readonly Refusal Max = new(
         "club.most",
         "一个生活小组最多关联 10 个组织。",
         "A life group can be linked to at most 10 organisations."

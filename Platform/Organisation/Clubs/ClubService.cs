@@ -23,8 +23,8 @@ public sealed class ClubService(CommandRunner commands, HubDatabase database, IO
         INodeEnds
 {
     /// <summary>Branches that one club may count for.</summary>
-    public const int BranchesMost = 10;
-    public const int LinesMost = 200;
+    public const int MaxBranches = 10;
+    public const int MaxLines = 200;
 
     public Task<Refusal?> Link(Actor by, string branch, LinkClub asked) =>
         commands.Run(by.Member, asked.RequestId, $"link {asked.Club} {branch}", async now =>
@@ -65,7 +65,7 @@ public sealed class ClubService(CommandRunner commands, HubDatabase database, IO
             $"""
             select l.branch as id, n.name, n.path, l.since from club_link l join node n on n.id = l.branch
             where l.club = {club} and l.until is null and n.dissolved_at is null
-            order by n.name, l.branch limit {LinesMost}
+            order by n.name, l.branch limit {MaxLines}
             """,
             cancellation
         );
@@ -103,7 +103,7 @@ public sealed class ClubService(CommandRunner commands, HubDatabase database, IO
             where c.id = {club} and c.dissolved_at is null and b.dissolved_at is null
                 and not exists (select 1 from club_link l where l.club = c.id and l.branch = b.id
                     and (l.until is null or l.since = {at}))
-                and (select count(*) from club_link l where l.club = c.id and l.until is null) < {BranchesMost}
+                and (select count(*) from club_link l where l.club = c.id and l.until is null) < {MaxBranches}
             """;
 
     private static Changes Change(string action, string branch, string club) =>
@@ -133,7 +133,7 @@ public sealed class ClubService(CommandRunner commands, HubDatabase database, IO
         ?? (
             !Takes(branch.Kind) ? ClubRefusals.Branch
             : club!.Linked > 0 ? TreeRefusals.Same
-            : club.Branches >= BranchesMost ? ClubRefusals.Most
+            : club.Branches >= MaxBranches ? ClubRefusals.Max
             : club.Own == 0 ? ClubRefusals.Member
             : null
         );

@@ -74,7 +74,7 @@ public static class EnterpriseRefusals
         "This person has already been declared."
     );
 
-    public static readonly Refusal DeclaredMost = new(
+    public static readonly Refusal MaxDeclared = new(
         "enterprise.declared-most",
         "申报名单最多 500 人。",
         "At most 500 people can be declared."

@@ -155,7 +155,7 @@ public sealed class EnterpriseRegistry(HubDatabase database) : IFeature, INodeEn
             $"""
             select c.at, c.cause, m.name as "by", c.name, n.name as node_name
             from enterprise_change c join node n on n.id = c.node left join member m on m.id = c.actor
-            where c.enterprise = {id} order by c.version desc, c.cause limit {Paging.Most}
+            where c.enterprise = {id} order by c.version desc, c.cause limit {Paging.Max}
             """,
             cancellation
         );

@@ -12,7 +12,7 @@ namespace Platform.Organisation;
 public sealed class EnterpriseRoutes : IRoutes
 {
     private const int Page = 50;
-    private const int SearchMost = 60;
+    private const int MaxSearch = 60;
 
     public void Map(IEndpointRouteBuilder api)
     {
@@ -69,7 +69,7 @@ public sealed class EnterpriseRoutes : IRoutes
     )
     {
         if (
-            q is { Length: > SearchMost }
+            q is { Length: > MaxSearch }
             || !Choice<EnterpriseState>(state, out var wanted)
             || !Choice<UnitCover>(cover, out var covered)
         )

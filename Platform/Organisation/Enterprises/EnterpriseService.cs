@@ -9,9 +9,9 @@ namespace Platform.Organisation;
 public sealed record RegisterEnterprise(
     string? RequestId,
     string? Id,
-    [Text(RosterPath.NameMost)] string? Name,
-    [Text(EnterpriseService.FieldMost)] string? Region,
-    [Text(EnterpriseService.FieldMost)] string? Industry,
+    [Text(RosterPath.MaxName)] string? Name,
+    [Text(EnterpriseService.MaxField)] string? Region,
+    [Text(EnterpriseService.MaxField)] string? Industry,
     int? Staff,
     string? Node,
     UnitKind? Kind = null,
@@ -22,9 +22,9 @@ public sealed record RegisterEnterprise(
 /// <summary>Another name, place, industry or size. What was is kept in the history. A kind or a mark that is left out stays.</summary>
 public sealed record AmendEnterprise(
     string? RequestId,
-    [Text(RosterPath.NameMost)] string? Name,
-    [Text(EnterpriseService.FieldMost)] string? Region,
-    [Text(EnterpriseService.FieldMost)] string? Industry,
+    [Text(RosterPath.MaxName)] string? Name,
+    [Text(EnterpriseService.MaxField)] string? Region,
+    [Text(EnterpriseService.MaxField)] string? Industry,
     int? Staff,
     UnitKind? Kind = null,
     bool? Large = null,
@@ -39,7 +39,7 @@ public sealed record CoverEnterprise(string? RequestId, string? Node, UnitCover?
 /// <param name="Number">Registration number, if the person has one: the declaration is then linked to the member.</param>
 public sealed record DeclareMember(
     string? RequestId,
-    [Text(RosterPath.NameMost)] string? Name,
+    [Text(RosterPath.MaxName)] string? Name,
     Category? Category,
     [Optional] string? Number
 );
@@ -74,9 +74,9 @@ public sealed class EnterpriseService(
     private const int IdLength = 24;
 
     private static readonly string[] LegalForms = ["股份有限公司", "有限责任公司", "有限公司", "公司"];
-    internal const int FieldMost = 30;
-    internal const int StaffMost = 10_000_000;
-    internal const int DeclaredMost = 500;
+    internal const int MaxField = 30;
+    internal const int MaxStaff = 10_000_000;
+    internal const int MaxDeclared = 500;
 
     public Task<OrganisationAnswer> Register(Actor by, RegisterEnterprise asked)
     {
@@ -205,8 +205,8 @@ public sealed class EnterpriseService(
                     return refusal;
                 }
 
-                var most = policy.Value.JointUnitsMost;
-                var crowded = node.Kind == NodeKind.JointBranch && most > 0 && await registry.Units(node.Id) >= most;
+                var max = policy.Value.JointUnitsMost;
+                var crowded = node.Kind == NodeKind.JointBranch && max > 0 && await registry.Units(node.Id) >= max;
                 return Cover(TreeService.Touch(enterprise.Node, node.Id), id, node.Id, cover, change)
                     .Answer(OrganisationAnswer.Text(id, warning: crowded ? TreeWarning.JointUnits : null));
             }
@@ -246,8 +246,8 @@ public sealed class EnterpriseService(
                 }
 
                 var declaration = Ids.New("d-");
-                return declared.Count >= DeclaredMost
-                    ? EnterpriseRefusals.DeclaredMost
+                return declared.Count >= MaxDeclared
+                    ? EnterpriseRefusals.MaxDeclared
                     : TreeService
                         .Touch(enterprise.Node)
                         .Must(
@@ -352,7 +352,7 @@ public sealed class EnterpriseService(
                     staff =
                         TableText.Tidy(into.Name) == TableText.Tidy(enterprise.Name)
                             ? Math.Max(0, enterprise.Staff - into.Staff)
-                            : Math.Min(enterprise.Staff, StaffMost - into.Staff);
+                            : Math.Min(enterprise.Staff, MaxStaff - into.Staff);
                 }
 
                 // Its own organisation ends by the same rules as any other; without a target it stays, and so do its members.
@@ -596,10 +596,10 @@ public sealed class EnterpriseService(
 
         public Refusal? Ask() =>
             !Enum.IsDefined(Kind ?? UnitKind.Company) ? Rulebook.Invalid
-            : PlainText.CodePoints(Name) is 0 or > RosterPath.NameMost ? EnterpriseRefusals.Name
-            : PlainText.CodePoints(Region) > FieldMost
-            || PlainText.CodePoints(Industry) > FieldMost
-            || Staff is < 0 or > StaffMost
+            : PlainText.CodePoints(Name) is 0 or > RosterPath.MaxName ? EnterpriseRefusals.Name
+            : PlainText.CodePoints(Region) > MaxField
+            || PlainText.CodePoints(Industry) > MaxField
+            || Staff is < 0 or > MaxStaff
                 ? EnterpriseRefusals.Fields
             : null;
 

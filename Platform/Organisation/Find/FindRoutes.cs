@@ -41,7 +41,7 @@ public sealed record FoundCardView(
 public sealed class FindRoutes : IRoutes
 {
     private const int Page = 30;
-    private const int RegionMost = 6;
+    private const int MaxRegion = 6;
     private const string Enterprise = "enterprise";
 
     public void Map(IEndpointRouteBuilder api)
@@ -63,7 +63,7 @@ public sealed class FindRoutes : IRoutes
     {
         var (place, last) = (region ?? "", LastOf(after));
         if (
-            place.Length > RegionMost
+            place.Length > MaxRegion
             || !place.All(char.IsAsciiDigit)
             || (last is null && !string.IsNullOrEmpty(after))
         )
@@ -142,7 +142,7 @@ public sealed class FindRoutes : IRoutes
         }
 
         var actor = by.Actor;
-        var below = await tree.Children(id, sector: false, null, null, Paging.Most, cancellation);
+        var below = await tree.Children(id, sector: false, null, null, Paging.Max, cancellation);
         var (joins, here) = (
             Rights.IsPartyMember(actor.Category) && TreeRules.TakesMembers(node.Kind),
             actor.Branch.Id == id || (node.Kind == NodeKind.Group && actor.Branch.Id == node.Parent)

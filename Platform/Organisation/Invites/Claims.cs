@@ -25,7 +25,7 @@ public sealed class Claims(CommandRunner commands, HubDatabase database, Invitat
     : IFeature
 {
     /// <summary>Claims that may wait under one code.</summary>
-    public const int WaitingMost = 2_000;
+    public const int MaxWaiting = 2_000;
 
     /// <summary>Sent again with its ticket, it is the same claim.</summary>
     /// <param name="hash">Of the password that the account gets if an officer confirms.</param>
@@ -34,7 +34,7 @@ public sealed class Claims(CommandRunner commands, HubDatabase database, Invitat
         var now = clock.Now();
         Sql waiting =
             $"select count(*) from account_claim where node = {node.Id} and state = 'Waiting' and until > {now}";
-        return await database.First<long>(waiting) >= WaitingMost
+        return await database.First<long>(waiting) >= MaxWaiting
             ? InvitationRefusals.Crowded
             : await commands.Run(
                 (await news.Around(node.Path)).May(

@@ -23,7 +23,7 @@ public sealed record Invitee(
 /// <summary>What officers see of the first days.</summary>
 public sealed class InvitationQueries(HubDatabase database, TimeProvider clock) : IFeature
 {
-    private const int BelowMost = 500;
+    private const int MaxBelow = 500;
 
     public async Task<Turnout> Of(NodeRow node, CancellationToken cancellation) =>
         await Count($"t.id = {node.Id}", cancellation) is [var all] ? all : new Turnout(node.Id, node.Name, 0, 0);
@@ -36,7 +36,7 @@ public sealed class InvitationQueries(HubDatabase database, TimeProvider clock) 
     /// Those whom the node's officers invite: its own people, its groups', and everybody with a post further down, since a
     /// code never comes from beside. Who has no valid slip comes first.
     /// </summary>
-    public Task<IReadOnlyList<Invitee>> Invitees(NodeRow node, int most, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<Invitee>> Invitees(NodeRow node, int max, CancellationToken cancellation) =>
         database.Query<Invitee>(
             $"""
             select member, name, branch, has_post, slip_until, path from (
@@ -53,7 +53,7 @@ public sealed class InvitationQueries(HubDatabase database, TimeProvider clock) 
                         where part.id = {node.Id} or (part.kind = 'Group' and part.parent = {node.Id}))
                     and not {SignedIn.Ever($"m.id")}) people
             order by case when slip_until is null then 0 else 1 end, is_own desc, branch, has_post desc, name,
-                member limit {most}
+                member limit {max}
             """,
             cancellation
         );
@@ -72,7 +72,7 @@ public sealed class InvitationQueries(HubDatabase database, TimeProvider clock) 
             from node t join node n on n.path >= t.path and n.path < substr(t.path, 1, length(t.path) - 1) || '0'
                 join member m on m.node = n.id
             where {tops} and t.dissolved_at is null and n.dissolved_at is null
-            group by t.id, t.name order by t.name, t.id limit {BelowMost}
+            group by t.id, t.name order by t.name, t.id limit {MaxBelow}
             """,
             cancellation
         );

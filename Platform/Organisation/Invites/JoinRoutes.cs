@@ -9,8 +9,8 @@ namespace Platform.Organisation;
 [Tags("Invites")]
 public sealed class JoinRoutes : IRoutes
 {
-    private const int TicketLeast = 22,
-        TicketMost = 64;
+    private const int MinTicket = 22,
+        MaxTicket = 64;
 
     public void Map(IEndpointRouteBuilder api)
     {
@@ -72,7 +72,7 @@ public sealed class JoinRoutes : IRoutes
             return InvitationRefusals.Group;
         }
 
-        if (asked.Ticket is not { Length: >= TicketLeast and <= TicketMost } ticket)
+        if (asked.Ticket is not { Length: >= MinTicket and <= MaxTicket } ticket)
         {
             return Rulebook.Invalid;
         }

@@ -71,20 +71,20 @@ internal sealed class KeptCells
             && heading[KeptValue.Mark.Length..] is ['：' or ':', .. var own]
                 ? own.Trim()
                 : heading;
-        return heading.Length == 0 ? $"第 {column + 1} 列" : TableText.Shorten(heading, KeptValue.HeadingMost);
+        return heading.Length == 0 ? $"第 {column + 1} 列" : TableText.Shorten(heading, KeptValue.MaxHeading);
     }
 
     private KeptValue? Read(TableRecord row, int column, string heading)
     {
         var text = PlainText.Clean(row.Text(column));
-        if (PlainText.CodePoints(text) > KeptValue.TextMost)
+        if (PlainText.CodePoints(text) > KeptValue.MaxText)
         {
             _reading.Problems.Add(
                 new TableProblem(
                     row.Line,
                     "too-long",
-                    $"“{heading}”超过 {KeptValue.TextMost} 个字",
-                    $"{heading} is longer than {KeptValue.TextMost} characters"
+                    $"“{heading}”超过 {KeptValue.MaxText} 个字",
+                    $"{heading} is longer than {KeptValue.MaxText} characters"
                 )
             );
             return null;

@@ -6,7 +6,7 @@ namespace Platform.Organisation;
 public sealed record CorrectKeptValue(
     string? RequestId,
     string? Heading,
-    [Text(KeptValue.TextMost)] string? Text,
+    [Text(KeptValue.MaxText)] string? Text,
     FieldValues? Was = null
 ) : IEdit;
 
@@ -14,7 +14,7 @@ public sealed record CorrectKeptValue(
 public sealed record CorrectKeptColumn(
     string? RequestId,
     string? Heading,
-    [Text(KeptValue.HeadingMost)] string? NewHeading
+    [Text(KeptValue.MaxHeading)] string? NewHeading
 );
 
 /// <param name="Keeper">
@@ -77,7 +77,7 @@ public sealed class KeptColumnService(
             }
 
             var (heading, text) = (PlainText.Clean(asked.Heading), PlainText.Clean(asked.Text));
-            if ((asked.Text is null ? Rulebook.Invalid : AskText(text, KeptValue.TextMost)) is { } refusal)
+            if ((asked.Text is null ? Rulebook.Invalid : AskText(text, KeptValue.MaxText)) is { } refusal)
             {
                 return refusal;
             }
@@ -114,7 +114,7 @@ public sealed class KeptColumnService(
             }
 
             var (heading, renamed) = (PlainText.Clean(asked.Heading), PlainText.Clean(asked.NewHeading));
-            if ((asked.NewHeading is null ? Rulebook.Invalid : AskText(renamed, KeptValue.HeadingMost)) is { } refusal)
+            if ((asked.NewHeading is null ? Rulebook.Invalid : AskText(renamed, KeptValue.MaxHeading)) is { } refusal)
             {
                 return refusal;
             }
@@ -136,8 +136,8 @@ public sealed class KeptColumnService(
                     .Audit(KeptColumnActions.RenameColumn, id);
         });
 
-    private static Refusal? AskText(string text, int most) =>
-        PlainText.CodePoints(text) > most ? KeptColumnRefusals.Length
+    private static Refusal? AskText(string text, int max) =>
+        PlainText.CodePoints(text) > max ? KeptColumnRefusals.Length
         : IdentityCard.IsIn(text) ? KeptColumnRefusals.IdentityCard
         : null;
 

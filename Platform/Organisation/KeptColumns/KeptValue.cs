@@ -6,8 +6,8 @@ namespace Platform.Organisation;
 [method: ExplicitConstructor]
 public sealed record KeptValue(string Heading, string Text)
 {
-    public const int HeadingMost = 50;
-    public const int TextMost = 500;
+    public const int MaxHeading = 50;
+    public const int MaxText = 500;
 
     /// <summary>Before the heading in an export, so that an import keeps the column again and reads nothing else from it.</summary>
     public const string Mark = "附加信息";

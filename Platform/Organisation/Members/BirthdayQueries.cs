@@ -18,10 +18,10 @@ public sealed record PartyBirthday(
 /// <summary>Party birthdays (政治生日): a branch remembers the day on which each of its members joined.</summary>
 public sealed class BirthdayQueries(HubDatabase database) : IFeature
 {
-    public const int Most = 500;
+    public const int Max = 500;
 
     /// <summary>
-    /// Members there and below who joined in this month of an earlier year, by day: one more than <see cref="Most"/>
+    /// Members there and below who joined in this month of an earlier year, by day: one more than <see cref="Max"/>
     /// where there are more.
     /// </summary>
     public Task<IReadOnlyList<PartyBirthday>> In(string path, DateOnly month, CancellationToken cancellation) =>
@@ -34,7 +34,7 @@ public sealed class BirthdayQueries(HubDatabase database) : IFeature
             where n.path >= {path} and n.path < {Paths.End(path)} and n.dissolved_at is null
                 and m.category in ('Full', 'Probationary') and substr(m.joined_on, 6, 2) = {month.Text()[5..7]}
                 and substr(m.joined_on, 1, 4) < {month.Text()[..4]}
-            order by substr(m.joined_on, 9), m.name, m.id limit {Most + 1}
+            order by substr(m.joined_on, 9), m.name, m.id limit {Max + 1}
             """,
             cancellation
         );

@@ -45,8 +45,8 @@ public sealed class BirthdayRoutes : IRoutes
                     var rows = await birthdays.In(place.Node.Path, asked, cancellation);
                     return new BirthdaysView(
                         asked.Month,
-                        [.. rows.Take(BirthdayQueries.Most)],
-                        rows.Count > BirthdayQueries.Most
+                        [.. rows.Take(BirthdayQueries.Max)],
+                        rows.Count > BirthdayQueries.Max
                     );
                 }
             )

@@ -6,20 +6,20 @@ namespace Platform.Organisation;
 /// <summary>Finds people by a part of their name, by its pinyin, or by a part of their phone number.</summary>
 public sealed class MemberFinder(MemberQueries members) : IFeature
 {
-    public const int WordsMost = 40;
+    public const int MaxWords = 40;
 
     /// <summary>Pages of names that are read for one search by pinyin. Beyond them, more letters or a character help.</summary>
-    private const int PagesMost = 100;
+    private const int MaxPages = 100;
 
     /// <summary>Fewer digits stand in nearly every number.</summary>
-    private const int DigitsLeast = 3;
+    private const int MinDigits = 3;
 
     /// <summary>Among the people of these subtrees, whose phone numbers the caller may read.</summary>
     public Task<IReadOnlyList<MemberLine>> InFiles(string[] paths, string words, CancellationToken cancellation)
     {
         Sql among = $"({Sql.AnyOf(paths.Select(static path => (Sql)$"({MemberQueries.Below(path)})"))})";
         var digits = Squeeze(words);
-        return digits.Length >= DigitsLeast && digits.All(char.IsAsciiDigit)
+        return digits.Length >= MinDigits && digits.All(char.IsAsciiDigit)
             ? members.Page(
                 $"{among} and m.phone like {Like.Word(digits)} escape '!'",
                 "",
@@ -46,17 +46,17 @@ public sealed class MemberFinder(MemberQueries members) : IFeature
         // The database narrows it down by the surname.
         string[] surnames = [.. Pinyin.BeginningWith(letters[0]), letters[..1], letters[..1].ToUpperInvariant()];
         string? after = null;
-        for (var page = 0; page < PagesMost && found.Count < Paging.Default; page++)
+        for (var page = 0; page < MaxPages && found.Count < Paging.Default; page++)
         {
             var some = await members.Page(
                 $"{among} and substr(m.name, 1, 1) in {surnames}",
                 "",
                 after,
-                Paging.Most,
+                Paging.Max,
                 cancellation
             );
             found.AddRange(some.Where(it => Pinyin.Spells(letters, it.Name)));
-            if (some.Count < Paging.Most)
+            if (some.Count < Paging.Max)
             {
                 break;
             }

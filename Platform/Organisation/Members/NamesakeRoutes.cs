@@ -9,14 +9,14 @@ namespace Platform.Organisation;
 [OpenToUnconfirmed]
 public sealed class NamesakeRoutes : IRoutes
 {
-    private const int MembersMost = 100;
+    private const int MaxMembers = 100;
 
     public void Map(IEndpointRouteBuilder api) => api.MapLazyGet("/namesakes", Read);
 
     private static async Task<Answer<NamesakeHintsView>> Read(string? members, Acting by, NamesakeHints namesakes)
     {
         var ids = (members ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries);
-        return ids.Length > MembersMost || !ids.All(static id => Shape.Id(id))
+        return ids.Length > MaxMembers || !ids.All(static id => Shape.Id(id))
             ? Rulebook.Invalid
             : new NamesakeHintsView(await namesakes.Of(by, ids));
     }

@@ -39,10 +39,10 @@ public sealed record OwnMark([property: Id(0)] string Place, [property: Id(1)] l
 /// <summary>Limits of what the devices share. Of too many the oldest goes.</summary>
 public static class OwnLimits
 {
-    public const int DraftsMost = 50;
+    public const int MaxDrafts = 50;
     public const int DraftCodePoints = PlainText.MaxMessage;
     public static readonly TimeSpan DraftAge = TimeSpan.FromDays(30);
-    public const int MutedMost = 200;
-    public const int MarksMost = 200;
+    public const int MaxMuted = 200;
+    public const int MaxMarks = 200;
     public const int IdLength = 64;
 }

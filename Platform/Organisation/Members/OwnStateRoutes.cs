@@ -11,7 +11,7 @@ namespace Platform.Organisation;
 public sealed class OwnStateRoutes : IRoutes
 {
     /// <summary>More entries than a ledger will ever have.</summary>
-    internal const int PointsMost = 10_000_000;
+    internal const int MaxPoints = 10_000_000;
 
     public void Map(IEndpointRouteBuilder api)
     {
@@ -39,7 +39,7 @@ public sealed class OwnStateRoutes : IRoutes
         api.MapLazyPost(
             "/me/own/seen",
             async Task<Answer> (OwnSeenRequest asked, HttpContext context, IGrainFactory grains) =>
-                asked.Points is >= 0 and <= PointsMost
+                asked.Points is >= 0 and <= MaxPoints
                     ? Answers.Done(await Of(context, grains).See(asked.Points))
                     : Rulebook.Invalid
         );
@@ -70,7 +70,7 @@ public sealed record OwnStateView(OwnDraftView[] Drafts, string[] Muted, long Po
         new(
             [.. it.Drafts.Select(static draft => new OwnDraftView(draft.Place, draft.Text, draft.At))],
             it.Muted,
-            Math.Min(it.Points, OwnStateRoutes.PointsMost)
+            Math.Min(it.Points, OwnStateRoutes.MaxPoints)
         );
 }
 

@@ -33,7 +33,7 @@ public sealed class PeopleSearch(
     public async Task<Answer<MemberLine[]>> Find(Actor by, FindPeople asked, CancellationToken cancellation)
     {
         var words = PlainText.Clean(asked.Words);
-        if (words.Length == 0 || PlainText.CodePoints(words) > MemberFinder.WordsMost)
+        if (words.Length == 0 || PlainText.CodePoints(words) > MemberFinder.MaxWords)
         {
             return showing.Look(Array.Empty<MemberLine>(), subject: null);
         }

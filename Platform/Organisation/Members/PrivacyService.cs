@@ -55,7 +55,7 @@ public sealed class PrivacyService(CommandRunner commands, HubDatabase database,
 
         if (
             Texts.Each(() => asked.Conflicts)?.Distinct().ToArray()
-            is not { Length: <= PrivacySettings.ConflictsMost } names
+            is not { Length: <= PrivacySettings.MaxConflicts } names
         )
         {
             return PrivacyRefusals.Names;

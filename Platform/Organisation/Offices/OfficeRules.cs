@@ -19,7 +19,7 @@ public static class OfficeRules
         return Rights.AskAppoint(by, role, node.Kind, node.Path)
             ?? (
                 !Has(node.Kind, role) ? OfficeRefusals.Role
-                : asked.Years is < OfficeService.YearsLeast or > OfficeService.YearsMost ? OfficeRefusals.Term
+                : asked.Years is < OfficeService.MinYears or > OfficeService.MaxYears ? OfficeRefusals.Term
                 : holder is null ? Rulebook.NotFound
                 : Approval.Bars(by, holder.Member) ? OfficeRefusals.Self
                 : AskHolder(

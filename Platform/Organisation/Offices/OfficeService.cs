@@ -70,13 +70,13 @@ public sealed class OfficeService(
     HubCalendar calendar
 ) : IFeature, IDueSource, INodeEnds, IDesk
 {
-    public const int YearsLeast = 1;
-    public const int YearsMost = 5;
+    public const int MinYears = 1;
+    public const int MaxYears = 5;
 
     /// <summary>Terms that end within this time stand on the due list.</summary>
     public static readonly TimeSpan DueAhead = TimeSpan.FromDays(90);
-    private const int LinesMost = 200;
-    private const int PastMost = 50;
+    private const int MaxLines = 200;
+    private const int MaxPast = 50;
 
     /// <summary>Terms that are ended at one turn of the clock; the others wait for the next.</summary>
     private const int EndedAtOnce = 200;
@@ -248,7 +248,7 @@ public sealed class OfficeService(
         [
             .. (
                 await Lines(
-                    $"where o.node = {node} and o.since <= {now} and (o.until is null or o.until > {now}) order by m.name, m.id limit {LinesMost}",
+                    $"where o.node = {node} and o.since <= {now} and (o.until is null or o.until > {now}) order by m.name, m.id limit {MaxLines}",
                     cancellation
                 )
             ).OrderBy(static o => o.Role),
@@ -260,7 +260,7 @@ public sealed class OfficeService(
     /// <summary>The last posts of the node that are over.</summary>
     public Task<IReadOnlyList<OfficeLine>> Past(string node, DateTimeOffset now, CancellationToken cancellation) =>
         Lines(
-            $"where o.node = {node} and o.until <= {now} order by o.until desc, o.role, m.id limit {PastMost}",
+            $"where o.node = {node} and o.until <= {now} order by o.until desc, o.role, m.id limit {MaxPast}",
             cancellation
         );
 
@@ -270,7 +270,7 @@ public sealed class OfficeService(
             $"""
             where n.path >= {path} and n.path < {Paths.End(path)} and n.dissolved_at is null
                 and o.ended_at is null and o.until is not null and o.until > {now} and o.until <= {now + DueAhead}
-            order by o.until, n.path, o.role, m.id limit {LinesMost}
+            order by o.until, n.path, o.role, m.id limit {MaxLines}
             """,
             cancellation
         );
@@ -284,7 +284,7 @@ public sealed class OfficeService(
                 and o.until <= {now + DueAhead}
                 and not exists (select 1 from office later where later.node = o.node and later.role = o.role
                     and later.since >= o.until)
-            order by o.until, n.path, o.role, m.id limit {LinesMost}
+            order by o.until, n.path, o.role, m.id limit {MaxLines}
             """;
         return (await Lines(ending, cancellation))
             .Where(line =>

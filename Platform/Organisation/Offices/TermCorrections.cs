@@ -55,7 +55,7 @@ public sealed class TermCorrections(
             }
 
             var began = edit.BeganOn!.Value;
-            var unfit = edit.Years is < OfficeService.YearsLeast or > OfficeService.YearsMost
+            var unfit = edit.Years is < OfficeService.MinYears or > OfficeService.MaxYears
                 ? OfficeRefusals.Term
                 : OfficeRules.AskStart(began, edit.Years, calendar.DateOf(now));
             if (unfit is not null)

@@ -50,7 +50,7 @@ public sealed record NodeChange(
 /// <summary>The tree as it was on any past day, and what happened to it since.</summary>
 public sealed class TreePast(HubDatabase database) : IFeature
 {
-    private const int StepsMost = 64;
+    private const int MaxSteps = 64;
 
     /// <summary>The way from the root to where the member belonged at that moment; empty if nowhere yet.</summary>
     public async Task<IReadOnlyList<TreeStep>> PlaceOf(
@@ -66,7 +66,7 @@ public sealed class TreePast(HubDatabase database) : IFeature
         var line = new List<TreeStep>();
         while (
             node is not null
-            && line.Count < StepsMost
+            && line.Count < MaxSteps
             && await database.First<PastNode>(
                 $"select p.* from ({TreeAsItWas.Nodes(at)}) p where p.id = {node}",
                 cancellation

@@ -11,7 +11,7 @@ public static class Caps
     /// <param name="inGroup">Awards the rule gave already from the same source group, reversals taken off.</param>
     public static int Worth(PointRule rule, IReadOnlyList<LedgerEntry> day, int inGroup)
     {
-        if (rule.PerSource is { } most && inGroup >= most)
+        if (rule.PerSource is { } max && inGroup >= max)
         {
             return 0;
         }

@@ -33,7 +33,7 @@ public static class PointRules
         };
 
     /// <summary>Messages of one gathering that earn; also the rule's <see cref="PointRule.PerSource"/>.</summary>
-    public const int SpokeMost = 3;
+    public const int MaxSpoke = 3;
 
     /// <summary>
     /// Members who must have company for points: so many stayed to the share that counts as attended, so many are

@@ -83,11 +83,11 @@ public sealed class PointsLeft(
         CancellationToken cancellation
     )
     {
-        if (rule.PerSource is not { } most || chance.Target is not { } source)
+        if (rule.PerSource is not { } max || chance.Target is not { } source)
         {
             return chance.Times;
         }
 
-        return Math.Min(chance.Times ?? most, most - await ledger.CountInGroup(member, rule.Id, source, cancellation));
+        return Math.Min(chance.Times ?? max, max - await ledger.CountInGroup(member, rule.Id, source, cancellation));
     }
 }

@@ -5,9 +5,9 @@ namespace Platform.Organisation;
 /// <summary>Reads what an officer has typed into a person's file, in the same forms as a roster's cells.</summary>
 internal static class EditedValues
 {
-    internal const int NameMost = 50;
-    internal const int DepartmentMost = 100;
-    private const int TypedMost = 200;
+    internal const int MaxName = 50;
+    internal const int MaxDepartment = 100;
+    private const int MaxTyped = 200;
 
     /// <summary>The fields that were given, as they are stored, and what is wrong with the first malformed one.</summary>
     public static (Refusal? Refusal, List<(RosterChangeKind Kind, string Value)> Values) Of(
@@ -52,10 +52,10 @@ internal static class EditedValues
             {
                 RosterChangeKind.Arrived => HubCalendar.Usual.DateOf(entry.EnteredAt),
                 RosterChangeKind.Confirmed when (edit.Category ?? entry.Person.Category) == Category.Probationary =>
-                    today.AddYears(RosterCategories.ProbationYearsMost),
+                    today.AddYears(RosterCategories.MaxProbationYears),
                 _ => today,
             };
-            if (typed!.Length > TypedMost || Stored(kind, PlainText.Clean(typed), latest) is not { } value)
+            if (typed!.Length > MaxTyped || Stored(kind, PlainText.Clean(typed), latest) is not { } value)
             {
                 return (refusal, []);
             }
@@ -84,7 +84,7 @@ internal static class EditedValues
         kind switch
         {
             RosterChangeKind.Name => RosterWords.ToName(TableText.Tidy(text)) is { } name
-            && PlainText.CodePoints(name) is > 0 and <= NameMost
+            && PlainText.CodePoints(name) is > 0 and <= MaxName
                 ? name
                 : null,
             _ when text.Length == 0 => "",
@@ -98,7 +98,7 @@ internal static class EditedValues
             && day >= RosterWords.Earliest
                 ? day.Text()
                 : null,
-            RosterChangeKind.Department => PlainText.CodePoints(text) <= DepartmentMost && !IdentityCard.IsWholeIn(text)
+            RosterChangeKind.Department => PlainText.CodePoints(text) <= MaxDepartment && !IdentityCard.IsWholeIn(text)
                 ? text
                 : null,
             RosterChangeKind.Category => Enum.GetNames<Category>().Contains(text) ? text : null,

@@ -7,7 +7,7 @@ namespace Platform.Organisation;
 internal static class ImportRecord
 {
     /// <summary>Undoing is one commit, which must not keep everybody else waiting for long.</summary>
-    public const int PeopleMost = 20_000;
+    public const int MaxPeople = 20_000;
 
     public const string Member = "member";
     public const string ListedAgain = "listed";
@@ -50,7 +50,7 @@ internal static class ImportRecord
                 {plan.Enterprises.Count}, {act.FileName})
             """
         );
-        if (plan.Members.Count + plan.Updates.Count > PeopleMost)
+        if (plan.Members.Count + plan.Updates.Count > MaxPeople)
         {
             return;
         }
@@ -58,7 +58,7 @@ internal static class ImportRecord
         IEnumerable<(string Kind, string Key)> added =
         [
             .. plan.Members.Select(static it => (Member, it.Id)),
-            .. plan.ListedAgain.Take(PeopleMost).Select(static it => (ListedAgain, it)),
+            .. plan.ListedAgain.Take(MaxPeople).Select(static it => (ListedAgain, it)),
             .. plan.Nodes.Select(static it => (Node, it.Id)),
             .. plan.Offices.Select(static it => (Post, KeyOf(it))),
             .. plan.Past.Keys.Select(static it => (Past, it)),

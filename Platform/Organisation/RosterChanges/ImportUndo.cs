@@ -92,8 +92,8 @@ public sealed class ImportUndo(
     TimeProvider clock
 ) : IFeature
 {
-    private const int ListedMost = 20;
-    private const int ValuesMost = 100;
+    private const int MaxListed = 20;
+    private const int MaxValues = 100;
 
     private static readonly TimeSpan Window = TimeSpan.FromDays(RosterUpdates.MistakeDays);
 
@@ -104,7 +104,7 @@ public sealed class ImportUndo(
             $"""
             i.at > {clock.Now() - Window} and (i.node in {NodePaths.Upwards(node.Path)}
                 or (n.path >= {node.Path} and n.path < {Paths.End(node.Path)}))
-            order by i.at desc, i.id limit {ListedMost}
+            order by i.at desc, i.id limit {MaxListed}
             """
         );
         return [.. imports.Where(it => DataRights.AskRolls(by, it.Path) is null)];
@@ -179,7 +179,7 @@ public sealed class ImportUndo(
             return (RosterChangeRefusals.ImportOver, null);
         }
 
-        if (import.Added + import.Updated > ImportRecord.PeopleMost)
+        if (import.Added + import.Updated > ImportRecord.MaxPeople)
         {
             return (RosterChangeRefusals.ImportLarge, null);
         }
@@ -238,7 +238,7 @@ public sealed class ImportUndo(
             [
                 .. updates
                     .OrderBy(reverted.ToHashSet().Contains)
-                    .Take(ValuesMost)
+                    .Take(MaxValues)
                     .Select(it => new ImportedValue(
                         it.Member,
                         people[it.Member].Person.Name,

@@ -92,7 +92,7 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
         );
 
     public Task<RosterChangeView[]> Own(Actor by) =>
-        Read(by, $"{Concerns(by.Member)} order by changed_at desc, id limit {Paging.Most}");
+        Read(by, $"{Concerns(by.Member)} order by changed_at desc, id limit {Paging.Max}");
 
     /// <summary>What waits for the officer's confirmation, the oldest first.</summary>
     public async Task<RosterChangeView[]> Waiting(Actor by) =>
@@ -170,7 +170,7 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
         Sql near = $"node in ({DeskScope.Near(nodes)}) or ({MovesBelow(nodes)})";
         return await WithApprovals(
             by,
-            $"state = 'Waiting' and member <> {by.Member} and ({near}) order by at, id limit {Paging.Most}"
+            $"state = 'Waiting' and member <> {by.Member} and ({near}) order by at, id limit {Paging.Max}"
         );
     }
 

@@ -16,7 +16,7 @@ public sealed class RosterChangeService(
     HubCalendar calendar
 ) : IFeature
 {
-    public const int PeopleMost = 200;
+    public const int MaxPeople = 200;
 
     public Task<CommandOutcome> Edit(Actor by, string member, EditMember asked) =>
         commands.RunFor(by.Member, asked.RequestId, $"edit {member}", async now =>
@@ -174,7 +174,7 @@ public sealed class RosterChangeService(
     ) =>
         commands.RunFor(by.Member, request, $"{subject} {members?.Length} {members?.FirstOrDefault()}", async now =>
             DataRights.Rolls(by).Count == 0 ? RightRefusals.DataRolls
-            : members is not { Length: > 0 and <= PeopleMost } ? RosterChangeRefusals.People
+            : members is not { Length: > 0 and <= MaxPeople } ? RosterChangeRefusals.People
             : await entries.KeptBy(by, members) is { } people ? await decide(people, now)
             : Rulebook.NotFound
         );

@@ -6,10 +6,10 @@ namespace Platform.Organisation;
 /// <param name="Confirmed">The day of 转正. Empty for unknown.</param>
 public sealed record EditMember(
     string? RequestId,
-    [Text(EditedValues.NameMost)] string? Name = null,
+    [Text(EditedValues.MaxName)] string? Name = null,
     string? Phone = null,
     string? Joined = null,
-    [Text(EditedValues.DepartmentMost)] string? Department = null,
+    [Text(EditedValues.MaxDepartment)] string? Department = null,
     Category? Category = null,
     Relation? Relation = null,
     [Text(200)] string? Reason = null,

@@ -15,7 +15,7 @@ public sealed class RosterDraft(Actor by, DateTimeOffset now)
     public const string Cause = "roster";
 
     /// <summary>A larger change reaches devices when they next read.</summary>
-    private const int ToldMost = 200;
+    private const int MaxTold = 200;
 
     private readonly string _command = Ids.New("");
     private readonly Dictionary<string, Standing> _standings = [];
@@ -162,12 +162,12 @@ public sealed class RosterDraft(Actor by, DateTimeOffset now)
         // A membership may have ended last year, whose duties then count one person less.
         var lastYear = HubCalendar.Usual.DateOf(now).Year - 1;
         var year = _news.Exists(it => it.Day?.Year <= lastYear) ? lastYear : (int?)null;
-        foreach (var node in _news.Select(static it => it.Node).Distinct().Take(ToldMost))
+        foreach (var node in _news.Select(static it => it.Node).Distinct().Take(MaxTold))
         {
             Changes.TouchDuties(node, year).TellPage(node, Notice, node).TellPage(node, "members", node).TellDesk(node);
         }
 
-        foreach (var member in _news.SelectMany(static it => it.People).Distinct().Take(ToldMost))
+        foreach (var member in _news.SelectMany(static it => it.People).Distinct().Take(MaxTold))
         {
             Changes.Tell(member, NoticeKinds.Me, member).Tell(member, Notice, member);
         }

@@ -6,7 +6,7 @@ namespace Platform.Organisation;
 /// <summary>Tells by their line who no longer belongs to the organisation whose roster still lists them.</summary>
 internal static class FormerMembers
 {
-    private const int CellMost = 60;
+    private const int MaxCell = 60;
 
     private const string Leaving = "转出|调出|迁出|去世|死亡|病故|逝世|离世|已故|出党|退党|脱党|除名|开除党籍|停止党籍";
 
@@ -64,7 +64,7 @@ internal static class FormerMembers
                 .All.Select(it => row.Plain(it.Column))
                 .Append(row.Plain(RosterColumn.Relation))
                 .Append(row.Plain(RosterColumn.Category))
-                .Where(static it => it.Length <= Table.CellMost && Mentions(it)),
+                .Where(static it => it.Length <= Table.MaxCell && Mentions(it)),
         ];
         var last = columns
             .Select(it => row.Plain(it.Column))
@@ -113,7 +113,7 @@ internal static class FormerMembers
                     "arrived-unclear",
                     "{n} 人的转入日期读不出来或没有月份，不导入这一项",
                     "People whose day of arrival cannot be read or names no month, and is left out: {n}",
-                    TableText.Shorten($"{row.Text(RosterColumn.Name)}：{cell}", CellMost)
+                    TableText.Shorten($"{row.Text(RosterColumn.Name)}：{cell}", MaxCell)
                 );
             }
         }
@@ -149,7 +149,7 @@ internal static class FormerMembers
     private static bool Mentions(string text) => text.AsSpan().ContainsAny(Words);
 
     private static bool IsState(string cell) =>
-        cell.Length <= CellMost && Mentions(cell) && State.IsMatch(TableText.Squeeze(cell));
+        cell.Length <= MaxCell && Mentions(cell) && State.IsMatch(TableText.Squeeze(cell));
 
     // The day of leaving is still ahead, or they came after it.
     private static bool IsHere(TableRecord row, SideColumns side, DateOnly today)

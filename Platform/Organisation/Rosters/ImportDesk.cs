@@ -19,10 +19,10 @@ public sealed class ImportDesk(
 ) : IDisposable, IWebFeature
 {
     /// <summary>More problems are counted, not sent.</summary>
-    private const int ProblemsMost = 2_000;
+    private const int MaxProblems = 2_000;
 
     /// <summary>Organisations whose watchers hear of it at once; others see it at their next reading.</summary>
-    private const int ToldMost = 200;
+    private const int MaxTold = 200;
 
     private readonly SemaphoreSlim _one = new(1, 1);
 
@@ -196,7 +196,7 @@ public sealed class ImportDesk(
     // Not awaited: who misses it reads the change the next time.
     private void Tell(RosterPlan plan)
     {
-        foreach (var node in plan.Roots().Take(ToldMost))
+        foreach (var node in plan.Roots().Take(MaxTold))
         {
             grains.GetGrain<IBranchGrain>(node).Notice(new Notice("organisation", node)).Ignore();
         }
@@ -234,13 +234,13 @@ public sealed class ImportDesk(
             file.Form,
             verdict.Plan is null ? null : Counts(verdict),
             verdict.Problems.Count,
-            [.. verdict.Problems.Take(ProblemsMost)],
+            [.. verdict.Problems.Take(MaxProblems)],
             verdict.Preview
         )
         {
             EndsDemo = await printed.AreClosedBy(verdict.Plan) ? true : null,
             Tree = verdict.Plan?.Footprint(),
-            Namesakes = verdict.Namesakes.Count > 0 ? [.. verdict.Namesakes.Take(ProblemsMost)] : null,
+            Namesakes = verdict.Namesakes.Count > 0 ? [.. verdict.Namesakes.Take(MaxProblems)] : null,
         };
 
     private static ImportCounts Counts(RosterVerdict verdict) =>

@@ -13,12 +13,12 @@ namespace Platform.Organisation;
 public sealed class ImportRoutes : IRoutes
 {
     /// <summary>Over the web; larger ones go in by <c>./hub import</c>.</summary>
-    public const long FileMost = 64L << 20;
+    public const long MaxFile = 64L << 20;
 
     internal const string Lines = "application/x-ndjson";
 
     private const int DefaultRegion = 110108;
-    private const int IdMost = 64;
+    private const int MaxId = 64;
 
     public void Map(IEndpointRouteBuilder api)
     {
@@ -56,7 +56,7 @@ public sealed class ImportRoutes : IRoutes
         string? tree,
         int? region = null
     ) =>
-        requestId is not { Length: > 0 and <= IdMost } || hash is not { Length: 64 } || tree is not { Length: 64 }
+        requestId is not { Length: > 0 and <= MaxId } || hash is not { Length: 64 } || tree is not { Length: 64 }
             ? TakeAsync(context, by, region, null)
             : TakeAsync(context, by, region, (desk, order, lines) =>
                 desk.ImportAsync(order, requestId, hash, tree, lines, context.RequestAborted)
@@ -87,7 +87,7 @@ public sealed class ImportRoutes : IRoutes
         }
 
         await using var spool = context.RequestServices.GetRequiredService<Spool>().Create();
-        var (unreadable, choices) = await TableUpload.Receive(context, spool, FileMost, Rulebook.TooLarge);
+        var (unreadable, choices) = await TableUpload.Receive(context, spool, MaxFile, Rulebook.TooLarge);
         if (unreadable is not null)
         {
             return Answers.Refused(unreadable);

@@ -59,7 +59,7 @@ internal sealed class LeaverPlaces(
 
     private RosterNode[]? ByCell(TableRecord row)
     {
-        if (row.Plain(RosterColumn.Path) is not { Length: > 0 and <= Table.CellMost } cell)
+        if (row.Plain(RosterColumn.Path) is not { Length: > 0 and <= Table.MaxCell } cell)
         {
             return null;
         }

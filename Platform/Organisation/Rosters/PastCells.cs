@@ -94,7 +94,7 @@ internal sealed class PastCells(SideColumns side, DateOnly today)
                 : null;
         }
 
-        var isRecent = joined?.Last > today.AddYears(isStated ? -1 : -RosterCategories.ProbationYearsMost);
+        var isRecent = joined?.Last > today.AddYears(isStated ? -1 : -RosterCategories.MaxProbationYears);
         return isRecent && _statesConfirmations && row.Plain(RosterColumn.Confirmed).Length == 0
             ? new DoubtCause(
                 "probation",
@@ -192,18 +192,18 @@ internal sealed class PastCells(SideColumns side, DateOnly today)
         _origins
             .Select(row.Plain)
             .Concat(side.Remarks.Select(it => OriginRemark.Match(row.Plain(it)).Groups["from"].Value))
-            .FirstOrDefault(static it => it.Length is > 0 and <= Table.CellMost);
+            .FirstOrDefault(static it => it.Length is > 0 and <= Table.MaxCell);
 
     private (DateOnly? Began, TableDate? Ended) Term(TableRecord row)
     {
         var (began, ended) = SpanIn(
-            DaysInBracket.Match(TableText.Shorten(row.Plain(RosterColumn.Post), Table.CellMost)).Value
+            DaysInBracket.Match(TableText.Shorten(row.Plain(RosterColumn.Post), Table.MaxCell)).Value
         );
         foreach (var column in _terms)
         {
             var span = DayIn(row, column) is { } day
                 ? (day.First, null)
-                : SpanIn(TableText.Shorten(row.Plain(column), Table.CellMost));
+                : SpanIn(TableText.Shorten(row.Plain(column), Table.MaxCell));
             if (Ending.IsMatch(row.Sheet.HeadingAt(column)))
             {
                 ended ??= DayIn(row, column);
@@ -230,7 +230,7 @@ internal sealed class PastCells(SideColumns side, DateOnly today)
         posts?.Others.RemoveAll(named.Contains);
         var texts = _formerPosts
             .Select(row.Plain)
-            .Where(static it => it.Length is > 0 and <= Table.CellMost)
+            .Where(static it => it.Length is > 0 and <= Table.MaxCell)
             .Concat(named)
             .Concat(Clauses(row).Where(static it => Former.IsMatch(it) || SpanRemark.IsMatch(it)));
         return from text in texts
@@ -244,7 +244,7 @@ internal sealed class PastCells(SideColumns side, DateOnly today)
     private IEnumerable<string> Clauses(TableRecord row) =>
         side
             .Remarks.Select(row.Plain)
-            .Where(static it => it.Length is > 0 and <= Table.CellMost)
+            .Where(static it => it.Length is > 0 and <= Table.MaxCell)
             .SelectMany(static it => it.Split(',', ';', '。'));
 
     private static Regex Day => field ??= Regexes.Compile(DayPattern);

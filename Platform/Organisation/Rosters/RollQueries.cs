@@ -124,7 +124,7 @@ public sealed class RollQueries(HubDatabase database, TimeProvider time) : IFeat
         return nodes;
 
         string[] Missing(IEnumerable<string> ids) =>
-            [.. ids.Where(id => !nodes.ContainsKey(id)).Distinct().Order(StringComparer.Ordinal).Take(Paging.Most)];
+            [.. ids.Where(id => !nodes.ContainsKey(id)).Distinct().Order(StringComparer.Ordinal).Take(Paging.Max)];
     }
 
     /// <summary>Every member of the subtree with the posts that run, by path and name.</summary>
@@ -188,7 +188,7 @@ public sealed class RollQueries(HubDatabase database, TimeProvider time) : IFeat
             select m.id, m.name, m.region, m.industry, m.staff, m.cover, n.path, m.kind, m.large
             from enterprise m join node n on n.id = m.node where n.dissolved_at is null and m.state = 'Active'
             """;
-        await foreach (var page in PagesAsync<ExportEnterprise>(enterprises, path, Paging.Most, cancellation))
+        await foreach (var page in PagesAsync<ExportEnterprise>(enterprises, path, Paging.Max, cancellation))
         {
             var ids = page.Select(static one => one.Id).ToArray();
             var declared = (

@@ -28,8 +28,8 @@ internal enum CategorySource
 internal sealed class RosterCategories(SideColumns side, DateOnly today, Category? chosen)
 {
     /// <summary>Probation lasts a year and can be extended by one; a roster may lag behind by another.</summary>
-    internal const int ProbationYearsMost = 3;
-    private const int CellMost = 200;
+    internal const int MaxProbationYears = 3;
+    private const int MaxCell = 200;
 
     private static readonly Category[] Way =
     [
@@ -98,7 +98,7 @@ internal sealed class RosterCategories(SideColumns side, DateOnly today, Categor
         if (
             TableText.IsYes(row.Plain(RosterColumn.Probation))
             || row.Row.Cells.Any(static it =>
-                it.Length <= Table.CellMost && Probationary.IsMatch(TableText.Squeeze(it))
+                it.Length <= Table.MaxCell && Probationary.IsMatch(TableText.Squeeze(it))
             )
         )
         {
@@ -135,7 +135,7 @@ internal sealed class RosterCategories(SideColumns side, DateOnly today, Categor
         var step = isMember || !_isLedger ? null : LastStep(row);
         return Captions.CategoryOf(row.Sheet) switch
         {
-            Category.Probationary when joined?.Last < today.AddYears(-ProbationYearsMost) => Default(true, joined),
+            Category.Probationary when joined?.Last < today.AddYears(-MaxProbationYears) => Default(true, joined),
             { } captioned when step is null || Array.IndexOf(Way, captioned) >= Array.IndexOf(Way, step.Value) => (
                 captioned,
                 CategorySource.Told
@@ -153,7 +153,7 @@ internal sealed class RosterCategories(SideColumns side, DateOnly today, Categor
             && (
                 _listsOthers
                 || LastStep(row) is not null
-                || side.All.Any(it => NoMember.IsMatch(TableText.Shorten(row.Plain(it.Column), CellMost)))
+                || side.All.Any(it => NoMember.IsMatch(TableText.Shorten(row.Plain(it.Column), MaxCell)))
             )
         );
 
@@ -167,7 +167,7 @@ internal sealed class RosterCategories(SideColumns side, DateOnly today, Categor
         foreach (var (column, heading) in side.All)
         {
             if (
-                row.Plain(column) is { Length: > 1 and <= CellMost } cell
+                row.Plain(column) is { Length: > 1 and <= MaxCell } cell
                 && RosterWords.ToCategory(cell) is { } category and not Category.Guest
                 && !IsVague(cell, category)
                 // 用工形式 says 正式 too.

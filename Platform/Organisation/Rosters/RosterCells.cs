@@ -5,8 +5,8 @@ namespace Platform.Organisation;
 /// <summary>Reads the cells of a person's line, and adds what is wrong with any of them to the problems.</summary>
 internal sealed class RosterCells(TableReading reading, DateOnly today)
 {
-    private const int NameMost = 50;
-    private const int DepartmentMost = 100;
+    private const int MaxName = 50;
+    private const int MaxDepartment = 100;
 
     private readonly List<TableProblem> _problems = reading.Problems;
 
@@ -41,7 +41,7 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
             || left.First.Year < today.Year - 1
             || left.First > today
             || !RosterWords.HasJoined(stated)
-            || row.Text(RosterColumn.Name) is not { Length: <= NameMost } cell
+            || row.Text(RosterColumn.Name) is not { Length: <= MaxName } cell
             || TableText.HasHidden(cell)
             || RosterWords.ToName(cell) is not { Length: > 0 } name
         )
@@ -56,7 +56,7 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
                 ? day
                 : (TableDate?)null;
         var posts = RosterPost.Read(
-            PastCells.WithoutDays(TableText.Shorten(row.Plain(RosterColumn.Post), Table.CellMost)),
+            PastCells.WithoutDays(TableText.Shorten(row.Plain(RosterColumn.Post), Table.MaxCell)),
             row.Sheet.IsExact(RosterColumn.Post)
         );
         var line = new ListedPerson(new SheetLine(row.Sheet.Name, row.Line), [], name, stated, Relation.Registered)
@@ -100,7 +100,7 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
         var posts = Posts(row, side, name);
         var department = HoldsIdentityCard(row, RosterColumn.Department)
             ? null
-            : Written(row, RosterColumn.Department, DepartmentMost);
+            : Written(row, RosterColumn.Department, MaxDepartment);
         var kept = keptCells.Read(row);
         if (lineage is null || name is null || isWrong || relation is null)
         {
@@ -123,7 +123,7 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
                 "maybe-gone",
                 "{n} 人可能已不在本组织，仍会导入；不需要的请跳过那一行",
                 "People who may no longer belong here are imported too, unless their line is left out: {n}",
-                $"{name}：{TableText.Shorten(TableText.AsWritten(gone), NameMost)}"
+                $"{name}：{TableText.Shorten(TableText.AsWritten(gone), MaxName)}"
             );
         }
 
@@ -224,11 +224,11 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
         return holds;
     }
 
-    private string? Written(TableRecord row, TableField column, int most)
+    private string? Written(TableRecord row, TableField column, int max)
     {
         var cell = row.Text(column);
         var problem =
-            cell.Length > most && cell.EnumerateRunes().Count() > most ? RosterProblem.TooLong(row.Line, column, most)
+            cell.Length > max && cell.EnumerateRunes().Count() > max ? RosterProblem.TooLong(row.Line, column, max)
             : TableText.HasHidden(cell) ? RosterProblem.Hidden(row.Line, column)
             : null;
         Add(problem);
@@ -237,7 +237,7 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
 
     private string? Name(TableRecord row)
     {
-        if (Written(row, RosterColumn.Name, NameMost) is not { } cell)
+        if (Written(row, RosterColumn.Name, MaxName) is not { } cell)
         {
             Add(row.Plain(RosterColumn.Name).Length == 0 ? TableProblem.Blank(row.Line, RosterColumn.Name) : null);
             return null;
@@ -290,7 +290,7 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
             return whole;
         }
 
-        if (cell.Length <= Table.CellMost && RosterWords.ToPhones(cell) is [var first, ..])
+        if (cell.Length <= Table.MaxCell && RosterWords.ToPhones(cell) is [var first, ..])
         {
             reading.Note(
                 "phone-first",
@@ -336,11 +336,11 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
         var (cell, isParty) = (row.Plain(RosterColumn.Post), row.Sheet.IsExact(RosterColumn.Post));
         var isTicks = side.Posts.Any(it => it.Column == row.Sheet.ColumnOf(RosterColumn.Post));
         var posts =
-            isTicks || cell.Length is 0 or > Table.CellMost
+            isTicks || cell.Length is 0 or > Table.MaxCell
                 ? new RosterPosts([], [], [])
                 : RosterPost.Read(PastCells.WithoutDays(cell), isParty);
         Add(
-            cell.Length > Table.CellMost ? RosterProblem.TooLong(row.Line, RosterColumn.Post, Table.CellMost)
+            cell.Length > Table.MaxCell ? RosterProblem.TooLong(row.Line, RosterColumn.Post, Table.MaxCell)
             : isParty && posts.Unknown.Count > 0 ? RosterProblem.PostWord(row.Line, posts.Unknown[0])
             : null
         );

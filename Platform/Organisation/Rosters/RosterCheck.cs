@@ -62,7 +62,7 @@ public static class RosterCheck
 
     /// <summary>The verdict on a file that has too many lines, which needs no book; null for any other.</summary>
     public static RosterVerdict? TooLong(TableFile file, TableChoices choices) =>
-        file.Tables.Sum(static it => (long)it.Count) > RosterColumn.Roster.RowsMost
+        file.Tables.Sum(static it => (long)it.Count) > RosterColumn.Roster.MaxRows
         && new TableReading(file, RosterColumn.Roster, choices) is { Problems: [{ Kind: "too-many" }] } reading
             ? new RosterVerdict(null, reading.Problems, 0, 0, reading.Preview())
             : null;

@@ -91,7 +91,7 @@ public static class EnterpriseWords
                 open <= 0
                 || part[^1] != ')'
                 || RosterWords.ToName(part[..open].Trim()) is not { } name
-                || name.EnumerateRunes().Count() > RosterPath.NameMost
+                || name.EnumerateRunes().Count() > RosterPath.MaxName
                 || RosterWords.ToCategory(part[(open + 1)..^1].Trim()) is not { } category
                 || category is Category.SeatHolder or Category.Guest or Category.Instructor
             )

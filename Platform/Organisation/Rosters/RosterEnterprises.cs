@@ -27,10 +27,10 @@ internal sealed class RosterEnterprises(
     {
         Rows++;
         var (before, at) = (problems.Count, new SheetLine(row.Sheet.Name, row.Line));
-        var path = Text(row, RosterColumn.Path, Table.CellMost, needed: true);
-        var name = Text(row, RosterColumn.Enterprise, RosterPath.NameMost, needed: true);
-        var region = Text(row, RosterColumn.Region, EnterpriseService.FieldMost);
-        var industry = Text(row, RosterColumn.Industry, EnterpriseService.FieldMost);
+        var path = Text(row, RosterColumn.Path, Table.MaxCell, needed: true);
+        var name = Text(row, RosterColumn.Enterprise, RosterPath.MaxName, needed: true);
+        var region = Text(row, RosterColumn.Region, EnterpriseService.MaxField);
+        var industry = Text(row, RosterColumn.Industry, EnterpriseService.MaxField);
         var word = row.Plain(RosterColumn.Cover);
         var cover = EnterpriseWords.ToCover(word);
         if (word.Length > 0 && cover is null)
@@ -176,16 +176,16 @@ internal sealed class RosterEnterprises(
                 : one.Category.CompareTo(other.Category)
     );
 
-    private string Text(TableRecord row, TableField column, int most, bool needed = false)
+    private string Text(TableRecord row, TableField column, int max, bool needed = false)
     {
         var cell = row.Text(column);
         if (TableText.HasHidden(cell))
         {
             problems.Add(RosterProblem.Hidden(row.Line, column));
         }
-        else if (cell.EnumerateRunes().Count() > most)
+        else if (cell.EnumerateRunes().Count() > max)
         {
-            problems.Add(RosterProblem.TooLong(row.Line, column, most));
+            problems.Add(RosterProblem.TooLong(row.Line, column, max));
         }
         else if (needed && cell.Length == 0)
         {
@@ -207,7 +207,7 @@ internal sealed class RosterEnterprises(
                 CultureInfo.InvariantCulture,
                 out var staff
             )
-            && staff <= EnterpriseService.StaffMost
+            && staff <= EnterpriseService.MaxStaff
         )
         {
             return staff;
@@ -223,9 +223,9 @@ internal sealed class RosterEnterprises(
         {
             problems.Add(RosterProblem.Declared(line));
         }
-        else if (declared.Count > EnterpriseService.DeclaredMost)
+        else if (declared.Count > EnterpriseService.MaxDeclared)
         {
-            problems.Add(RosterProblem.DeclaredMost(line));
+            problems.Add(RosterProblem.MaxDeclared(line));
         }
         else if (declared.DistinctBy(static one => one.Name).Count() < declared.Count)
         {

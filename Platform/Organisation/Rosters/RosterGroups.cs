@@ -64,12 +64,12 @@ internal sealed class RosterGroups(RosterTree tree, TableReading reading)
             return null;
         }
 
-        if (written.Length > RosterPath.NameMost || TableText.HasHidden(written))
+        if (written.Length > RosterPath.MaxName || TableText.HasHidden(written))
         {
             reading.Problems.Add(
                 TableText.HasHidden(written)
                     ? RosterProblem.Hidden(row.Line, RosterColumn.Group)
-                    : RosterProblem.TooLong(row.Line, RosterColumn.Group, RosterPath.NameMost)
+                    : RosterProblem.TooLong(row.Line, RosterColumn.Group, RosterPath.MaxName)
             );
             return null;
         }

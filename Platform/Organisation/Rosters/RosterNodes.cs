@@ -23,11 +23,11 @@ internal sealed class RosterNodes(
         Rows++;
         var (before, line) = (problems.Count, row.Line);
         var path = row.Text(RosterColumn.Path);
-        if (path.Length == 0 || path.Length > Table.CellMost || TableText.HasHidden(path))
+        if (path.Length == 0 || path.Length > Table.MaxCell || TableText.HasHidden(path))
         {
             problems.Add(
                 path.Length == 0 ? TableProblem.Blank(line, RosterColumn.Path)
-                : path.Length > Table.CellMost ? RosterProblem.TooLong(line, RosterColumn.Path, Table.CellMost)
+                : path.Length > Table.MaxCell ? RosterProblem.TooLong(line, RosterColumn.Path, Table.MaxCell)
                 : RosterProblem.Hidden(line, RosterColumn.Path)
             );
             return;
@@ -45,7 +45,7 @@ internal sealed class RosterNodes(
         if (
             isCode
                 ? region.Length is not (0 or RegionDigits)
-                : region.Length > TreeService.RegionMost || TableText.HasHidden(region)
+                : region.Length > TreeService.MaxRegion || TableText.HasHidden(region)
         )
         {
             problems.Add(RosterProblem.Region(line));

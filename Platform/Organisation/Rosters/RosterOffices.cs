@@ -58,7 +58,7 @@ internal sealed class RosterOffices(RosterBook book, RosterOptions options, Tabl
                 "no-post",
                 "{n} 人的职务不是可以导入的党内职务，不导入",
                 "People whose title is no Party post that can be imported: {n}",
-                $"{line.Name}：{TableText.Shorten(string.Join('、', others), RosterPath.NameMost)}"
+                $"{line.Name}：{TableText.Shorten(string.Join('、', others), RosterPath.MaxName)}"
             );
         }
 

@@ -10,10 +10,10 @@ public readonly record struct RosterLevel(string Name, NodeKind? Kind);
 /// <summary>Paths such as <c>示例集团党委/总部党委/第一党总支/研发党支部</c>, and the kind of node that a name tells.</summary>
 public static class RosterPath
 {
-    public const int DepthMost = 12;
+    public const int MaxDepth = 12;
 
     /// <summary>Code points of one level.</summary>
-    public const int NameMost = 60;
+    public const int MaxName = 60;
 
     private static readonly (string Ending, NodeKind Kind)[] Endings =
     [

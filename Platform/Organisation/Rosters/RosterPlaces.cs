@@ -53,11 +53,11 @@ internal sealed class RosterPlaces
     public (RosterNode[]? Lineage, bool IsNamed) Of(TableRecord row)
     {
         var path = row.Text(RosterColumn.Path);
-        if (path.Length > Table.CellMost || TableText.HasHidden(path))
+        if (path.Length > Table.MaxCell || TableText.HasHidden(path))
         {
             _reading.Problems.Add(
-                path.Length > Table.CellMost
-                    ? RosterProblem.TooLong(row.Line, RosterColumn.Path, Table.CellMost)
+                path.Length > Table.MaxCell
+                    ? RosterProblem.TooLong(row.Line, RosterColumn.Path, Table.MaxCell)
                     : RosterProblem.Hidden(row.Line, RosterColumn.Path)
             );
             return (null, false);
@@ -259,7 +259,7 @@ internal sealed class RosterPlaces
         if (RosterPath.IsBranch(under.Kind) && first.Kind != NodeKind.Group)
         {
             _reading.Problems.Add(
-                RosterProblem.OtherBranch(line, TableText.Shorten(levels[^1].Name, RosterPath.NameMost), under.Name)
+                RosterProblem.OtherBranch(line, TableText.Shorten(levels[^1].Name, RosterPath.MaxName), under.Name)
             );
             return null;
         }
@@ -287,7 +287,7 @@ internal sealed class RosterPlaces
     // 远山集团党委青禾党支部, where the hub knows the first part.
     private RosterLevel[]? Parted(string name)
     {
-        for (var end = Math.Min(name.Length - 3, RosterPath.NameMost); end > 2; end--)
+        for (var end = Math.Min(name.Length - 3, RosterPath.MaxName); end > 2; end--)
         {
             if (
                 RosterPath.Split(name[..end]) is [{ Kind: NodeKind.Committee or NodeKind.GeneralBranch }]
@@ -312,7 +312,7 @@ internal sealed class RosterPlaces
         return
         [
             .. Enumerable
-                .Range(2, Math.Clamp(name.Length - 4, 0, RosterPath.NameMost))
+                .Range(2, Math.Clamp(name.Length - 4, 0, RosterPath.MaxName))
                 .SelectMany(start => Named(name[start..]))
                 .Distinct()
                 .Where(it => !_tree.IsAdded(it) && RosterPath.IsBranch(it.Kind) && IsMeant(it)),

@@ -22,8 +22,8 @@ internal static class RosterProblem
             Field = column.Id,
         };
 
-    internal static TableProblem TooLong(int line, TableField column, int most) =>
-        new(line, "too-long", $"“{column.Zh}”超过 {most} 个字", $"{column.Zh} is longer than {most} characters")
+    internal static TableProblem TooLong(int line, TableField column, int max) =>
+        new(line, "too-long", $"“{column.Zh}”超过 {max} 个字", $"{column.Zh} is longer than {max} characters")
         {
             Field = column.Id,
         };
@@ -482,7 +482,7 @@ internal static class RosterProblem
     internal static TableProblem DeclaredTwice(int line) =>
         new(line, "declared-twice", "同一姓名申报了两次", "the same name is declared twice");
 
-    internal static TableProblem DeclaredMost(int line) =>
+    internal static TableProblem MaxDeclared(int line) =>
         new(line, "declared-most", "一家企业最多申报 500 人", "an enterprise declares at most 500 people");
 
     private static string InZh(SheetLine at, SheetLine other) =>

@@ -78,7 +78,7 @@ internal sealed class RosterTree
     /// <param name="kind">Kind of the last node where the file says it; it counts before what the name tells.</param>
     public RosterNode[]? Find(RosterLevel[] levels, int line, List<TableProblem> problems, NodeKind? kind = null)
     {
-        if (levels.Length > RosterPath.DepthMost || levels.Any(level => level.Name.Length == 0))
+        if (levels.Length > RosterPath.MaxDepth || levels.Any(level => level.Name.Length == 0))
         {
             problems.Add(RosterProblem.PathShape(line));
             return null;
@@ -118,9 +118,9 @@ internal sealed class RosterTree
             {
                 return RosterProblem.PathRoot(line);
             }
-            if (name.EnumerateRunes().Count() > RosterPath.NameMost)
+            if (name.EnumerateRunes().Count() > RosterPath.MaxName)
             {
-                return RosterProblem.TooLong(line, RosterColumn.Path, RosterPath.NameMost);
+                return RosterProblem.TooLong(line, RosterColumn.Path, RosterPath.MaxName);
             }
             if ((kind ?? there?.Kind) is not { } certain)
             {

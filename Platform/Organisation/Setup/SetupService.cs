@@ -7,7 +7,7 @@ namespace Platform.Organisation;
 /// <summary>
 /// Names the organisation: a <see cref="NodeKind.Branch"/> on its own, or a <see cref="NodeKind.Committee"/> with branches.
 /// </summary>
-public sealed record NameOrganisation([Text(RosterPath.NameMost)] string? Name, NodeKind? Kind);
+public sealed record NameOrganisation([Text(RosterPath.MaxName)] string? Name, NodeKind? Kind);
 
 /// <summary>Somebody who may become the first secretary.</summary>
 /// <param name="IsNamed">The roster names them as the organisation's secretary.</param>
@@ -26,7 +26,7 @@ public sealed class SetupService(
     TimeProvider clock
 ) : IFeature
 {
-    private const int CandidatesMost = 50;
+    private const int MaxCandidates = 50;
 
     /// <summary>Null before the first step.</summary>
     public Task<NodeRow?> Root() =>
@@ -103,7 +103,7 @@ public sealed class SetupService(
             where m.category = 'Full' and m.relation = 'Registered' and m.name like {Like.Word(search)} escape '!'
             order by is_named desc, case when exists (select 1 from office o where o.member = m.id) then 0 else 1 end,
                 m.name, m.id
-            limit {CandidatesMost}
+            limit {MaxCandidates}
             """
         );
 

@@ -14,7 +14,7 @@ public sealed class PasswordPolicy
     public const int Longest = 128;
 
     /// <summary>Of 0 to 4: some hundred million guesses.</summary>
-    private const int ScoreLeast = 3;
+    private const int MinScore = 3;
 
     /// <summary>So many characters are judged: the work grows with the square, and what follows only helps.</summary>
     private const int Judged = 48;
@@ -85,7 +85,7 @@ public sealed class PasswordPolicy
         }
 
         // However many guesses the judge counts: to who knows these words, a chain of them is short.
-        return result.Score >= ScoreLeast
+        return result.Score >= MinScore
             ? IsMostly(plain, own)
                 ? AccountRefusals.PasswordPersonal
                 : IsMostly(plain, own.Concat(Common))

@@ -17,7 +17,7 @@ public sealed class ProviderRoutes : IRoutes
     private const string StateCookie = "hub-outside-state";
     private const int StateLength = 32;
     private const int VerifierLength = 64;
-    private const int CodeMost = 4_096;
+    private const int MaxCode = 4_096;
 
     public void Map(IEndpointRouteBuilder api)
     {
@@ -132,7 +132,7 @@ public sealed class ProviderRoutes : IRoutes
         var failures = $"provider/{Throttle.AddressOf(context)}";
         if (
             throttle.IsSpent(failures)
-            || code is not { Length: > 0 and <= CodeMost }
+            || code is not { Length: > 0 and <= MaxCode }
             || await provider.Who(code, kept.Substring(StateLength, VerifierLength)) is not { } person
         )
         {

@@ -15,7 +15,7 @@ public sealed class SessionCache(AccountService accounts, TimeProvider clock, We
     private const int SweepEvery = 20_000;
 
     /// <summary>Even a confirmed session is read again after this, to learn of a new deadline for a second factor.</summary>
-    private static readonly TimeSpan HeldMost = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan MaxHeld = TimeSpan.FromMinutes(10);
 
     private readonly ConcurrentDictionary<string, (Session Row, DateTimeOffset At)> _sessions = new(
         StringComparer.Ordinal
@@ -72,7 +72,7 @@ public sealed class SessionCache(AccountService accounts, TimeProvider clock, We
         && (
             now - held.At < settings.SessionTrust
             || (
-                now - held.At < HeldMost
+                now - held.At < MaxHeld
                 && held.Row.FactorDueAt is null
                 && now - ConfirmedAt?.Invoke(held.Row) < settings.SessionTrust
             )

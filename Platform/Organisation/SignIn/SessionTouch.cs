@@ -17,7 +17,7 @@ public sealed class SessionTouch(AccountService accounts, TimeProvider clock, IL
     private static readonly TimeSpan Gathering = TimeSpan.FromSeconds(1);
 
     /// <summary>Sessions in one statement.</summary>
-    private const int Most = 500;
+    private const int Max = 500;
 
     private readonly ConcurrentDictionary<string, bool> _seen = new(StringComparer.Ordinal);
     private int _running;
@@ -41,7 +41,7 @@ public sealed class SessionTouch(AccountService accounts, TimeProvider clock, IL
         Volatile.Write(ref _running, 0);
         try
         {
-            foreach (var some in _seen.Keys.Chunk(Most))
+            foreach (var some in _seen.Keys.Chunk(Max))
             {
                 await accounts.Touch(some, clock.GetUtcNow());
                 Forget(some);

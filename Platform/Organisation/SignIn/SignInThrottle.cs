@@ -15,24 +15,24 @@ public sealed class SignInThrottle : IDisposable
     /// <summary>Wrong passwords in a row before the first wait.</summary>
     public const int Free = 5;
 
-    /// <summary>Doubles with each further one, up to <see cref="WaitMost"/>.</summary>
+    /// <summary>Doubles with each further one, up to <see cref="MaxWait"/>.</summary>
     private static readonly TimeSpan WaitFirst = TimeSpan.FromSeconds(2);
-    public static readonly TimeSpan WaitMost = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(1);
 
     /// <summary>After so long without an attempt the count begins anew.</summary>
     private static readonly TimeSpan Memory = TimeSpan.FromHours(1);
 
     /// <summary>Past so many counts the oldest tenth is forgotten.</summary>
-    private const int CountsMost = 100_000;
+    private const int MaxCounts = 100_000;
 
     /// <summary>Verifications waiting for a processor; beyond it the hub says it is busy.</summary>
-    private const int WaitingMost = 512;
+    private const int MaxWaiting = 512;
 
     /// <summary>Attempts that one device or address may have under way at once.</summary>
-    public const int PlacesMost = 8;
+    public const int MaxPlaces = 8;
 
     /// <summary>Attempts of one address that may stand in line for its places: a hall full of people.</summary>
-    public const int LineMost = 256;
+    public const int MaxLine = 256;
 
     /// <summary>Nobody stands in line for longer, so that no proxy gives up on the request. The page asks again.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
@@ -59,8 +59,8 @@ public sealed class SignInThrottle : IDisposable
                 ? RateLimitPartition.GetNoLimiter("")
                 : RateLimitPartition.GetConcurrencyLimiter(source, static _ => new ConcurrencyLimiterOptions
                 {
-                    PermitLimit = PlacesMost,
-                    QueueLimit = LineMost,
+                    PermitLimit = MaxPlaces,
+                    QueueLimit = MaxLine,
                     QueueProcessingOrder = QueueProcessingOrder.OldestFirst,
                 })
         );
@@ -166,22 +166,22 @@ public sealed class SignInThrottle : IDisposable
             new ConcurrencyLimiterOptions
             {
                 PermitLimit = Math.Max(1, Environment.ProcessorCount / 2),
-                QueueLimit = WaitingMost,
+                QueueLimit = MaxWaiting,
                 QueueProcessingOrder = QueueProcessingOrder.OldestFirst,
             }
         );
 
     private static TimeSpan Wait(int doublings) =>
-        TimeSpan.FromTicks(Math.Min(WaitMost.Ticks, WaitFirst.Ticks << Math.Min(doublings, 10)));
+        TimeSpan.FromTicks(Math.Min(MaxWait.Ticks, WaitFirst.Ticks << Math.Min(doublings, 10)));
 
     private void Trim()
     {
-        if (_counts.Count > CountsMost)
+        if (_counts.Count > MaxCounts)
         {
             foreach (
                 var key in _counts
                     .OrderBy(static count => count.Value.At)
-                    .Take(CountsMost / 10)
+                    .Take(MaxCounts / 10)
                     .Select(static count => count.Key)
                     .ToArray()
             )

@@ -107,7 +107,7 @@ public static class CountsReading
     private static NodeName[] Above(CountsNode node, Line line)
     {
         var above = new List<NodeName>();
-        for (var at = node.Above(line); at is not null && above.Count < CountsTree.DepthMost; at = at.Above(line))
+        for (var at = node.Above(line); at is not null && above.Count < CountsTree.MaxDepth; at = at.Above(line))
         {
             above.Add(new NodeName(at.Row.Id, at.Row.Name));
         }

@@ -80,12 +80,12 @@ public sealed class CountsStore(HubDatabase database) : IFeature
     }
 
     /// <summary>
-    /// Changes after a position and up to another, in the order of their commits, at most <paramref name="most"/>.
+    /// Changes after a position and up to another, in the order of their commits, at most <paramref name="max"/>.
     /// </summary>
     public async Task<IReadOnlyList<OrganisationChange>> After(
         long position,
         long until,
-        int most,
+        int max,
         CancellationToken cancellation
     ) =>
         [
@@ -94,7 +94,7 @@ public sealed class CountsStore(HubDatabase database) : IFeature
                     $"""
                     select seq, at, kind, subject, from_node, from_category, from_relation, to_node, to_category,
                         to_relation
-                    from organisation_change where seq > {position} and seq <= {until} order by seq limit {most}
+                    from organisation_change where seq > {position} and seq <= {until} order by seq limit {max}
                     """,
                     cancellation
                 )

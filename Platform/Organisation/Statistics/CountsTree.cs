@@ -7,7 +7,7 @@ namespace Platform.Organisation;
 public sealed class CountsTree
 {
     /// <summary>No line is deeper; what claims to be is a ring, and the walk ends.</summary>
-    public const int DepthMost = 64;
+    public const int MaxDepth = 64;
 
     private readonly Dictionary<string, CountsNode> _nodes;
 
@@ -60,7 +60,7 @@ public sealed class CountsTree
         {
             var at = Cells.PeopleOf(line) + cell;
             CountsNode? above = node;
-            for (var step = 0; above is not null && step < DepthMost; step++)
+            for (var step = 0; above is not null && step < MaxDepth; step++)
             {
                 above.Figures[at] += people;
                 Touch(above);
@@ -125,7 +125,7 @@ public sealed class CountsTree
         {
             var at = Cells.KindsOf(line) + (int)node.Row.Kind;
             CountsNode? above = node;
-            for (var step = 0; above is not null && step < DepthMost; step++)
+            for (var step = 0; above is not null && step < MaxDepth; step++)
             {
                 above.Figures[at] += sign;
                 Touch(above);
@@ -140,7 +140,7 @@ public sealed class CountsTree
         foreach (var line in Lines)
         {
             var above = node.Above(line);
-            for (var step = 1; above is not null && above != node && step < DepthMost; step++)
+            for (var step = 1; above is not null && above != node && step < MaxDepth; step++)
             {
                 Carry(node.Figures, above.Figures, Cells.PeopleOf(line), Cells.People, sign);
                 Carry(node.Figures, above.Figures, Cells.KindsOf(line), Cells.Kinds, sign);

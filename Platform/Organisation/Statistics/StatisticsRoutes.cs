@@ -12,7 +12,7 @@ namespace Platform.Organisation;
 [OpenToUnconfirmed]
 public sealed class StatisticsRoutes : IRoutes
 {
-    private const int MonthsMost = 60;
+    private const int MaxMonths = 60;
     private const string FileName = "counts";
 
     public void Map(IEndpointRouteBuilder api)
@@ -115,7 +115,7 @@ public sealed class StatisticsRoutes : IRoutes
         int months = 12,
         CancellationToken cancellation = default
     ) =>
-        months is < 1 or > MonthsMost ? Rulebook.Invalid
+        months is < 1 or > MaxMonths ? Rulebook.Invalid
         : await door.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
             ? await statistics.Growth(place.Node, months, cancellation)
         : Rulebook.NotFound;

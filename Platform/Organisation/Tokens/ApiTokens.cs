@@ -41,10 +41,10 @@ public sealed record ShownOnce(string Secret);
 public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMemberChats chats, TimeProvider clock)
     : IFeature
 {
-    public const int DaysMost = 365;
+    public const int MaxDays = 365;
 
     /// <summary>For one member, or one node.</summary>
-    public const int Most = 10;
+    public const int Max = 10;
 
     /// <summary>Lets scanners for leaked secrets recognise one.</summary>
     private const string Prefix = "hub_";
@@ -78,7 +78,7 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
         var (name, now) = (Texts.Required(() => asked.Name), clock.Now());
         if (
             name is null
-            || asked is not { Scopes: [_, ..] scopes, Days: > 0 and <= DaysMost }
+            || asked is not { Scopes: [_, ..] scopes, Days: > 0 and <= MaxDays }
             || !scopes.All(Enum.IsDefined)
         )
         {
@@ -109,7 +109,7 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
                     select {id}, {SessionToken.IdOf(secret)}, {name}, {string.Join(' ', scopes.Distinct().Order())},
                         nullif({member ?? ""}, ''), nullif({asked.Node ?? ""}, ''),
                         {by.Member}, {now}, {now.AddDays(asked.Days)}
-                    where (select count(*) from api_token where {owner}) < {Most}
+                    where (select count(*) from api_token where {owner}) < {Max}
                     """
                 )
                 .Audit(TokenActions.Add, asked.Node ?? by.Member, id),
@@ -117,7 +117,7 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
         );
         return refusal is null
             ? (null, new ShownOnce(secret))
-            : (refusal == Rulebook.Overtaken ? TokenRefusals.Most : refusal, null);
+            : (refusal == Rulebook.Overtaken ? TokenRefusals.Max : refusal, null);
     }
 
     public Task<Refusal?> Revoke(Actor by, string id) =>

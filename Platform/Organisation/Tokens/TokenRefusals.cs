@@ -30,7 +30,7 @@ public static class TokenRefusals
         403
     );
 
-    public static readonly Refusal Most = new(
+    public static readonly Refusal Max = new(
         "token.most",
         "最多同时有 10 个。请先撤销不用的。",
         "There can be 10 at most. Revoke one that you no longer use."

@@ -123,7 +123,7 @@ public sealed class NodeArchive(HubDatabase database, IOrganisationStore organis
             from node n left join organisation_change c on c.subject = n.id and {HandsOver}
                 left join node s on s.id = c.source
             where {which} and n.dissolved_at is not null and substr(n.path, 1, 3) = '/b-'
-            order by n.dissolved_at desc, n.id limit {Paging.Most}
+            order by n.dissolved_at desc, n.id limit {Paging.Max}
             """,
             cancellation
         );

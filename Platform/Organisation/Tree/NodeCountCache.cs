@@ -14,7 +14,7 @@ public sealed class NodeCountCache(NodeQueries nodes, TimeProvider time) : IWebF
 {
     private const int TrustTimes = 20;
     private static readonly TimeSpan Quick = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan TrustMost = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxTrust = TimeSpan.FromSeconds(10);
     private readonly ConcurrentDictionary<string, Held> _held = new(StringComparer.Ordinal);
 
     public async Task<NodeHeads> OfAsync(NodeRow node)
@@ -36,8 +36,8 @@ public sealed class NodeCountCache(NodeQueries nodes, TimeProvider time) : IWebF
             var took = time.GetElapsedTime(started);
             var trust =
                 took < Quick ? TimeSpan.Zero
-                : took * TrustTimes < TrustMost ? took * TrustTimes
-                : TrustMost;
+                : took * TrustTimes < MaxTrust ? took * TrustTimes
+                : MaxTrust;
             if (trust == TimeSpan.Zero || !mine.Reading.IsCompletedSuccessfully)
             {
                 _held.TryRemove(KeyValuePair.Create(node.Id, mine));

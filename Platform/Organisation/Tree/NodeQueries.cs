@@ -43,12 +43,12 @@ public sealed class NodeQueries(HubDatabase database) : IFeature
             cancellation
         );
 
-    /// <summary>The nodes directly below, by name, at most <see cref="Paging.Most"/>.</summary>
+    /// <summary>The nodes directly below, by name, at most <see cref="Paging.Max"/>.</summary>
     public Task<IReadOnlyList<NodeMembers>> Below(string id, CancellationToken cancellation = default) =>
         Nodes($"n.parent = {id} and n.dissolved_at is null order by n.name, n.id", cancellation);
 
     /// <summary>
-    /// These nodes from the top down, and then those directly below them by name, at most <see cref="Paging.Most"/>.
+    /// These nodes from the top down, and then those directly below them by name, at most <see cref="Paging.Max"/>.
     /// </summary>
     public async Task<IReadOnlyList<NodeMembers>> WithBelow(string[] ids, CancellationToken cancellation = default) =>
         ids.Length == 0
@@ -112,7 +112,7 @@ public sealed class NodeQueries(HubDatabase database) : IFeature
                     where s.path >= n.path and s.path < substr(n.path, 1, length(n.path) - 1) || '0'
                         and s.dissolved_at is null
                         and m.category in ('Full', 'Probationary', 'Disciplined')) as subtree
-            from node n where {which} limit {Paging.Most}
+            from node n where {which} limit {Paging.Max}
             """,
             cancellation
         );

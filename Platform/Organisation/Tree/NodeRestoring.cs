@@ -20,7 +20,7 @@ public sealed class NodeRestoring(
 ) : IFeature
 {
     private const string Cause = "restored";
-    private const int DaysMost = 30;
+    private const int MaxDays = 30;
 
     public Task<OrganisationAnswer> Restore(Actor by, string id, RestoreNode asked) =>
         tree.Run(by, asked.RequestId, TreeActions.Restore, $"restore {id}", async change =>
@@ -49,7 +49,7 @@ public sealed class NodeRestoring(
                 where subject = {id} and kind = 'Node' and cause in ('merged', 'dissolved') order by seq desc limit 1
                 """
             );
-            return end is null || end.At.AddDays(DaysMost) < change.At ? TreeRefusals.RestoreLate
+            return end is null || end.At.AddDays(MaxDays) < change.At ? TreeRefusals.RestoreLate
                 : await Obstacle(by, node, end) is { } obstacle ? obstacle
                 : await BringBack(by, node, end, reason, change);
         });
@@ -73,7 +73,7 @@ public sealed class NodeRestoring(
 
         return successor is not null && TreeRules.AskNode(by, successor.Path) is { } refusal ? refusal
             : !RosterPath.MayStand(node.Kind, parent.Kind) ? TreeRefusals.Kind
-            : TreeRules.Depth(node.Path) > TreeRules.DepthMost ? TreeRefusals.Depth
+            : TreeRules.Depth(node.Path) > TreeRules.MaxDepth ? TreeRefusals.Depth
             : await tree.IsNameTaken(parent.Id, node.Name, node.Id) ? TreeRefusals.NameTaken
             : null;
     }
@@ -168,7 +168,7 @@ public sealed class NodeRestoring(
                 && RosterPath.MayStand(child.Kind, node.Kind)
                 && !TreeRules.IsWithin(node.Path, child.Path)
                 && TreeRules.Depth(node.Path) + 1 + (await tree.Reach(child)).Deepest - TreeRules.Depth(child.Path)
-                    <= TreeRules.DepthMost
+                    <= TreeRules.MaxDepth
             )
             {
                 children.Add(child);

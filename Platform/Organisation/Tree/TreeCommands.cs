@@ -8,14 +8,14 @@ namespace Platform.Organisation;
 public sealed record FoundNode(
     string? RequestId,
     NodeKind? Kind,
-    [Text(RosterPath.NameMost)] string? Name,
+    [Text(RosterPath.MaxName)] string? Name,
     string? Parent,
     string? SectorParent = null,
-    [Text(TreeService.RegionMost)] string? Region = null,
+    [Text(TreeService.MaxRegion)] string? Region = null,
     string? Enterprise = null
 );
 
-public sealed record RenameNode(string? RequestId, [Text(RosterPath.NameMost)] string? Name, FieldValues? Was = null)
+public sealed record RenameNode(string? RequestId, [Text(RosterPath.MaxName)] string? Name, FieldValues? Was = null)
     : IEdit;
 
 /// <summary>Moves the node with everything below it.</summary>

@@ -13,8 +13,8 @@ namespace Platform.Organisation;
 public sealed class TreeRoutes : IRoutes
 {
     private const int Page = 50;
-    private const int SearchMost = 60;
-    private const int NameMost = 200;
+    private const int MaxSearch = 60;
+    private const int MaxName = 200;
     private const int FirstYear = 1921;
 
     public void Map(IEndpointRouteBuilder api)
@@ -77,8 +77,8 @@ public sealed class TreeRoutes : IRoutes
     {
         if (
             line is not (null or "" or "territory" or "sector")
-            || q is { Length: > SearchMost }
-            || name is { Length: > NameMost }
+            || q is { Length: > MaxSearch }
+            || name is { Length: > MaxName }
         )
         {
             return Rulebook.Invalid;

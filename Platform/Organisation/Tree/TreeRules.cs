@@ -4,7 +4,7 @@ namespace Platform.Organisation;
 public static class TreeRules
 {
     /// <summary>Levels from the root down, the root and the node itself included.</summary>
-    public const int DepthMost = RosterPath.DepthMost;
+    public const int MaxDepth = RosterPath.MaxDepth;
 
     /// <summary>Secretary, deputy and organisation officer shape the tree below their node.</summary>
     public static bool Shapes(Role role) => role is Role.Secretary or Role.Deputy or Role.Organisation;
@@ -70,7 +70,7 @@ public static class TreeRules
     public static string Name(string? typed)
     {
         var name = PlainText.Clean(typed);
-        return PlainText.CodePoints(name) is 0 or > RosterPath.NameMost || name.AsSpan().ContainsAny('/', '>', '→')
+        return PlainText.CodePoints(name) is 0 or > RosterPath.MaxName || name.AsSpan().ContainsAny('/', '>', '→')
             ? ""
             : name;
     }

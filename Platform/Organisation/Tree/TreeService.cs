@@ -35,10 +35,10 @@ public sealed class TreeService(
     IEnumerable<INodeEnds> features
 ) : IFeature
 {
-    internal const int RegionMost = 30;
+    internal const int MaxRegion = 30;
 
     /// <summary>Devices told at once of a change; a bigger one is seen at the next reading.</summary>
-    private const int ToldMost = 200;
+    private const int MaxTold = 200;
 
     /// <param name="then">What else is to happen to the new node in the same commit.</param>
     public Task<OrganisationAnswer> Found(
@@ -67,7 +67,7 @@ public sealed class TreeService(
                     name.Length == 0 ? TreeRefusals.Name
                     : !TreeRules.InTree(kind) || region is null ? Rulebook.Invalid
                     : !RosterPath.MayStand(kind, parent.Kind) ? TreeRefusals.Kind
-                    : TreeRules.Depth(parent.Path) + 1 > TreeRules.DepthMost ? TreeRefusals.Depth
+                    : TreeRules.Depth(parent.Path) + 1 > TreeRules.MaxDepth ? TreeRefusals.Depth
                     : sector.Length > 0 ? TreeRules.AskSector(by, kind, await tree.One(sector))
                     : null
                 )
@@ -133,7 +133,7 @@ public sealed class TreeService(
 
             var reach = await Reach(node);
             var path = $"{parent.Path}{id}/";
-            return TreeRules.Depth(path) + reach.Deepest - TreeRules.Depth(node.Path) > TreeRules.DepthMost
+            return TreeRules.Depth(path) + reach.Deepest - TreeRules.Depth(node.Path) > TreeRules.MaxDepth
                     ? TreeRefusals.Depth
                 // Where the sector's line follows the parent, it must not lead back here either.
                 : node.SectorParent is null && await IsAboveBySector(id, parent.Id) ? TreeRefusals.Cycle
@@ -258,7 +258,7 @@ public sealed class TreeService(
             return TreeRefusals.Target;
         }
 
-        if (TreeRules.Depth(into.Path) + reach.Deepest - TreeRules.Depth(node.Path) > TreeRules.DepthMost)
+        if (TreeRules.Depth(into.Path) + reach.Deepest - TreeRules.Depth(node.Path) > TreeRules.MaxDepth)
         {
             return TreeRefusals.Depth;
         }
@@ -315,7 +315,7 @@ public sealed class TreeService(
     internal static Changes Touch(params IEnumerable<string?> ids)
     {
         var changes = new Changes();
-        foreach (var id in ids.Where(static id => !string.IsNullOrEmpty(id)).Distinct().Take(ToldMost))
+        foreach (var id in ids.Where(static id => !string.IsNullOrEmpty(id)).Distinct().Take(MaxTold))
         {
             _ = id!.StartsWith("m-", StringComparison.Ordinal)
                 ? changes.Tell(id, "organisation", id)

@@ -50,7 +50,7 @@ public sealed class DeskService(
     TimeProvider clock
 ) : IFeature
 {
-    private const int DaysMost = 7;
+    private const int MaxDays = 7;
 
     /// <summary>What nobody set a time for stands where it would stand with this much.</summary>
     private static readonly TimeSpan Untimed = TimeSpan.FromDays(7);
@@ -109,7 +109,7 @@ public sealed class DeskService(
             var due = line.Min(static it => it.Due);
             if (
                 (
-                    asked.Days is < 0 or > DaysMost ? WorklistRefusals.PutOffDays
+                    asked.Days is < 0 or > MaxDays ? WorklistRefusals.PutOffDays
                     : line is [] ? Rulebook.NotFound
                     : asked.Days > 0 && due <= now ? WorklistRefusals.PutOffLate
                     : null

@@ -64,7 +64,7 @@ public sealed class FlowQueries(
                 $"""
                 select d.flow, d.day, d.reference, m.name as by_name, d.at, d.is_withdrawn
                 from outside_decision d join member m on m.id = d.actor
-                order by d.at desc, d.id limit {Paging.Most}
+                order by d.at desc, d.id limit {Paging.Max}
                 """
             )
             : null;

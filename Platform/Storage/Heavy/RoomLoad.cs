@@ -12,9 +12,9 @@ internal class RoomLoad
     {
         get
         {
-            ThreadPool.GetMaxThreads(out var most, out _);
+            ThreadPool.GetMaxThreads(out var max, out _);
             ThreadPool.GetAvailableThreads(out var available, out _);
-            return most - available >= Environment.ProcessorCount;
+            return max - available >= Environment.ProcessorCount;
         }
     }
 

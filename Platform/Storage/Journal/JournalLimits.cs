@@ -23,5 +23,5 @@ public static class JournalLimits
 
     /// <summary>First and longest pause between two tries to reach a database that is away.</summary>
     public static readonly TimeSpan ProbeFirst = TimeSpan.FromMilliseconds(50);
-    public static readonly TimeSpan ProbeMost = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan MaxProbe = TimeSpan.FromSeconds(1);
 }

@@ -249,7 +249,7 @@ public sealed class JournalWriter : IJournal, IAsyncDisposable
                 return;
             }
 
-            pause = TimeSpan.FromTicks(Math.Min(pause.Ticks * 2, JournalLimits.ProbeMost.Ticks));
+            pause = TimeSpan.FromTicks(Math.Min(pause.Ticks * 2, JournalLimits.MaxProbe.Ticks));
         }
 
         // In this order, so that a caller who sees it up is not refused.

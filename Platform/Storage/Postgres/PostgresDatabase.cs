@@ -20,7 +20,7 @@ internal sealed class PostgresDatabase : HubDatabase
     /// <summary>
     /// After so long the server takes its locks from a process that stands still in a transaction that others queue behind.
     /// </summary>
-    public const string SilenceMost = "10s";
+    public const string MaxSilence = "10s";
 
     /// <summary>
     /// Unless the connection string names its own. Each connection plans every statement several times before it keeps the plan, and
@@ -41,7 +41,7 @@ internal sealed class PostgresDatabase : HubDatabase
     /// For each connection. Enough for all the statements of a member's everyday pages: one that drops out is planned
     /// all over again.
     /// </summary>
-    private const int PreparedMost = 400;
+    private const int MaxPrepared = 400;
 
     // Any number that nobody else on the server uses for an advisory lock: "hub" in ASCII.
     // A step that waits for a table keeps every serving hub waiting behind it, so it gives up soon and is tried again.
@@ -50,7 +50,7 @@ internal sealed class PostgresDatabase : HubDatabase
         "set local lock_timeout = 0; select pg_advisory_xact_lock(6845794); set local lock_timeout = 500";
 
     private const string OrderSql =
-        $"{PostgresFacts.OrderSql}, set_config('idle_in_transaction_session_timeout', '{SilenceMost}', true)";
+        $"{PostgresFacts.OrderSql}, set_config('idle_in_transaction_session_timeout', '{MaxSilence}', true)";
 
     private readonly int _secondPoolSize;
     private volatile PostgresPools _pools;
@@ -115,7 +115,7 @@ internal sealed class PostgresDatabase : HubDatabase
             };
             if (!settings.ShouldSerialize("Max Auto Prepare"))
             {
-                settings.MaxAutoPrepare = PreparedMost;
+                settings.MaxAutoPrepare = MaxPrepared;
             }
 
             // Some proxies end a connection that asks for GSS (npgsql#6415), which Npgsql would try first.

@@ -6,7 +6,7 @@ namespace Platform.Storage.Queries;
 /// </summary>
 internal sealed class Company(TimeSpan wait, TimeProvider time)
 {
-    internal const int VainMost = 6;
+    internal const int MaxVain = 6;
 
     /// <summary>So a lone caller loses a twentieth of the time.</summary>
     internal const int WaitsSkipped = 20;
@@ -14,14 +14,14 @@ internal sealed class Company(TimeSpan wait, TimeProvider time)
     private int _vain;
     private long _triedAt;
 
-    public bool IsLikely => _vain < VainMost || time.GetElapsedTime(_triedAt) >= wait * WaitsSkipped;
+    public bool IsLikely => _vain < MaxVain || time.GetElapsedTime(_triedAt) >= wait * WaitsSkipped;
 
     /// <summary>A wait ended with so many callers.</summary>
     public void Found(int callers)
     {
         if (callers > 0)
         {
-            (_vain, _triedAt) = (callers == 1 ? Math.Min(_vain + 1, VainMost) : 0, time.GetTimestamp());
+            (_vain, _triedAt) = (callers == 1 ? Math.Min(_vain + 1, MaxVain) : 0, time.GetTimestamp());
         }
     }
 }

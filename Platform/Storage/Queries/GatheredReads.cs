@@ -6,7 +6,7 @@ namespace Platform.Storage.Queries;
 /// waited for it.
 /// </summary>
 /// <param name="read">
-/// Reads the values of distinct keys; keys without one are left out. At most <see cref="KeysMost"/> at a time.
+/// Reads the values of distinct keys; keys without one are left out. At most <see cref="MaxKeys"/> at a time.
 /// </param>
 /// <param name="time">Real time: what waits here waits for a moment's company, not for a deadline of the hub.</param>
 public sealed class GatheredReads<T>(
@@ -15,7 +15,7 @@ public sealed class GatheredReads<T>(
 )
     where T : class
 {
-    public const int KeysMost = 500;
+    public const int MaxKeys = 500;
 
     /// <summary>From one read to the next, while many ask.</summary>
     public static readonly TimeSpan Spacing = TimeSpan.FromMilliseconds(20);
@@ -70,7 +70,7 @@ public sealed class GatheredReads<T>(
         while (Next() is { Count: > 0 } batch)
         {
             await AnswerAsync(batch).ConfigureAwait(false);
-            if (_company.IsLikely && Waiting < KeysMost)
+            if (_company.IsLikely && Waiting < MaxKeys)
             {
                 await Task.Delay(Spacing, _time).ConfigureAwait(false);
                 _company.Found(Waiting);
@@ -104,10 +104,10 @@ public sealed class GatheredReads<T>(
         lock (_gate)
         {
             var batch = _waiting;
-            if (batch.Count > KeysMost)
+            if (batch.Count > MaxKeys)
             {
                 batch = new Dictionary<string, TaskCompletionSource<T?>>(
-                    _waiting.Take(KeysMost),
+                    _waiting.Take(MaxKeys),
                     StringComparer.Ordinal
                 );
                 foreach (var key in batch.Keys)

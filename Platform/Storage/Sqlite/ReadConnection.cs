@@ -18,7 +18,7 @@ internal sealed class ReadConnection(string settings, Func<string, string> diale
 
     private readonly Dictionary<(SqlShape Shape, Type Row), Prepared> _prepared = [];
 
-    public List<T> Read<T>(Sql sql, int most)
+    public List<T> Read<T>(Sql sql, int max)
     {
         var (command, parsers) = Prepare(sql, typeof(T));
         for (var i = 0; i < sql.Values.Count; i++)
@@ -31,7 +31,7 @@ internal sealed class ReadConnection(string settings, Func<string, string> diale
         var rows = new List<T>();
         using var reader = command.ExecuteReader();
         Func<DbDataReader, object?>? parse = null;
-        while (rows.Count < most && reader.Read())
+        while (rows.Count < max && reader.Read())
         {
             if (parse is null && TypesOf(reader) is var types && !parsers.TryGetValue(types, out parse))
             {

@@ -68,12 +68,12 @@ public sealed class MetricBoardTests : IDisposable
     public void Tags_without_end_share_one_series()
     {
         var counter = _meter.CreateCounter<long>("hub.test.many");
-        for (var i = 0; i < Recorded.SeriesMost + 10; i++)
+        for (var i = 0; i < Recorded.MaxSeries + 10; i++)
         {
             counter.Add(1, new KeyValuePair<string, object?>("n", i));
         }
 
-        Assert.Equal(Recorded.SeriesMost + 10, _board.Total("hub.test.many"));
+        Assert.Equal(Recorded.MaxSeries + 10, _board.Total("hub.test.many"));
         Assert.Contains("hub_test_many_total{overflow=\"true\"} 10\n", Own(), StringComparison.Ordinal);
     }
 
@@ -81,12 +81,12 @@ public sealed class MetricBoardTests : IDisposable
     public void A_fault_keeps_its_status_after_the_routes_have_used_up_the_series()
     {
         var requests = _meter.CreateHistogram<double>("hub.test.requests");
-        for (var route = 0; route <= Recorded.SeriesMost; route++)
+        for (var route = 0; route <= Recorded.MaxSeries; route++)
         {
             requests.Record(
                 1,
                 new("http.route", route),
-                new("http.response.status_code", route < Recorded.SeriesMost ? 200 : 500)
+                new("http.response.status_code", route < Recorded.MaxSeries ? 200 : 500)
             );
         }
 

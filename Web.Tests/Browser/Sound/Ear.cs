@@ -9,7 +9,7 @@ namespace Web.Tests.Browser;
 internal static class Ear
 {
     /// <summary>Seconds of sound after which it counts as something else.</summary>
-    private const int MostSeconds = 60;
+    private const int MaxSeconds = 60;
 
     private static readonly Lazy<Task<float[]>> Spoken = new(Speech.SamplesAsync);
 
@@ -47,7 +47,7 @@ internal static class Ear
     {
         var match = new SpeechMatch(await Spoken.Value);
         await listener.EvaluateAsync("ear.samples.length = 0");
-        for (var second = 0; second < MostSeconds && !match.IsRecognised; second++)
+        for (var second = 0; second < MaxSeconds && !match.IsRecognised; second++)
         {
             var sound = Convert.FromBase64String(await listener.EvaluateAsync<string>("ear.second()"));
             match.Add(MemoryMarshal.Cast<byte, float>(sound).ToArray());

@@ -350,11 +350,11 @@ public sealed class WorkbookTests
 
         public void WriteTo(TextWriter writer)
         {
-            var most = Math.Clamp(Block / Text.Length, 1, Math.Max(1, Times));
-            var block = string.Concat(Enumerable.Repeat(Text, most));
-            for (var left = Times; left > 0; left -= most)
+            var max = Math.Clamp(Block / Text.Length, 1, Math.Max(1, Times));
+            var block = string.Concat(Enumerable.Repeat(Text, max));
+            for (var left = Times; left > 0; left -= max)
             {
-                writer.Write(left < most ? string.Concat(Enumerable.Repeat(Text, left)) : block);
+                writer.Write(left < max ? string.Concat(Enumerable.Repeat(Text, left)) : block);
             }
         }
     }

@@ -85,18 +85,18 @@ public sealed class ClipTests(HubServer hub) : IClassFixture<HubServer>
         );
         (
             await member.SendAsync(
-                Clips.Upload(id, "voice", SampleRecordings.Voice((int)SpooledClip.VoiceMost + 1), 60)
+                Clips.Upload(id, "voice", SampleRecordings.Voice((int)SpooledClip.MaxVoice + 1), 60)
             )
         ).Expect(HttpStatusCode.RequestEntityTooLarge, "media.clip-size");
         (
-            await member.SendAsync(Clips.Upload(id, "voice", SampleRecordings.Voice((int)SpooledClip.VoiceMost), 60))
+            await member.SendAsync(Clips.Upload(id, "voice", SampleRecordings.Voice((int)SpooledClip.MaxVoice), 60))
         ).Expect(HttpStatusCode.Created);
         (await member.SendAsync(Clips.Upload(id, "video", SampleRecordings.Read("video-300s.mp4"), 300))).Expect(
             HttpStatusCode.Created
         );
         (
             await member.SendAsync(
-                Clips.Upload(id, "video", SampleRecordings.Video((int)PictureUpload.BodyMost + 1), 60)
+                Clips.Upload(id, "video", SampleRecordings.Video((int)PictureUpload.MaxBody + 1), 60)
             )
         ).Expect(HttpStatusCode.Created);
     }

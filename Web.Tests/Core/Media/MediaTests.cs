@@ -195,14 +195,14 @@ public sealed class MediaTests(HubServer hub) : IClassFixture<HubServer>
         try
         {
             options.DayMegabytes = 1;
-            var most = 1024 * 1024;
+            var max = 1024 * 1024;
             var together = await Task.WhenAll(
                 Enumerable
                     .Range(0, 3)
-                    .Select(_ => eager.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4, (most / 2) + 1))))
+                    .Select(_ => eager.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4, (max / 2) + 1))))
             );
             Assert.InRange(together.Count(static reply => reply.Status == HttpStatusCode.Created), 0, 1);
-            (await eager.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4, most)))).Expect(
+            (await eager.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4, max)))).Expect(
                 HttpStatusCode.TooManyRequests,
                 "media.day"
             );

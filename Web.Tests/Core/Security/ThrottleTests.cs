@@ -111,10 +111,10 @@ public sealed class ThrottleTests(ThrottleTests.ProxiedServer proxied) : IClassF
         using var stranger = hub.Server.Anonymous();
         var throttle = hub.Server.Services.GetRequiredService<SignInThrottle>();
         var flood = Enumerable
-            .Range(0, SignInThrottle.PlacesMost + SignInThrottle.LineMost)
+            .Range(0, SignInThrottle.MaxPlaces + SignInThrottle.MaxLine)
             .Select(_ => throttle.PlaceAsync("10.0.0.1", device: null, default))
             .ToList();
-        Assert.Equal(SignInThrottle.PlacesMost, flood.Count(static place => place.IsCompleted));
+        Assert.Equal(SignInThrottle.MaxPlaces, flood.Count(static place => place.IsCompleted));
         Assert.Equal(
             "1",
             (await Try(stranger, Tenant.Spare, "10.0.0.1"))
@@ -132,8 +132,8 @@ public sealed class ThrottleTests(ThrottleTests.ProxiedServer proxied) : IClassF
         (await Try(member, Tenant.Member, "10.0.0.1", Person.Password)).Expect(HttpStatusCode.OK);
         Assert.False(turns[^1].IsCompleted);
         (await flood[0]).Dispose();
-        Assert.Null((await flood[SignInThrottle.PlacesMost].WaitAsync(Timing.Hang)).Refusal);
-        Assert.False(flood[SignInThrottle.PlacesMost + 1].IsCompleted);
+        Assert.Null((await flood[SignInThrottle.MaxPlaces].WaitAsync(Timing.Hang)).Refusal);
+        Assert.False(flood[SignInThrottle.MaxPlaces + 1].IsCompleted);
     }
 
     [Fact]
@@ -141,10 +141,10 @@ public sealed class ThrottleTests(ThrottleTests.ProxiedServer proxied) : IClassF
     {
         var clock = new FakeClock();
         using var throttle = new SignInThrottle(
-            new WebSettings { SignInsPerAddress = SignInThrottle.PlacesMost + 1 },
+            new WebSettings { SignInsPerAddress = SignInThrottle.MaxPlaces + 1 },
             clock
         );
-        var places = await Task.WhenAll(Enumerable.Range(0, SignInThrottle.PlacesMost).Select(_ => PlaceAsync()));
+        var places = await Task.WhenAll(Enumerable.Range(0, SignInThrottle.MaxPlaces).Select(_ => PlaceAsync()));
         var late = PlaceAsync();
 
         clock.Advance(SignInThrottle.Patience);

@@ -56,7 +56,7 @@ public sealed class TurnstileTests
 
         await TurnAsync();
 
-        Assert.Equal((1, Turnstile.PassesMost - 2, 1), (Passed(chair), Passed(handshakes), Passed(pages)));
+        Assert.Equal((1, Turnstile.MaxPasses - 2, 1), (Passed(chair), Passed(handshakes), Passed(pages)));
     }
 
     [Fact]

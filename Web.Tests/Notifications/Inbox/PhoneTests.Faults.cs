@@ -10,7 +10,7 @@ namespace Web.Tests.Notifications;
 /// <summary>Whatever a provider does to a summons.</summary>
 public sealed partial class PhoneTests
 {
-    private const int RoundsMost = 10;
+    private const int MaxRounds = 10;
     private static readonly Way[] FirstStep = [Way.WeCom, Way.DingTalk, Way.Feishu, Way.WebPush, Way.Mail];
     private static readonly ProviderFaults[] Faults =
     [
@@ -25,7 +25,7 @@ public sealed partial class PhoneTests
     {
         var random = new Random(Rounds.Seed);
         await EverywhereAsync();
-        for (var round = 0; round < Math.Min(Rounds.Count(1), RoundsMost); round++)
+        for (var round = 0; round < Math.Min(Rounds.Count(1), MaxRounds); round++)
         {
             foreach (var way in FirstStep)
             {

@@ -73,12 +73,12 @@ public sealed partial class PhoneTests
         // Each further try doubles the wait, so it outlasts a slow machine.
         for (var attempt = 0; attempt < 5; attempt++)
         {
-            hub.Clock.Advance(SignInThrottle.WaitMost);
+            hub.Clock.Advance(SignInThrottle.MaxWait);
             (await SignInAsync(Mobile, "not the password")).Expect(HttpStatusCode.Unauthorized);
         }
 
         (await SignInAsync(Forgetful.Number, Person.Password)).Expect(HttpStatusCode.TooManyRequests);
-        hub.Clock.Advance(SignInThrottle.WaitMost);
+        hub.Clock.Advance(SignInThrottle.MaxWait);
         (await SignInAsync(Mobile, Person.Password)).Expect(HttpStatusCode.OK);
     }
 

@@ -127,7 +127,7 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
     {
         using var elsewhere = await hub.SignInAsync(Tenant.Member);
         using var phone = new Phone("Member", _app!.Urls.First());
-        for (var tap = 0; tap <= AccountLimits.SessionsMost; tap++)
+        for (var tap = 0; tap <= AccountLimits.MaxSessions; tap++)
         {
             await phone.TapAsync($"{hub.Origin}{Entrance}?to=/points");
         }

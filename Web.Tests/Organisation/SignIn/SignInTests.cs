@@ -204,7 +204,7 @@ public sealed class SignInTests(HubServer hub) : IClassFixture<HubServer>, IAsyn
     {
         using var first = await hub.SignInAsync(_member);
         (await first.GetAsync("/api/me")).Expect(HttpStatusCode.OK);
-        for (var i = 0; i < AccountLimits.SessionsMost; i++)
+        for (var i = 0; i < AccountLimits.MaxSessions; i++)
         {
             using var next = await hub.SignInAsync(_member);
         }

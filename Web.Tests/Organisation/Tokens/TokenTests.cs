@@ -67,7 +67,7 @@ public sealed class TokenTests(HubServer hub) : IClassFixture<HubServer>
             StringComparison.Ordinal
         );
 
-        hub.Clock.Advance(TimeSpan.FromDays(ApiTokens.DaysMost - 1));
+        hub.Clock.Advance(TimeSpan.FromDays(ApiTokens.MaxDays - 1));
         (await program.GetAsync("/api/me")).Expect(HttpStatusCode.OK);
         hub.Clock.Advance(TimeSpan.FromDays(1));
         (await program.GetAsync("/api/me")).Expect(HttpStatusCode.Unauthorized, "token.unknown");

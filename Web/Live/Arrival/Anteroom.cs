@@ -28,7 +28,7 @@ public sealed class Anteroom(Turnstile turnstile, ClientFiles files, TimeProvide
         {
             // The browser goes on showing the small page meanwhile.
             await wait
-                .Turn.WaitAsync(EntranceRoutes.HeldMost, time, context.RequestAborted)
+                .Turn.WaitAsync(EntranceRoutes.MaxHeld, time, context.RequestAborted)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 

@@ -9,7 +9,7 @@ namespace Web.Live;
 public static class ClientHello
 {
     private const int TypeAndVersion = 3;
-    private const int RecordMost = 16 * 1024;
+    private const int MaxRecord = 16 * 1024;
 
     /// <summary>The message's type and length, a version and the random bytes.</summary>
     private const int BeforeSessionId = 1 + 3 + 2 + 32;
@@ -23,7 +23,7 @@ public static class ClientHello
         var reader = new SequenceReader<byte>(received);
         if (!reader.TryReadExact(TypeAndVersion, out _) || !TryReadVector(ref reader, out var record))
         {
-            return received.Length > TypeAndVersion + sizeof(short) + RecordMost ? Lane.New : null;
+            return received.Length > TypeAndVersion + sizeof(short) + MaxRecord ? Lane.New : null;
         }
 
         reader = new SequenceReader<byte>(record);

@@ -12,7 +12,7 @@ namespace Web.Live;
 public sealed class EntranceRoutes : IRoutes
 {
     /// <summary>Within the patience of proxies, and soon enough for a page to notice a dead network.</summary>
-    public static readonly TimeSpan HeldMost = TimeSpan.FromSeconds(20);
+    public static readonly TimeSpan MaxHeld = TimeSpan.FromSeconds(20);
 
     // A whole office without sessions taps from one address, and each has to be led to the sign-in.
     public void Map(IEndpointRouteBuilder api) =>
@@ -40,7 +40,7 @@ public sealed class EntranceRoutes : IRoutes
         }
 
         var turn = line.TurnOf(actor, id, Lane.Page, HandshakeWait.Take(context));
-        await turn.WaitAsync(HeldMost, time, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await turn.WaitAsync(MaxHeld, time, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!turn.IsCompleted)
         {
             return new TurnView(null);

@@ -42,7 +42,7 @@ public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores,
     public static readonly TimeSpan Slowest = TimeSpan.FromMilliseconds(10);
 
     /// <summary>A turn that took longer was a stall, which no burst should follow.</summary>
-    public const int PassesMost = 48;
+    public const int MaxPasses = 48;
 
     /// <summary>
     /// Chromium gives a handshake up after 30 s. One that has waited this long goes before the loaded pages, and then waits
@@ -111,7 +111,7 @@ public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores,
 
     private async Task TurnAsync()
     {
-        for (var owed = 0.0; LetSomePass((int)Math.Clamp(owed, PassesPerCore, PassesMost) * cores) is { } passed; )
+        for (var owed = 0.0; LetSomePass((int)Math.Clamp(owed, PassesPerCore, MaxPasses) * cores) is { } passed; )
         {
             var began = time.GetTimestamp();
             await (passed > 0 ? afterOtherWork() : Task.Delay(Slowest, time));
@@ -120,7 +120,7 @@ public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores,
     }
 
     /// <summary>Null where nobody waits. 0 where pages wait for their rate.</summary>
-    private int? LetSomePass(int most)
+    private int? LetSomePass(int max)
     {
         lock (_gate)
         {
@@ -131,7 +131,7 @@ public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores,
             }
 
             var passed = 0;
-            while (passed < most && NextLane(isLast: passed == most - 1) is { } lane)
+            while (passed < max && NextLane(isLast: passed == max - 1) is { } lane)
             {
                 var waiter = _lanes[(int)lane].Dequeue();
                 waiter.SetResult();

@@ -4,10 +4,10 @@ namespace Web.Live;
 public sealed class ErrorBudget(TimeProvider time)
 {
     /// <summary>Errors in a window before the connection is closed with <c>too-many-errors</c>.</summary>
-    public const int ErrorsMost = 20;
+    public const int MaxErrors = 20;
 
     /// <summary>Messages of any kind in a window; more is a flood and treated like too many errors.</summary>
-    public const int MessagesMost = 500;
+    public const int MaxMessages = 500;
     public const long WindowMilliseconds = 5_000;
 
     private readonly Lock _gate = new();
@@ -34,7 +34,7 @@ public sealed class ErrorBudget(TimeProvider time)
 
             _errors += errors;
             _messages += messages;
-            return IsSpent |= _errors >= ErrorsMost || _messages > MessagesMost;
+            return IsSpent |= _errors >= MaxErrors || _messages > MaxMessages;
         }
     }
 }

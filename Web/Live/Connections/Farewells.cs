@@ -7,19 +7,19 @@ namespace Web.Live;
 /// </summary>
 public static class Farewells
 {
-    private const int LeastMilliseconds = 1_000;
-    private const int MostMilliseconds = 10_000;
-    private const int DrainMostMilliseconds = 5_000;
+    private const int MinMilliseconds = 1_000;
+    private const int MaxMilliseconds = 10_000;
+    private const int MaxDrainMilliseconds = 5_000;
 
     /// <summary>For those who have waited for seconds already.</summary>
-    public static int Soon() => RandomNumberGenerator.GetInt32(1, 2 * LeastMilliseconds);
+    public static int Soon() => RandomNumberGenerator.GetInt32(1, 2 * MinMilliseconds);
 
     /// <summary>0: do not return by itself.</summary>
     public static int ReturnAfter(ByeCode code) =>
         code.Code switch
         {
             "signed-out" or "too-many-connections" => 0,
-            "draining" => RandomNumberGenerator.GetInt32(LeastMilliseconds, DrainMostMilliseconds),
-            _ => RandomNumberGenerator.GetInt32(LeastMilliseconds, MostMilliseconds),
+            "draining" => RandomNumberGenerator.GetInt32(MinMilliseconds, MaxDrainMilliseconds),
+            _ => RandomNumberGenerator.GetInt32(MinMilliseconds, MaxMilliseconds),
         };
 }

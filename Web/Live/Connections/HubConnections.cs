@@ -24,7 +24,7 @@ public sealed partial class HubConnections(
 ) : HubLifetimeManager<ActivityHub>
 {
     /// <summary>Connections of one member; one more ends the oldest.</summary>
-    public const int ConnectionsMost = 10;
+    public const int MaxConnections = 10;
 
     /// <summary>How long a write may be stuck.</summary>
     public const long StuckMilliseconds = 10_000;
@@ -160,7 +160,7 @@ public sealed partial class HubConnections(
             own.Add(live);
             // Programs are counted apart, so that none pushes its owner's phone out.
             var alike = own.Where(c => c.CutAt == 0 && c.IsProgram == live.IsProgram);
-            oldest = alike.Count() > ConnectionsMost ? alike.First() : null;
+            oldest = alike.Count() > MaxConnections ? alike.First() : null;
         }
 
         meter.Connection(1);

@@ -10,10 +10,10 @@ namespace Web.Live;
 public sealed class LiveConnection
 {
     /// <summary>Personal events that may wait; what does not fit is replayed at the next Hello.</summary>
-    public const int WaitingMost = 32;
+    public const int MaxWaiting = 32;
 
     /// <summary>Rooms one connection may be in at once.</summary>
-    public const int RoomsMost = 8;
+    public const int MaxRooms = 8;
 
     private readonly Outlet _outlet;
     private readonly TimeProvider _time;
@@ -115,7 +115,7 @@ public sealed class LiveConnection
         lock (_gate)
         {
             var waiting = _waiting ?? new Queue<ReadyMessage>(1);
-            if (waiting.Count < WaitingMost)
+            if (waiting.Count < MaxWaiting)
             {
                 waiting.Enqueue(message);
             }

@@ -20,8 +20,8 @@ public abstract class LiveTransport
     private static readonly PipeOptions Inward = new(
         readerScheduler: PipeScheduler.Inline,
         writerScheduler: PipeScheduler.Inline,
-        pauseWriterThreshold: LiveServices.InboundFrameMost * 2,
-        resumeWriterThreshold: LiveServices.InboundFrameMost,
+        pauseWriterThreshold: LiveServices.MaxInboundFrame * 2,
+        resumeWriterThreshold: LiveServices.MaxInboundFrame,
         useSynchronizationContext: false
     );
 
@@ -109,7 +109,7 @@ public abstract class LiveTransport
         {
             Beat(seconds);
             // SignalR counts a client's silence only from its first ping on.
-            if (now - HeardAt <= (LiveServices.SilenceMost + Grace).TotalMilliseconds)
+            if (now - HeardAt <= (LiveServices.MaxSilence + Grace).TotalMilliseconds)
             {
                 return true;
             }

@@ -40,7 +40,7 @@ public sealed class GatewayNode(
     public static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(250);
     public const int TurnsASecond = 4;
     public const int TurnsARenewal = 40;
-    private static readonly TimeSpan DrainMost = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxDrain = TimeSpan.FromSeconds(10);
 
     /// <summary>With the heap of so many sockets, a collection that blocks is heard as a gap in the sound.</summary>
     private const int Crowd = 1_000;
@@ -121,9 +121,9 @@ public sealed class GatewayNode(
         await base.StopAsync(cancellationToken);
         try
         {
-            await readers.Report(all: true).WaitAsync(DrainMost, time, cancellationToken);
-            await relays.DisposeAsync().AsTask().WaitAsync(DrainMost, time, cancellationToken);
-            await grains.Directory.Leave(options.Node).WaitAsync(DrainMost, time, cancellationToken);
+            await readers.Report(all: true).WaitAsync(MaxDrain, time, cancellationToken);
+            await relays.DisposeAsync().AsTask().WaitAsync(MaxDrain, time, cancellationToken);
+            await grains.Directory.Leave(options.Node).WaitAsync(MaxDrain, time, cancellationToken);
         }
         catch (Exception fault)
         {
@@ -182,7 +182,7 @@ public sealed class GatewayNode(
     private void Drain()
     {
         var within = (long)
-            Math.Max(1, (options.DrainWait < DrainMost ? options.DrainWait : DrainMost).TotalMilliseconds);
+            Math.Max(1, (options.DrainWait < MaxDrain ? options.DrainWait : MaxDrain).TotalMilliseconds);
         var until = time.Milliseconds() + within;
         connections.Drain(within);
         while (!connections.IsEmpty && time.Milliseconds() < until)

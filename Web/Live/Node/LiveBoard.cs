@@ -30,9 +30,9 @@ public sealed class LiveBoard(
     public async ValueTask<IReadOnlyList<LiveBrief>> For(Actor actor)
     {
         // More than a page of gatherings at once is a province; there each member's own are asked for.
-        var live = await Read() is { Count: < Paging.Most } all
+        var live = await Read() is { Count: < Paging.Max } all
             ? all
-            : await Briefs(gatherings.OfMember(actor.Member, GatheringScope.Live, count: Paging.Most));
+            : await Briefs(gatherings.OfMember(actor.Member, GatheringScope.Live, count: Paging.Max));
         var mine = new List<LiveBrief>();
         foreach (var brief in live)
         {
@@ -89,7 +89,7 @@ public sealed class LiveBoard(
             if (_reading is null || (_reading.IsCompleted && now - _readAt >= TrustMilliseconds))
             {
                 _readAt = now;
-                _reading = Briefs(gatherings.OfSubtree(Everything, GatheringScope.Live, count: Paging.Most));
+                _reading = Briefs(gatherings.OfSubtree(Everything, GatheringScope.Live, count: Paging.Max));
             }
 
             reading = _reading;

@@ -25,10 +25,10 @@ public sealed class Visits(
     private const int Rush = 100;
 
     private static readonly TimeSpan RushSpan = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan WaitMost = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(10);
 
     /// <summary>While people wait for their seats.</summary>
-    private static readonly TimeSpan CrowdMost = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan MaxCrowd = TimeSpan.FromMinutes(5);
 
     private readonly SemaphoreSlim _places = new(AtOnce);
     private readonly ConcurrentDictionary<string, DateOnly> _seen = new(StringComparer.Ordinal);
@@ -79,8 +79,8 @@ public sealed class Visits(
         while (
             (
                 Stopwatch.GetElapsedTime(Volatile.Read(ref _rushAt)) < RushSpan
-                && Stopwatch.GetElapsedTime(came) < WaitMost
-            ) || (pace is { IsRush: true } && Stopwatch.GetElapsedTime(came) < CrowdMost)
+                && Stopwatch.GetElapsedTime(came) < MaxWait
+            ) || (pace is { IsRush: true } && Stopwatch.GetElapsedTime(came) < MaxCrowd)
         )
         {
             await Task.Delay(RushSpan);

@@ -16,7 +16,7 @@ public sealed class WebNodeFigures(
 )
 {
     /// <summary>Rooms told of: the busiest of this node.</summary>
-    public const int RoomsMost = 50;
+    public const int MaxRooms = 50;
     private const double Mega = 1024 * 1024;
 
     private readonly Dictionary<string, double> _totals = new(StringComparer.Ordinal);
@@ -64,7 +64,7 @@ public sealed class WebNodeFigures(
                 Math.Round(relay.Fan.Rate, 1)
             ))
             .OrderByDescending(static room => room.Connections)
-            .Take(RoomsMost);
+            .Take(MaxRooms);
         return grains.Operations.Report(new NodeReport(sample, [.. rooms]));
     }
 

@@ -19,21 +19,21 @@ public sealed class CommandGate(
 )
 {
     /// <summary>Commands that may wait for the batch in flight.</summary>
-    public const int WaitingMost = 16_384;
+    public const int MaxWaiting = 16_384;
 
     /// <summary>
     /// How long an attempt waits for its answer: a call into a silo that died has none, and by then the gathering opens
     /// again elsewhere. One that was merely slow is answered at the second attempt.
     /// </summary>
-    public static readonly TimeSpan AttemptMost = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan MaxAttempt = TimeSpan.FromSeconds(5);
 
     /// <summary>
     /// The attempts after the first. A web node may have sent one through the dead silo again, because it hears of the
     /// death last.
     /// </summary>
-    public static readonly TimeSpan RetryMost = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(2);
 
-    private static readonly TimeSpan[] Attempts = [AttemptMost, RetryMost, RetryMost, AttemptMost];
+    private static readonly TimeSpan[] Attempts = [MaxAttempt, MaxRetry, MaxRetry, MaxAttempt];
 
     /// <summary>A gate that rests takes this part of the room's time at most, until the rest is as long as it may be.</summary>
     private const double BusyShare = 0.1;
@@ -65,7 +65,7 @@ public sealed class CommandGate(
         var waiter = new Waiter(command);
         lock (_gate)
         {
-            if (_waiting.Count >= WaitingMost)
+            if (_waiting.Count >= MaxWaiting)
             {
                 return Task.FromResult(new RoomAnswer(Rulebook.Busy));
             }

@@ -81,7 +81,7 @@ public sealed partial class GatheringRelay
 
     private Joined? Resume(RelaySeat seat, EntranceView you, long last)
     {
-        if (Room.Replay(last, RelayRoom.ResumeMost, whole: true, seat.Reader) is not { } page)
+        if (Room.Replay(last, RelayRoom.MaxResume, whole: true, seat.Reader) is not { } page)
         {
             return null;
         }
@@ -129,7 +129,7 @@ public sealed partial class GatheringRelay
     {
         while (Room.Missing(after) is > 0 and var missing)
         {
-            if (missing > RelayRoom.ReachMost)
+            if (missing > RelayRoom.MaxReach)
             {
                 return false;
             }

@@ -19,7 +19,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     public const long SilenceMilliseconds = 3_000;
 
     /// <summary>Least time between two subscriptions.</summary>
-    public const long RenewLeastMilliseconds = 500;
+    public const long MinRenewMilliseconds = 500;
     public const int PageEntries = 300;
 
     /// <summary>Each batch of a round seals its whole state anew.</summary>
@@ -118,7 +118,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
 
         Review.FollowRecorder();
         // Whoever posted hears first: on its way back from the grain, each step of an answer would wait for a part of the round.
-        if (Fan.Members <= RelayFan.PartMost || !_gate.AfterAnswers(Wake))
+        if (Fan.Members <= RelayFan.MaxPart || !_gate.AfterAnswers(Wake))
         {
             Wake();
         }
@@ -230,7 +230,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
             await _services
                 .Grains.Room(_gathering)
                 .Subscribe(_services.Node, _listener)
-                .WaitAsync(before == 0 ? CommandGate.AttemptMost : CommandGate.RetryMost)
+                .WaitAsync(before == 0 ? CommandGate.MaxAttempt : CommandGate.MaxRetry)
             is not { } snapshot
         )
         {
@@ -262,7 +262,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     private void Renew()
     {
         var now = _services.Time.Milliseconds();
-        if (_renewing is { IsCompleted: false } || now - Volatile.Read(ref _renewedAt) < RenewLeastMilliseconds)
+        if (_renewing is { IsCompleted: false } || now - Volatile.Read(ref _renewedAt) < MinRenewMilliseconds)
         {
             return;
         }

@@ -15,8 +15,8 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     public const long SmallMilliseconds = 50;
     private const int SmallRoom = 200,
         MiddleRoom = 2_000;
-    private const long MiddleLeastMilliseconds = 100,
-        MiddleMostMilliseconds = 220,
+    private const long MinMiddleMilliseconds = 100,
+        MaxMiddleMilliseconds = 220,
         LargeMilliseconds = 250,
         HugeMilliseconds = 500;
 
@@ -32,11 +32,11 @@ public sealed class Pace(TimeProvider time, int cores = 1)
 
     /// <summary>The share of a core that one busy room takes on a node with time to spare, and the least of it for frames.</summary>
     private const double BriskShare = 0.42,
-        BriskFramesLeast = 0.25;
+        MinBriskFrames = 0.25;
 
     /// <summary>Processor time of checking, storing and answering one message.</summary>
     private const double EntrySeconds = 0.6e-3;
-    private const long BriskLeastMilliseconds = 50;
+    private const long MinBriskMilliseconds = 50;
 
     /// <summary>Between these shares, which the frames of all rooms really take, the rooms go from brisk to slowest.</summary>
     private const double SentEasy = 0.46,
@@ -97,8 +97,8 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         // One room is sent by one thread, however many cores the node has.
         var fill = Math.Max(Volatile.Read(ref _fill), Between(members * rate * Cost, SendingEasy, SendingFull));
         var longest = Longest(members);
-        var forFrames = Math.Max(BriskFramesLeast, BriskShare - (rate * EntrySeconds));
-        var brisk = Math.Min(longest, Math.Max(BriskLeastMilliseconds, members * Cost / forFrames * 1_000));
+        var forFrames = Math.Max(MinBriskFrames, BriskShare - (rate * EntrySeconds));
+        var brisk = Math.Min(longest, Math.Max(MinBriskMilliseconds, members * Cost / forFrames * 1_000));
         return (long)Math.Round(fill * double.Lerp(brisk, longest, Volatile.Read(ref _strain)));
     }
 
@@ -109,9 +109,9 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         members switch
         {
             <= SmallRoom => SmallMilliseconds,
-            <= MiddleRoom => MiddleLeastMilliseconds
+            <= MiddleRoom => MinMiddleMilliseconds
                 + (
-                    (MiddleMostMilliseconds - MiddleLeastMilliseconds)
+                    (MaxMiddleMilliseconds - MinMiddleMilliseconds)
                     * (members - SmallRoom)
                     / (MiddleRoom - SmallRoom)
                 ),

@@ -25,7 +25,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     public const long BehindMilliseconds = 2_000;
 
     /// <summary>Connections that are written to before other work has a turn.</summary>
-    public const int PartMost = 256;
+    public const int MaxPart = 256;
     private const int LookAhead = 32;
 
     private readonly Lock _gate = new();
@@ -150,7 +150,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     {
         TakeNewestAlong();
         BeginSoundPart();
-        var until = Math.Min(_seats.Count, _at + PartMost);
+        var until = Math.Min(_seats.Count, _at + MaxPart);
         using (SendBatch.Gather())
         {
             while (_at < until)
@@ -295,11 +295,11 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 
         if (!_frames.TryGetValue(key, out var frame))
         {
-            var most =
+            var max =
                 entries == 0 ? 0
                 : merged ? RelayRoom.CatchUpEntries
                 : RelayRoom.FrameEntries;
-            var encoded = room.Frame(seat.Cursor, most, merged ? RelayRoom.CatchUpBytes : RelayRoom.FrameBytes, counts);
+            var encoded = room.Frame(seat.Cursor, max, merged ? RelayRoom.CatchUpBytes : RelayRoom.FrameBytes, counts);
             if (encoded is null)
             {
                 return false;

@@ -10,9 +10,9 @@ namespace Web.Live;
 /// </summary>
 public sealed class RelayRing
 {
-    public const int EntriesMost = 4_096;
-    public const int BytesMost = 4 * 1024 * 1024;
-    public static readonly TimeSpan AgeMost = TimeSpan.FromMinutes(5);
+    public const int MaxEntries = 4_096;
+    public const int MaxBytes = 4 * 1024 * 1024;
+    public static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(5);
 
     private const int Smallest = 64;
     private readonly Retractions _retractions = new();
@@ -133,7 +133,7 @@ public sealed class RelayRing
     /// </summary>
     public void Trim(long oldest)
     {
-        while (_count > 0 && (_count > EntriesMost || _bytes > BytesMost || _slots[_start].AddedAt < oldest))
+        while (_count > 0 && (_count > MaxEntries || _bytes > MaxBytes || _slots[_start].AddedAt < oldest))
         {
             _bytes -= _slots[_start].Json.Length;
             _slots[_start] = default;

@@ -10,10 +10,10 @@ namespace Web.Live;
 public sealed partial class RelayRoom
 {
     /// <summary>Entries that one answer replays; who is further behind gets a snapshot.</summary>
-    public const int ResumeMost = 500;
+    public const int MaxResume = 500;
 
     /// <summary>How far back the ring is made to reach by reading.</summary>
-    public const int ReachMost = RelayRing.EntriesMost - ResumeMost;
+    public const int MaxReach = RelayRing.MaxEntries - MaxResume;
 
     /// <summary>One snapshot serves everyone who comes within this time.</summary>
     public const long SnapshotMilliseconds = 100;
@@ -49,29 +49,29 @@ public sealed partial class RelayRoom
     {
         lock (_gate)
         {
-            return epoch == Epoch && seq > _ring.Head && seq - _ring.Head <= ResumeMost;
+            return epoch == Epoch && seq > _ring.Head && seq - _ring.Head <= MaxResume;
         }
     }
 
     /// <summary>
-    /// Entries after a position as a ready JSON array for one reader, at most <paramref name="most"/>; null where the ring does not
+    /// Entries after a position as a ready JSON array for one reader, at most <paramref name="max"/>; null where the ring does not
     /// reach back, or where <paramref name="whole"/> is asked and would not fit.
     /// </summary>
     public (byte[] Entries, long Last, long Head, int Generation)? Replay(
         long after,
-        int most,
+        int max,
         bool whole,
         Reader reader
     )
     {
         lock (_gate)
         {
-            if (after < _ring.First - 1 || after > _ring.Head || (whole && _ring.Head - after > most))
+            if (after < _ring.First - 1 || after > _ring.Head || (whole && _ring.Head - after > max))
             {
                 return null;
             }
 
-            var last = _ring.Run(after, most, CatchUpBytes);
+            var last = _ring.Run(after, max, CatchUpBytes);
             if (whole && last < _ring.Head)
             {
                 return null;
@@ -172,7 +172,7 @@ public sealed partial class RelayRoom
     {
         lock (_gate)
         {
-            var from = Math.Max(after, Math.Max(0, _ring.First - 1 - ResumeMost));
+            var from = Math.Max(after, Math.Max(0, _ring.First - 1 - MaxResume));
             return (from, (int)(_ring.First - 1 - from));
         }
     }

@@ -29,7 +29,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     public const int CatchUpBytes = 256 * 1024;
 
     /// <summary>Frames that came too early and are held until the gap before them is closed.</summary>
-    public const int EarlyMost = 32;
+    public const int MaxEarly = 32;
 
     private readonly Lock _gate = new();
     private readonly RelayRing _ring = new();
@@ -78,7 +78,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         lock (_gate)
         {
             (Incarnation, _charter) = (snapshot.Incarnation, snapshot.Charter);
-            if (_fold is null || snapshot.Epoch != Epoch || snapshot.State.Head - _ring.Head > RelayRing.EntriesMost)
+            if (_fold is null || snapshot.Epoch != Epoch || snapshot.State.Head - _ring.Head > RelayRing.MaxEntries)
             {
                 Generation++;
                 Epoch = snapshot.Epoch;
@@ -178,7 +178,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     {
         lock (_gate)
         {
-            _ring.Trim(time.Milliseconds() - (long)RelayRing.AgeMost.TotalMilliseconds);
+            _ring.Trim(time.Milliseconds() - (long)RelayRing.MaxAge.TotalMilliseconds);
             return (_ring.Head, _ring.First, Generation, CountsVersion);
         }
     }
@@ -291,7 +291,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
 
     private void Hold(RoomFrame frame)
     {
-        if (frame.Entries.Length == 0 || _early.Count >= EarlyMost)
+        if (frame.Entries.Length == 0 || _early.Count >= MaxEarly)
         {
             return;
         }

@@ -9,7 +9,7 @@ namespace Web.Live;
 public sealed class RosterChanges
 {
     /// <summary>Lines in one event.</summary>
-    public const int LinesMost = 200;
+    public const int MaxLines = 200;
 
     private readonly Dictionary<string, LinkedListNode<(long Version, RosterStatus Line)>> _byMember = new(
         StringComparer.Ordinal
@@ -44,7 +44,7 @@ public sealed class RosterChanges
 
         var lines = new List<RosterStatus>();
         var reached = version;
-        for (var node = from; node is not null && lines.Count < LinesMost; node = node.Next)
+        for (var node = from; node is not null && lines.Count < MaxLines; node = node.Next)
         {
             lines.Add(node.Value.Line);
             reached = node.Value.Version;

@@ -22,7 +22,7 @@ public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
     public int BeatSeconds => options.IsInCluster ? 1 : 3;
 
     /// <summary>How long a client may take to answer the close.</summary>
-    private static readonly TimeSpan CloseMost = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxClose = TimeSpan.FromSeconds(1);
 
     // Pinging and compression are this node's matter.
     private static readonly WebSocketAcceptContext Plain = new() { KeepAliveInterval = TimeSpan.Zero };
@@ -122,7 +122,7 @@ public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
         }
         finally
         {
-            await connection.CloseAsync(reading, CloseMost);
+            await connection.CloseAsync(reading, MaxClose);
             _all.TryRemove(connection.ConnectionId, out _);
             Interlocked.Add(ref _encrypted, -encrypted);
         }

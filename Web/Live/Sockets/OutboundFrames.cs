@@ -14,7 +14,7 @@ namespace Web.Live;
 /// <param name="shortcut">Where the wire encrypts, what lies below it.</param>
 public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : PipeWriter
 {
-    private const int MessageLeast = 512;
+    private const int MinMessage = 512;
     private static readonly ReadyMessage Pings = new("{\"type\":6}\u001e"u8);
 
     private readonly Lock _gate = new();
@@ -58,20 +58,20 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
 
     public override Memory<byte> GetMemory(int sizeHint = 0)
     {
-        var needed = ReadyMessage.HeaderMost + _length + Math.Max(sizeHint, 1);
+        var needed = ReadyMessage.MaxHeader + _length + Math.Max(sizeHint, 1);
         if (_message is null || _message.Length < needed)
         {
-            var larger = ArrayPool<byte>.Shared.Rent(Math.Max(needed, MessageLeast));
+            var larger = ArrayPool<byte>.Shared.Rent(Math.Max(needed, MinMessage));
             if (_message is { } smaller)
             {
-                smaller.AsSpan(ReadyMessage.HeaderMost, _length).CopyTo(larger.AsSpan(ReadyMessage.HeaderMost));
+                smaller.AsSpan(ReadyMessage.MaxHeader, _length).CopyTo(larger.AsSpan(ReadyMessage.MaxHeader));
                 ArrayPool<byte>.Shared.Return(smaller);
             }
 
             _message = larger;
         }
 
-        return _message.AsMemory(ReadyMessage.HeaderMost + _length);
+        return _message.AsMemory(ReadyMessage.MaxHeader + _length);
     }
 
     public override Span<byte> GetSpan(int sizeHint = 0) => GetMemory(sizeHint).Span;
@@ -89,12 +89,12 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
             return new ValueTask<FlushResult>(new FlushResult(false, _closed));
         }
 
-        var from = ReadyMessage.HeaderMost - ReadyMessage.HeaderSize(_length);
+        var from = ReadyMessage.MaxHeader - ReadyMessage.HeaderSize(_length);
         ReadyMessage.WriteHeader(message.AsSpan(from), _length);
-        var frame = message.AsMemory(from, ReadyMessage.HeaderMost + _length - from);
+        var frame = message.AsMemory(from, ReadyMessage.MaxHeader + _length - from);
         (_message, _length, Begun) = (null, 0, true);
         var sending =
-            Deflates && frame.Length >= PerMessageDeflate.OwnLeast
+            Deflates && frame.Length >= PerMessageDeflate.MinOwn
                 ? SendDeflated(frame, message)
                 : Send(frame, message);
         var flushed = _flushed;

@@ -11,10 +11,10 @@ namespace Web.Live;
 public static class PerMessageDeflate
 {
     /// <summary>Shorter messages go as they are, and leave the client's window untouched.</summary>
-    public const int SharedLeast = 256;
+    public const int MinShared = 256;
 
     /// <summary>The same for what only one client gets.</summary>
-    public const int OwnLeast = 8_192;
+    public const int MinOwn = 8_192;
 
     private const string Name = "permessage-deflate";
     private const byte CompressedBit = 0x40;

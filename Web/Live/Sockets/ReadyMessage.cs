@@ -11,16 +11,16 @@ public sealed class ReadyMessage
     private const byte Text = 0x81,
         Binary = 0x82,
         Close = 0x88;
-    private const int ShortMost = 125;
+    private const int MaxShort = 125;
 
     /// <summary>Compressed forms of one message, each after another message.</summary>
-    private const int FormsMost = 8;
+    private const int MaxForms = 8;
 
     /// <summary>A short message is worth compressing only if more than so many get it.</summary>
     internal const int FewReaders = 8;
 
     /// <summary>The longest header of a frame that the hub sends.</summary>
-    public const int HeaderMost = 10;
+    public const int MaxHeader = 10;
 
     private readonly byte[] _bytes;
     private readonly int _header;
@@ -68,7 +68,7 @@ public sealed class ReadyMessage
         if (
             !_isOneFrame
             || _bytes[0] != Text
-            || _bytes.Length < (++_askedFor > FewReaders ? PerMessageDeflate.SharedLeast : PerMessageDeflate.OwnLeast)
+            || _bytes.Length < (++_askedFor > FewReaders ? PerMessageDeflate.MinShared : PerMessageDeflate.MinOwn)
         )
         {
             return null;
@@ -83,7 +83,7 @@ public sealed class ReadyMessage
             }
         }
 
-        if (forms.Length >= FormsMost && !before.IsEmpty)
+        if (forms.Length >= MaxForms && !before.IsEmpty)
         {
             return Deflated(before: default);
         }
@@ -96,18 +96,18 @@ public sealed class ReadyMessage
     public static int HeaderSize(int length) =>
         length switch
         {
-            <= ShortMost => 2,
+            <= MaxShort => 2,
             <= ushort.MaxValue => 4,
-            _ => HeaderMost,
+            _ => MaxHeader,
         };
 
     /// <summary>What a whole frame of the hub's carries.</summary>
     public static ReadOnlySpan<byte> PayloadOf(ReadOnlySpan<byte> frame) =>
         frame[1] switch
         {
-            <= ShortMost => frame[2..],
+            <= MaxShort => frame[2..],
             126 => frame[4..],
-            _ => frame[HeaderMost..],
+            _ => frame[MaxHeader..],
         };
 
     /// <summary>Whether a frame is the last of its connection.</summary>

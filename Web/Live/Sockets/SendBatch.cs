@@ -10,7 +10,7 @@ namespace Web.Live;
 internal sealed class SendBatch
 {
     /// <summary>A larger frame goes out by itself.</summary>
-    public const int FrameMost = 16 * 1024;
+    public const int MaxFrame = 16 * 1024;
 
     /// <summary>Opened at the first use, so that a hub with <see cref="LiveOptions.IoUring"/> off never asks for a ring.</summary>
     private static readonly Lazy<ConcurrentQueue<SendBatch>> Idle = new(static () =>
@@ -31,7 +31,7 @@ internal sealed class SendBatch
 
     private readonly SendRing _ring;
     private readonly Lock _gate = new();
-    private readonly byte[] _bytes = GC.AllocateUninitializedArray<byte>(8 * FrameMost, pinned: true);
+    private readonly byte[] _bytes = GC.AllocateUninitializedArray<byte>(8 * MaxFrame, pinned: true);
     private readonly List<(SocketWire Wire, Range Frame)> _writes = new(SendRing.Size);
     private Range _last;
 

@@ -11,10 +11,10 @@ namespace Web.Live;
 public sealed class SocketAdmission(LiveOptions options, TimeProvider time)
 {
     /// <summary>Handshakes of one address in a second whose session is not known, or not yet.</summary>
-    public const int StrangersMost = 200;
+    public const int MaxStrangers = 200;
     private const long SecondMilliseconds = 1_000;
-    private const int RetryLeastSeconds = 1,
-        RetryMostSeconds = 10;
+    private const int MinRetrySeconds = 1,
+        MaxRetrySeconds = 10;
 
     private readonly Lock _gate = new();
     private readonly Dictionary<string, int> _addresses = new(StringComparer.Ordinal);
@@ -39,7 +39,7 @@ public sealed class SocketAdmission(LiveOptions options, TimeProvider time)
             }
 
             var strangers = _strangers.GetValueOrDefault(address);
-            if ((options.HandshakesPerCore > 0 && strangers >= StrangersMost) || IsSpent(now))
+            if ((options.HandshakesPerCore > 0 && strangers >= MaxStrangers) || IsSpent(now))
             {
                 return false;
             }
@@ -100,7 +100,7 @@ public sealed class SocketAdmission(LiveOptions options, TimeProvider time)
     /// When to try again: a whole second at random, so that those turned away do not return together.
     /// </summary>
     public static TimeSpan RetryAfter() =>
-        TimeSpan.FromSeconds(RandomNumberGenerator.GetInt32(RetryLeastSeconds, RetryMostSeconds + 1));
+        TimeSpan.FromSeconds(RandomNumberGenerator.GetInt32(MinRetrySeconds, MaxRetrySeconds + 1));
 
     // What was spent comes back with time.
     private bool IsSpent(long now)

@@ -64,7 +64,7 @@ public sealed class SocketConnection : LiveTransport
                 // What SignalR does not want any more is read away until the client closes, or has sent too much of it.
                 if (
                     (await Inbound.Writer.FlushAsync()).IsCompleted
-                    && (unwanted += part.Count) > SocketStream.EmptyMost
+                    && (unwanted += part.Count) > SocketStream.MaxEmpty
                 )
                 {
                     break;
@@ -80,14 +80,14 @@ public sealed class SocketConnection : LiveTransport
     }
 
     /// <summary>
-    /// SignalR is done with it: says goodbye and gives the client until <paramref name="most"/> to say it too. Whatever
+    /// SignalR is done with it: says goodbye and gives the client until <paramref name="max"/> to say it too. Whatever
     /// happens meanwhile, nothing of it is left. Never throws.
     /// </summary>
-    public async Task CloseAsync(Task reading, TimeSpan most)
+    public async Task CloseAsync(Task reading, TimeSpan max)
     {
         await Inbound.Reader.CompleteAsync();
         var done = Task.WhenAll(reading, SayGoodbyeAsync());
-        await done.WaitAsync(most).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await done.WaitAsync(max).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!done.IsCompleted)
         {
             Abort();

@@ -17,7 +17,7 @@ public sealed class SocketStream(Stream server, Stream wire, TlsShortcut? shortc
     /// <summary>
     /// Bytes that may have come in and carried nothing: so many at once, and so many more each second.
     /// </summary>
-    public const int EmptyMost = 16 * 1024,
+    public const int MaxEmpty = 16 * 1024,
         EmptyASecond = 2 * 1024;
 
     /// <summary>Answering a ping costs about as much as reading so many bytes of them, and counts so.</summary>
@@ -101,7 +101,7 @@ public sealed class SocketStream(Stream server, Stream wire, TlsShortcut? shortc
     {
         var got = await reading;
         _read += got;
-        return _read - _carried - _forgiven <= EmptyMost
+        return _read - _carried - _forgiven <= MaxEmpty
             ? got
             : throw new IOException("The client sends frames without end that carry nothing.");
     }

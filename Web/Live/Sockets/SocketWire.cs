@@ -36,7 +36,7 @@ public sealed class SocketWire : NetworkStream
             return WriteAfterAsync(before, buffer, cancellationToken);
         }
 
-        if (_batches && buffer.Length <= SendBatch.FrameMost && SendBatch.Current is { } batch)
+        if (_batches && buffer.Length <= SendBatch.MaxFrame && SendBatch.Current is { } batch)
         {
             batch.Add(this, buffer.Span);
             return default;

@@ -10,7 +10,7 @@ namespace Web.Live;
 public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
 {
     /// <summary>Of more at once the latest are told; the others stand on the page when it is read again.</summary>
-    private const int ToldMost = 20;
+    private const int MaxTold = 20;
 
     private readonly Lock _gate = new();
     private readonly ConcurrentDictionary<string, Watched> _items = new(StringComparer.Ordinal);
@@ -76,7 +76,7 @@ public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
         {
             if (_items.TryGetValue(item, out var watched) && head > watched.Head)
             {
-                var message = Events.Reflections(item, await reflections.Since(item, watched.Head, ToldMost));
+                var message = Events.Reflections(item, await reflections.Since(item, watched.Head, MaxTold));
                 var readers = await Entitled(item, watched);
                 watched.Head = head;
                 using var batch = SendBatch.Gather();

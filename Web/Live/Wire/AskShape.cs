@@ -28,8 +28,8 @@ public static class AskShape
         || (
             room is not null
             && (RoomId.IsChat(room) || (message is { Until: null, Good: false } && !RoomId.IsStudyItem(room)))
-            && message.File is null or { Length: <= Shape.IdMost }
-            && message.Until is null or (>= 0 and <= VirtualQueries.MomentMost)
+            && message.File is null or { Length: <= Shape.MaxId }
+            && message.Until is null or (>= 0 and <= VirtualQueries.MaxMoment)
         );
 
     /// <summary>A poll's form as the grain gets it; null where it can mean none.</summary>

@@ -60,8 +60,8 @@ public static class SlideDrawer
             return DrawLongPicture(codec);
         }
 
-        var most = new PictureSize(Large.Width, Large.Height, MediaStore.MostBytes);
-        if (SmallPicture.From(File.ReadAllBytes(Picture), most) is not { } upright)
+        var max = new PictureSize(Large.Width, Large.Height, MediaStore.MaxBytes);
+        if (SmallPicture.From(File.ReadAllBytes(Picture), max) is not { } upright)
         {
             return StageRefusals.Damaged;
         }

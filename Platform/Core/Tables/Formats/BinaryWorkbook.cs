@@ -11,10 +11,10 @@ namespace Platform.Core;
 internal static class BinaryWorkbook
 {
     /// <summary>A sheet has at most 65,536 rows, and the library's time grows with the square of the size.</summary>
-    private const long BytesMost = 32L << 20;
+    private const long MaxBytes = 32L << 20;
 
     /// <summary>Cells that are looked at, empty ones too.</summary>
-    private const long CellsMost = 50_000_000;
+    private const long MaxCells = 50_000_000;
 
     static BinaryWorkbook() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
 
@@ -30,9 +30,9 @@ internal static class BinaryWorkbook
     /// <exception cref="TableException">It is locked, damaged, or no workbook.</exception>
     public static List<Table> Read(byte[] bytes)
     {
-        if (bytes.Length > BytesMost)
+        if (bytes.Length > MaxBytes)
         {
-            throw TableException.TooLarge(BytesMost);
+            throw TableException.TooLarge(MaxBytes);
         }
 
         var records = new BinaryRecords(bytes);
@@ -49,9 +49,9 @@ internal static class BinaryWorkbook
             {
                 cells += (long)reader.RowCount * reader.FieldCount;
                 tables.Add(
-                    cells > CellsMost ? throw TableException.Swollen(BytesMost)
-                    : tables.Count < TableFile.SheetsMost ? Sheet(reader, from1904, row => struck[(tables.Count, row)])
-                    : throw TableException.TooManySheets(TableFile.SheetsMost)
+                    cells > MaxCells ? throw TableException.Swollen(MaxBytes)
+                    : tables.Count < TableFile.MaxSheets ? Sheet(reader, from1904, row => struck[(tables.Count, row)])
+                    : throw TableException.TooManySheets(TableFile.MaxSheets)
                 );
             } while (reader.NextResult());
             return tables;

@@ -11,10 +11,10 @@ namespace Platform.Core;
 internal sealed class CellFormat
 {
     /// <summary>Excel's own limit.</summary>
-    private const int CodeMost = 255;
+    private const int MaxCode = 255;
 
     /// <summary>A spreadsheet keeps so many digits of a number.</summary>
-    private const double WholeMost = 1e15;
+    private const double MaxWhole = 1e15;
 
     /// <summary>The serial of 1 January 10000.</summary>
     private const double SerialEnd = 2_958_466;
@@ -28,7 +28,7 @@ internal sealed class CellFormat
     {
         var signs = Literal.Replace(code, "").ToUpperInvariant();
         if (
-            code.Length > CodeMost
+            code.Length > MaxCode
             || signs.Contains("GENERAL", StringComparison.Ordinal)
             || signs.Contains("E+", StringComparison.Ordinal)
         )
@@ -86,7 +86,7 @@ internal sealed class CellFormat
     /// All digits of a number. Beyond fifteen a spreadsheet has rounded, and the check has to see that.
     /// </summary>
     public static string Exact(double number) =>
-        Math.Abs(number) >= WholeMost ? number.ToString("0.#####E+00", CultureInfo.InvariantCulture)
+        Math.Abs(number) >= MaxWhole ? number.ToString("0.#####E+00", CultureInfo.InvariantCulture)
         : number == Math.Floor(number) ? number.ToString("F0", CultureInfo.InvariantCulture)
         : number.ToString("G15", CultureInfo.InvariantCulture);
 
@@ -116,7 +116,7 @@ internal sealed class CellFormat
             return Show(DateTime.FromOADate(serial < SerialEnd - 1 && _showsTime ? serial : Math.Floor(serial)));
         }
 
-        return _number is null || !(Math.Abs(number) < WholeMost)
+        return _number is null || !(Math.Abs(number) < MaxWhole)
             ? Exact(number)
             : _number.Format(number, CultureInfo.InvariantCulture).Trim();
     }

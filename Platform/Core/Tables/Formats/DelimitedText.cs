@@ -11,7 +11,7 @@ public static class DelimitedText
     private static readonly char[] Separators = ['\t', ',', ';', '|', '，'];
 
     /// <summary>Characters of a line, and of a quoted cell: no more than these are held at a time.</summary>
-    private const int HeldMost = 16 << 20;
+    private const int MaxHeld = 16 << 20;
 
     /// <summary>The one sheet of a text file.</summary>
     /// <param name="pieces">Its text, cut anywhere. They are read again with the rows.</param>
@@ -81,7 +81,7 @@ public static class DelimitedText
                     ? position + rest
                     : text.Length;
                 cell.Append(text, position, end - position);
-                if (cells.Count < Platform.Core.Table.ColumnsMost)
+                if (cells.Count < Platform.Core.Table.MaxColumns)
                 {
                     cells.Add(cell.ToString());
                 }
@@ -117,7 +117,7 @@ public static class DelimitedText
                     : piece.Length - at;
                 begun.Append(piece, at, length);
                 at += length;
-                if (begun.Length > HeldMost)
+                if (begun.Length > MaxHeld)
                 {
                     throw TableException.LongLine(number);
                 }
@@ -179,7 +179,7 @@ public static class DelimitedText
             }
 
             position = 0;
-        } while (cell.Length <= HeldMost && lines.MoveNext());
+        } while (cell.Length <= MaxHeld && lines.MoveNext());
 
         throw TableException.Quote(opened);
     }

@@ -21,7 +21,7 @@ internal sealed class HtmlTables
     private readonly StringBuilder _text = new();
 
     /// <summary>For each column, the last line that a cell from above reaches into.</summary>
-    private readonly int[] _covered = new int[Table.ColumnsMost];
+    private readonly int[] _covered = new int[Table.MaxColumns];
     private int _column;
     private int _next;
     private bool _isInRow;
@@ -60,7 +60,7 @@ internal sealed class HtmlTables
             [
                 .. pages
                     .Where(static it => it.Count > 0)
-                    .Take(TableFile.SheetsMost)
+                    .Take(TableFile.MaxSheets)
                     .Select(static (it, nth) => it with { Sheet = $"{nth + 1}" }),
             ];
         }
@@ -148,7 +148,7 @@ internal sealed class HtmlTables
             _column++;
         }
 
-        _next = Math.Min(_column + Span(tag, "colspan"), Table.ColumnsMost);
+        _next = Math.Min(_column + Span(tag, "colspan"), Table.MaxColumns);
         if (Span(tag, "rowspan") is var rows and > 1 && _column < _next)
         {
             _merged.Add(new MergedCell(_column, _row.Line, _row.Line + rows - 1));

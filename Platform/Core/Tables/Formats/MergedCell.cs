@@ -9,7 +9,7 @@ internal readonly record struct MergedCell(int Column, int FirstLine, int LastLi
             ? rows
             : Fill(
                 rows,
-                merged.Where(static it => it.Column is >= 0 and < Table.ColumnsMost).ToLookup(static it => it.FirstLine)
+                merged.Where(static it => it.Column is >= 0 and < Table.MaxColumns).ToLookup(static it => it.FirstLine)
             );
 
     private static IEnumerable<TableRow> Fill(IEnumerable<TableRow> rows, ILookup<int, MergedCell> merged)
@@ -39,7 +39,7 @@ internal readonly record struct MergedCell(int Column, int FirstLine, int LastLi
                 };
             }
 
-            foreach (var cell in merged[row.Line].Where(it => row[it.Column].Length is > 0 and <= Table.CellMost))
+            foreach (var cell in merged[row.Line].Where(it => row[it.Column].Length is > 0 and <= Table.MaxCell))
             {
                 running[cell.Column] = (cell.LastLine, row);
             }

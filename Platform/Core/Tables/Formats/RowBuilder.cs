@@ -52,7 +52,7 @@ internal sealed class RowBuilder
             return;
         }
 
-        if (column >= Table.ColumnsMost)
+        if (column >= Table.MaxColumns)
         {
             throw TableException.TooWide(Line);
         }

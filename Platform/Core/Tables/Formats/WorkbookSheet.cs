@@ -18,11 +18,11 @@ internal sealed class WorkbookSheet(ZipArchiveEntry part, SharedTexts shared, Li
     /// Characters of all cells together: a few bytes of a sheet name a shared text again and again. In a roster they are
     /// fewer than those of the sheet itself.
     /// </summary>
-    private const long TextMost = 256L << 20;
+    private const long MaxText = 256L << 20;
     private const int TextPerSign = 4;
 
     /// <summary>A small sheet may still hold some long notes.</summary>
-    private const long TextLeast = 1L << 20;
+    private const long MinText = 1L << 20;
     private const int ScanBytes = 1 << 16;
 
     /// <exception cref="InvalidDataException">It cannot be unpacked.</exception>
@@ -120,7 +120,7 @@ internal sealed class WorkbookSheet(ZipArchiveEntry part, SharedTexts shared, Li
 
     private TableRow? Next(WorkbookXml xml, RowBuilder row)
     {
-        var most = Math.Clamp(part.Length * TextPerSign, TextLeast, TextMost);
+        var max = Math.Clamp(part.Length * TextPerSign, MinText, MaxText);
         try
         {
             while (xml.Next())
@@ -146,7 +146,7 @@ internal sealed class WorkbookSheet(ZipArchiveEntry part, SharedTexts shared, Li
 
                 if (row.End(isHidden) is { } filled)
                 {
-                    return row.Length <= most ? filled : throw TableException.Swollen(most, row.Line);
+                    return row.Length <= max ? filled : throw TableException.Swollen(max, row.Line);
                 }
             }
 
@@ -212,7 +212,7 @@ internal sealed class WorkbookSheet(ZipArchiveEntry part, SharedTexts shared, Li
         var column = 0;
         foreach (var sign in reference)
         {
-            if (sign is < 'A' or > 'Z' || column > Platform.Core.Table.ColumnsMost)
+            if (sign is < 'A' or > 'Z' || column > Platform.Core.Table.MaxColumns)
             {
                 break;
             }

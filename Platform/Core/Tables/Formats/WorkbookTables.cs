@@ -13,21 +13,21 @@ namespace Platform.Core;
 internal sealed class WorkbookTables : IDisposable
 {
     /// <summary>Unpacked size of all sheets together: a million people are some 400 MB.</summary>
-    private const long SheetsSizeMost = 512L << 20;
+    private const long MaxSheetsSize = 512L << 20;
 
     /// <summary>Unpacked size of the shared texts, of which all are held.</summary>
-    private const long SharedMost = 128L << 20;
+    private const long MaxShared = 128L << 20;
 
     /// <summary>Unpacked size of any other part, and of any part at all whatever its packed size.</summary>
-    private const long SmallMost = 16L << 20;
+    private const long MaxSmall = 16L << 20;
 
     /// <summary>
     /// Beyond that a part unpacks to at most so many times its packed size; office files stay below twenty.
     /// </summary>
-    private const int RatioMost = 50;
+    private const int MaxRatio = 50;
 
     /// <summary>Excel itself takes no more.</summary>
-    private const int StylesMost = 65_536;
+    private const int MaxStyles = 65_536;
 
     private readonly ZipArchive _package;
     private readonly Dictionary<string, ZipArchiveEntry> _parts;
@@ -71,18 +71,18 @@ internal sealed class WorkbookTables : IDisposable
     /// <summary>
     /// Opens a part that may unpack to so much; what unpacks to more than the package says ends the reading.
     /// </summary>
-    internal static WorkbookXml Xml(ZipArchiveEntry part, long most)
+    internal static WorkbookXml Xml(ZipArchiveEntry part, long max)
     {
-        Check(part.Length, part.CompressedLength, most);
+        Check(part.Length, part.CompressedLength, max);
         return new WorkbookXml(new StreamReader(part.Open(), Encoding.UTF8), part.Length);
     }
 
-    private static void Check(long size, long packed, long most)
+    private static void Check(long size, long packed, long max)
     {
-        most = Math.Min(most, Math.Max(SmallMost, packed * RatioMost));
-        if (size > most)
+        max = Math.Min(max, Math.Max(MaxSmall, packed * MaxRatio));
+        if (size > max)
         {
-            throw TableException.Swollen(most);
+            throw TableException.Swollen(max);
         }
     }
 
@@ -117,7 +117,7 @@ internal sealed class WorkbookTables : IDisposable
             )
             {
                 (size, packed) = (size + part.Length, packed + part.CompressedLength);
-                Check(size, packed, SheetsSizeMost);
+                Check(size, packed, MaxSheetsSize);
                 tables.Add(new WorkbookSheet(part, shared, styles, from1904).Table(title) with { IsHidden = isHidden });
             }
         }
@@ -142,7 +142,7 @@ internal sealed class WorkbookTables : IDisposable
             return links;
         }
 
-        using var xml = Xml(entry, SmallMost);
+        using var xml = Xml(entry, MaxSmall);
         var from = new Uri("part:///" + folder);
         while (xml.Next())
         {
@@ -167,7 +167,7 @@ internal sealed class WorkbookTables : IDisposable
     private static (List<(string Name, string Id, bool IsHidden)> Sheets, bool From1904) Sheets(ZipArchiveEntry book)
     {
         var (sheets, from1904) = (new List<(string, string, bool)>(), false);
-        using var xml = Xml(book, SmallMost);
+        using var xml = Xml(book, MaxSmall);
         while (xml.Next())
         {
             if (xml.Is("workbookPr"))
@@ -178,9 +178,9 @@ internal sealed class WorkbookTables : IDisposable
             else if (xml.Is("sheet") && xml["id"] is { } id)
             {
                 sheets.Add((xml["name"] ?? "", id, xml["state"] is not (null or "visible")));
-                if (sheets.Count > TableFile.SheetsMost)
+                if (sheets.Count > TableFile.MaxSheets)
                 {
-                    throw TableException.TooManySheets(TableFile.SheetsMost);
+                    throw TableException.TooManySheets(TableFile.MaxSheets);
                 }
             }
         }
@@ -191,7 +191,7 @@ internal sealed class WorkbookTables : IDisposable
     private static SharedTexts Shared(ZipArchiveEntry part)
     {
         var texts = new SharedTexts([], []);
-        using var xml = Xml(part, SharedMost);
+        using var xml = Xml(part, MaxShared);
         while (xml.Next())
         {
             if (xml.Is("si"))
@@ -225,7 +225,7 @@ internal sealed class WorkbookTables : IDisposable
             }
             else if (xml.Is("fonts"))
             {
-                for (var depth = xml.Depth; xml.Next(depth) && fontStrikes.Count < StylesMost; )
+                for (var depth = xml.Depth; xml.Next(depth) && fontStrikes.Count < MaxStyles; )
                 {
                     if (xml.Is("font"))
                     {
@@ -241,7 +241,7 @@ internal sealed class WorkbookTables : IDisposable
             {
                 for (var depth = xml.Depth; xml.Next(depth); )
                 {
-                    if (xml.Is("xf") && styles.Count < StylesMost && Id(xml, "numFmtId") is var id)
+                    if (xml.Is("xf") && styles.Count < MaxStyles && Id(xml, "numFmtId") is var id)
                     {
                         var format = formats.TryGetValue(id, out var known)
                             ? known

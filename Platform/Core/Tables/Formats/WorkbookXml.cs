@@ -10,16 +10,16 @@ namespace Platform.Core;
 internal sealed class WorkbookXml : IDisposable
 {
     /// <summary>Characters of one text or tag: a cell holds 32,767, of which each may be written as eight.</summary>
-    private const int PieceMost = 300_000;
+    private const int MaxPiece = 300_000;
 
     /// <summary>Levels of elements: a cell stands on the sixth.</summary>
-    private const int DepthMost = 32;
+    private const int MaxDepth = 32;
 
     /// <summary>Different names of elements and attributes; the reader keeps each.</summary>
-    private const int NamesMost = 4_096;
+    private const int MaxNames = 4_096;
 
     /// <summary>Characters of a cell that are kept, as many as office software takes.</summary>
-    private const int TextMost = 32_767;
+    private const int MaxText = 32_767;
 
     private static readonly XmlReaderSettings Settings = new()
     {
@@ -33,15 +33,15 @@ internal sealed class WorkbookXml : IDisposable
     private readonly char[] _chunk = new char[1_024];
     private readonly XmlReader _reader;
 
-    /// <param name="most">Characters that the part may have.</param>
+    /// <param name="max">Characters that the part may have.</param>
     /// <param name="mayHaveSections">
     /// CDATA is read. Only for text that is in memory already: a section has no limit of its own.
     /// </param>
-    public WorkbookXml(TextReader text, long most, bool mayHaveSections = false)
+    public WorkbookXml(TextReader text, long max, bool mayHaveSections = false)
     {
         var settings = Settings.Clone();
         settings.NameTable = new FewNames();
-        _reader = XmlReader.Create(new Bounded(text, most, mayHaveSections), settings);
+        _reader = XmlReader.Create(new Bounded(text, max, mayHaveSections), settings);
     }
 
     public int Depth => _reader.Depth;
@@ -133,7 +133,7 @@ internal sealed class WorkbookXml : IDisposable
                     else
                     {
                         rest ??= new StringBuilder(first);
-                        rest.Append(_chunk, 0, Math.Min(read, Math.Max(0, TextMost - rest.Length)));
+                        rest.Append(_chunk, 0, Math.Min(read, Math.Max(0, MaxText - rest.Length)));
                     }
                 }
             }
@@ -151,10 +151,10 @@ internal sealed class WorkbookXml : IDisposable
         while (!_reader.IsEmptyElement && Read() && _reader.Depth > depth) { }
     }
 
-    private bool Read() => _reader.Read() && (_reader.Depth <= DepthMost ? true : throw new XmlException("too deep"));
+    private bool Read() => _reader.Read() && (_reader.Depth <= MaxDepth ? true : throw new XmlException("too deep"));
 
     /// <summary>Counts characters as they are unpacked: all of them, and those since a tag began.</summary>
-    private sealed class Bounded(TextReader inner, long most, bool mayHaveSections) : TextReader
+    private sealed class Bounded(TextReader inner, long max, bool mayHaveSections) : TextReader
     {
         private long _all;
         private int _piece;
@@ -173,14 +173,14 @@ internal sealed class WorkbookXml : IDisposable
 
                 _piece = sign == '<' ? 0 : _piece + 1;
                 _before = sign;
-                if (_piece > PieceMost)
+                if (_piece > MaxPiece)
                 {
                     throw new XmlException("larger than a roster can be");
                 }
             }
 
             _all += read;
-            return _all <= most ? read : throw new XmlException("larger than a roster can be");
+            return _all <= max ? read : throw new XmlException("larger than a roster can be");
         }
 
         protected override void Dispose(bool disposing)
@@ -203,6 +203,6 @@ internal sealed class WorkbookXml : IDisposable
 
         public override string Add(string key) => Get(key) ?? Count(base.Add(key));
 
-        private string Count(string added) => ++_names <= NamesMost ? added : throw new XmlException("too many names");
+        private string Count(string added) => ++_names <= MaxNames ? added : throw new XmlException("too many names");
     }
 }

@@ -38,9 +38,9 @@ internal static class XmlWorkbook
                 else if (xml.Is("Worksheet"))
                 {
                     tables.Add(
-                        tables.Count < TableFile.SheetsMost
+                        tables.Count < TableFile.MaxSheets
                             ? Sheet(xml, formats)
-                            : throw TableException.TooManySheets(TableFile.SheetsMost)
+                            : throw TableException.TooManySheets(TableFile.MaxSheets)
                     );
                 }
             }
@@ -106,7 +106,7 @@ internal static class XmlWorkbook
         {
             if (xml.Is("Cell"))
             {
-                column = Math.Min(Math.Max(next, Number(xml["Index"]) - 1), Table.ColumnsMost);
+                column = Math.Min(Math.Max(next, Number(xml["Index"]) - 1), Table.MaxColumns);
                 next = column + 1 + Number(xml["MergeAcross"]);
                 style = formats.GetValueOrDefault(xml["StyleID"] ?? "");
                 merged.AddRange(

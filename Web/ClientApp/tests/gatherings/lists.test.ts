@@ -2,7 +2,7 @@ import { createPinia, setActivePinia } from 'pinia'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import type { NodeView, PointsPush, RosterLine } from '@/shared/api/wire'
 import { matches, merge } from '@/officer/gatherings/console/useRoster'
-import { ListWindow, MOST_ROWS, STEP_ROWS } from '@/member/gatherings/room/listWindow'
+import { ListWindow, MAX_ROWS, STEP_ROWS } from '@/member/gatherings/room/listWindow'
 import { kept } from '@/member/gatherings/room/useScroll'
 import { place } from '@/shared/stores/now'
 import { usePoints } from '@/shared/stores/points'
@@ -13,7 +13,7 @@ describe('ListWindow', () => {
     const list = new ListWindow(0)
     for (let length = 1; length <= 5_000; length++) {
       list.grown(length, 0, length % 700 < 350)
-      expect(list.to - list.from).toBeLessThanOrEqual(MOST_ROWS)
+      expect(list.to - list.from).toBeLessThanOrEqual(MAX_ROWS)
     }
   })
   it('follows the end only for those who read the end', () => {
@@ -31,7 +31,7 @@ describe('ListWindow', () => {
     expect([list.from, list.to]).toEqual([200, 250])
     expect(list.up()).toBe(true)
     expect([list.from, list.to]).toEqual([200 - STEP_ROWS, 250])
-    while (list.up()) expect(list.to - list.from).toBeLessThanOrEqual(MOST_ROWS)
+    while (list.up()) expect(list.to - list.from).toBeLessThanOrEqual(MAX_ROWS)
     expect(list.from).toBe(0)
   })
 })

@@ -6,7 +6,7 @@ import { words } from './words'
 const props = defineProps<{ stored: number }>()
 const files = defineModel<File[]>({ required: true })
 const TYPES = ['image/jpeg', 'image/png', 'image/webp']
-const MOST = 20
+const MAX = 20
 const BYTES = 10 * 1024 * 1024
 const field = ref<HTMLInputElement>()
 const wrong = ref(false)
@@ -15,7 +15,7 @@ function take() {
   const chosen = [...field.value!.files!]
   const fit = chosen
     .filter((it) => TYPES.includes(it.type) && it.size <= BYTES)
-    .slice(0, Math.max(0, MOST - props.stored - files.value.length))
+    .slice(0, Math.max(0, MAX - props.stored - files.value.length))
   wrong.value = fit.length < chosen.length
   files.value = [...files.value, ...fit]
   field.value!.value = ''

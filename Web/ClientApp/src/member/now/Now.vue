@@ -37,7 +37,7 @@ const PeopleReminder = defineAsyncComponent(() =>
   import('@/officer/supervision/yearend/today').then((it) => it.peopleReminder()).catch(() => () => null),
 )
 /** Today is short: of each kind it shows this many. The rest is under 会议, 通知 and 我的申请. */
-const MOST_ROWS = 1
+const MAX_ROWS = 1
 const { t, term, day, clock } = useFormat()
 const today = useNow()
 const wide = useWide(768)
@@ -70,7 +70,7 @@ const later = computed(() =>
   topicsFirst(
     view.value?.planned.filter(isNextOfItsSeries).slice(view.value.live.length ? 0 : 1) ?? [],
     study.week?.interests ?? [],
-  ).slice(0, MOST_ROWS),
+  ).slice(0, MAX_ROWS),
 )
 const rowOf = (it: Brief) => ({ what: it.topic, line: lineOf(it) })
 useSaved('sessions', () => view.value?.live.map(rowOf))
@@ -135,7 +135,7 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
         <UnreadChats v-if="!isCrowded" />
         <PeopleReminder v-if="session.keeps && closesYear && !isCrowded" :node="session.keeps" />
         <ConcernRow
-          v-for="it in answered.slice(0, MOST_ROWS)"
+          v-for="it in answered.slice(0, MAX_ROWS)"
           :key="it.id"
           :what="it.subject"
           :line="t('now.answered', { who: it.officerName ?? it.nodeName })"
@@ -144,7 +144,7 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
           data-testid="now-answered"
         />
         <ConcernRow
-          v-for="it in study.week?.replies.slice(0, MOST_ROWS)"
+          v-for="it in study.week?.replies.slice(0, MAX_ROWS)"
           :key="`${it.item}/${it.seq}`"
           :what="t('now.replied', { who: it.name })"
           :line="it.text || t('room.voice')"

@@ -13,7 +13,7 @@ import { useSession } from '@/shared/stores/session'
 import Matter from './Matter.vue'
 import Next from './Next.vue'
 import PutOff from './PutOff.vue'
-import { atLeast, byPost, changesBetween, LINES_MOST, listOf } from './matters'
+import { atLeast, byPost, changesBetween, MAX_LINES, listOf } from './matters'
 import { useNames } from './useNames'
 
 /** What waits for the officer, the least time left first; beside it the next gathering. */
@@ -37,7 +37,7 @@ const filters = computed(() =>
 const chosen = ref('')
 watch(filters, (left) => left.some((it) => it === chosen.value) || (chosen.value = ''))
 const shown = computed(() => lines.value.filter((it) => !chosen.value || placeOf(it) === chosen.value))
-const groups = computed(() => byPost(all.value ? shown.value : shown.value.slice(0, LINES_MOST)))
+const groups = computed(() => byPost(all.value ? shown.value : shown.value.slice(0, MAX_LINES)))
 
 // Notices tell what people do. This is for lines that time alone brings.
 const AGAIN_MS = 60_000
@@ -105,13 +105,13 @@ onMounted(() => {
         </section>
       </div>
       <button
-        v-if="!all && shown.length > LINES_MOST"
+        v-if="!all && shown.length > MAX_LINES"
         type="button"
         class="button"
         data-testid="org-more"
         @click="all = true"
       >
-        {{ t('org.more', { n: shown.length - LINES_MOST }) }}
+        {{ t('org.more', { n: shown.length - MAX_LINES }) }}
       </button>
       <PutOff :posts="posts" />
     </div>

@@ -25,7 +25,7 @@ export const changesBetween = (lines: MatterView[], from: number, to: number): b
   lines.flatMap((it) => [it.due, it.until]).some((at) => at !== undefined && from <= at && at < to)
 
 /** The rest is behind 更多. */
-export const LINES_MOST = 7
+export const MAX_LINES = 7
 
 /** Lines by the node of their post. The post with the most urgent line comes first. */
 export function byPost(lines: MatterView[]): Map<string, MatterView[]> {

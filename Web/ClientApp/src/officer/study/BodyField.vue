@@ -17,7 +17,7 @@ const props = defineProps<{
 const body = defineModel<string>({ required: true })
 const title = defineModel<string>('title', { required: true })
 const MAX_NEWS = 300
-const FILE_MOST = 20 * 1024 * 1024
+const MAX_FILE = 20 * 1024 * 1024
 const KINDS = {
   file: '.docx,.md,.markdown,.txt,.html,.htm,.mhtml,.mht,.doc,.wps,.rtf,.pdf',
   picture: 'image/jpeg,image/png,image/webp,image/gif,.heic,.heif',
@@ -43,7 +43,7 @@ const { busy, refusal, submit } = useCommand(async () => {
   try {
     if (!(await props.create())) return
     // One byte too many is enough for the hub to say that the file is too large.
-    const bytes = source.file.slice(0, FILE_MOST + 1, 'application/octet-stream')
+    const bytes = source.file.slice(0, MAX_FILE + 1, 'application/octet-stream')
     const read = await post('/api/study/items/{id}/import', bytes, { id: props.id, name: source.file.name })
     // An item that has another title already gets this one as a heading.
     lines =

@@ -7,7 +7,7 @@ import { withWords } from '@/shared/i18n'
 import { randomId } from '@/shared/live/ids'
 
 /** The questions that an item brings to the daily quiz, or those of an exam. */
-const MOST = 10
+const MAX = 10
 const OPTIONS = 6
 /** No option is marked as right. Such a question can be saved, but not asked. */
 const UNMARKED = -1
@@ -16,7 +16,7 @@ const props = defineProps<{ title?: string; most?: number }>()
 const questions = defineModel<QuizQuestion[]>({ required: true })
 const { t } = useFormat()
 const importing = ref(false)
-const room = computed(() => (props.most ?? MOST) - questions.value.length)
+const room = computed(() => (props.most ?? MAX) - questions.value.length)
 
 const add = () =>
   questions.value.push({ id: randomId(), text: '', options: ['', ''], right: UNMARKED, why: '' })

@@ -5,7 +5,7 @@ import { peopleASeat, placesOf, seatsOf, type Hall } from './seats'
 
 /** The hall of a gathering, drawn from its numbers, with the number of people in the middle. */
 const props = defineProps<Hall>()
-const MOST_MOVING = 12
+const MAX_MOVING = 12
 const { t, count } = useFormat()
 const seats = computed(() => seatsOf(props))
 const places = computed(() => placesOf(seats.value.length))
@@ -26,7 +26,7 @@ const sentence = computed(
 const few = ref(false)
 watch(
   seats,
-  (now, was) => (few.value = now.filter((seat, index) => seat !== was[index]).length <= MOST_MOVING),
+  (now, was) => (few.value = now.filter((seat, index) => seat !== was[index]).length <= MAX_MOVING),
 )
 </script>
 

@@ -14,7 +14,7 @@ export interface Hall {
 }
 
 /** Up to so many people have a seat each. */
-export const MOST_SEATS = 120
+export const MAX_SEATS = 120
 /** The front row's radius where the last row's is 1: between them and the speaker stands the figure. */
 const FRONT = 0.48
 const WIDEST_STEP = 0.5
@@ -22,7 +22,7 @@ const WIDEST_STEP = 0.5
 /** How many people one seat stands for: 1 up to 120 people, then 2, 5, 10, 20 … */
 export function peopleASeat(people: number): number {
   for (let ten = 1; ; ten *= 10)
-    for (const unit of [ten, 2 * ten, 5 * ten]) if (people <= MOST_SEATS * unit) return unit
+    for (const unit of [ten, 2 * ten, 5 * ten]) if (people <= MAX_SEATS * unit) return unit
 }
 
 /** What stands on each seat, from the front: a seat's place never says whose it is. */

@@ -2,7 +2,7 @@ import { linkedRoom } from './entrance'
 
 /** For each person who is expected: the crowd's own way in, and the time over which its other requests are spread. */
 const EACH_MS = { rush: 6, spread: 24 }
-const LEAST_MS = 3_000
+const MIN_MS = 3_000
 /** A larger crowd has more nodes. */
 const MAX_CROWD = 10_000
 /** From this width on, the officers' places stand beside a room. */
@@ -50,11 +50,11 @@ if (unseen) addEventListener('resize', () => innerWidth < RAIL_PX || leaveRoom()
 /** Together, the requests would open a connection each, and could hold all the threads that also pass on the sound. */
 async function askInTurn(): Promise<void> {
   // The wait ends even if one of them hangs or fails.
-  setTimeout(leaveCrowd, LEAST_MS)
+  setTimeout(leaveCrowd, MIN_MS)
   for (const ask of deferred ?? []) if (deferred?.delete(ask)) await ask()
 }
 
 export function seatedAmong(expected: number): void {
   const each = EACH_MS.rush + Math.random() * EACH_MS.spread
-  setTimeout(askInTurn, LEAST_MS + Math.min(expected, MAX_CROWD) * each)
+  setTimeout(askInTurn, MIN_MS + Math.min(expected, MAX_CROWD) * each)
 }

@@ -5,7 +5,7 @@ import { get } from '@/shared/api/http'
 import type { NamesakeHint } from '@/shared/api/schema'
 import { useSession } from '@/shared/stores/session'
 
-const MEMBERS_MOST = 100
+const MAX_MEMBERS = 100
 /** Thousands open these in the same minute, so they ask only once two of a name have spoken. */
 const CROWDED = /^\/($|room\/|chat\/)/
 
@@ -39,8 +39,8 @@ async function ask() {
   const members = [...waitingNames].flatMap((name) => [...(shown.get(name) ?? [])])
   waitingNames.clear()
   if (!getActivePinia() || useSession().state !== 'in') return
-  for (let at = 0; at < members.length; at += MEMBERS_MOST) {
-    const some = members.slice(at, at + MEMBERS_MOST)
+  for (let at = 0; at < members.length; at += MAX_MEMBERS) {
+    const some = members.slice(at, at + MAX_MEMBERS)
     const found = (await get('/api/namesakes', { members: some.join() })).hints
     for (const member of some) {
       const hint = found[member]

@@ -14,7 +14,7 @@ import { useGet } from '@/shared/reading/useGet'
 /** What is connected for signing in, and what the directory's runs came to: counts, never names. */
 const LOOK_MS = 2_000
 /** Each look keeps the session alive, so they come to an end. */
-const LOOKS_MOST = 90
+const MAX_LOOKS = 90
 const { t, count, dayClock } = useFormat()
 const { data, refusal, load } = useGet('/api/admin/directory')
 const latest = computed(() => data.value?.runs[0])
@@ -40,7 +40,7 @@ let timer: ReturnType<typeof setTimeout> | undefined
 watch(data, () => {
   clearTimeout(timer)
   looks = busy.value ? looks + 1 : 0
-  if (busy.value && looks <= LOOKS_MOST) timer = setTimeout(() => load(), LOOK_MS)
+  if (busy.value && looks <= MAX_LOOKS) timer = setTimeout(() => load(), LOOK_MS)
 })
 onUnmounted(() => clearTimeout(timer))
 </script>

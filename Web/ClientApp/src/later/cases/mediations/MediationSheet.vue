@@ -15,7 +15,7 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ close: [] }>()
 const { partyName, readers } = useCaseWords()
-const DATES_MOST = 12
+const MAX_DATES = 12
 // What is accepted is what was shown when the sheet opened, whatever comes meanwhile.
 const { agreement, dates } = props.mediation
 const form = reactive({
@@ -71,7 +71,7 @@ async function send() {
       </button>
     </fieldset>
     <button
-      v-if="step === 'propose' && form.dates.length < DATES_MOST"
+      v-if="step === 'propose' && form.dates.length < MAX_DATES"
       type="button"
       class="button slim"
       data-testid="agreed-add"

@@ -12,7 +12,7 @@ import UnitSelect from '../UnitSelect.vue'
 
 /** Proposes an activity to one of `units`, or changes `activity`. */
 const KINDS = ['roadshow', 'matching', 'sharing', 'visit', 'aid', 'show', 'other'] as const
-const OPTIONS_MOST = 3
+const MAX_OPTIONS = 3
 const props = defineProps<{ units?: HostUnit[]; activity?: ActivityPage }>()
 const emit = defineEmits<{ close: []; saved: [id: string] }>()
 const { t, dayClock } = useFormat()
@@ -146,7 +146,7 @@ async function save() {
     </fieldset>
     <p class="row">
       <button
-        v-if="options.length < OPTIONS_MOST"
+        v-if="options.length < MAX_OPTIONS"
         type="button"
         class="button slim"
         @click="options.push({ ...options.at(-1)!, title: '' })"

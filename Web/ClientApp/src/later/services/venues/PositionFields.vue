@@ -4,13 +4,13 @@ import Field from '@/shared/forms/Field.vue'
 import SystemSelect from './SystemSelect.vue'
 
 const position = defineModel<Partial<Coordinates>>({ required: true })
-const MOST = { longitude: 180, latitude: 90 } as const
+const MAX = { longitude: 180, latitude: 90 } as const
 </script>
 
 <template>
   <SystemSelect v-model="position.system" />
   <Field
-    v-for="(most, name) in MOST"
+    v-for="(most, name) in MAX"
     :key="name"
     v-model="position[name]"
     :label="$t(`venues.fields.${name}`)"

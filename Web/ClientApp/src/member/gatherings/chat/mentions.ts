@@ -1,6 +1,6 @@
 import type { Mentionable } from '@/shared/api/schema'
 
-const OFFERED_MOST = 6
+const MAX_OFFERED = 6
 
 /** What stands between an @ and the caret. The @ of a mail address begins no name. */
 export const begunName = (beforeCaret: string) => /(?:^|[^\w.])[@＠]([^\s@＠]*)$/.exec(beforeCaret)?.[1]
@@ -24,5 +24,5 @@ export function matching(people: Mentionable[], begun: string): Mentionable[] {
   const fits = ({ name, pinyin }: Mentionable) =>
     name.toLowerCase().includes(typed) ||
     pinyin.some((way) => way.some((_, at) => spells(letters, way.slice(at))))
-  return [...new Map(people.map((it) => [it.member, it])).values()].filter(fits).slice(0, OFFERED_MOST)
+  return [...new Map(people.map((it) => [it.member, it])).values()].filter(fits).slice(0, MAX_OFFERED)
 }

@@ -9,7 +9,7 @@ import { usePaged } from '@/shared/reading/usePaged'
 const props = defineProps<{ gathering: string }>()
 const picked = defineModel<number[]>({ required: true })
 const MAX_PICKED = 5
-const MOST_LIKED = 20
+const MAX_LIKED = 20
 const { t } = useFormat()
 const {
   items: read,
@@ -23,7 +23,7 @@ const {
           await get('/api/gatherings/{id}/messages', {
             id: props.gathering,
             view: 'liked',
-            count: MOST_LIKED,
+            count: MAX_LIKED,
           })
         ).entries
     const { entries, head } = await get('/api/gatherings/{id}/log', {

@@ -14,7 +14,7 @@ const props = defineProps<{
   /** What follows from a change. */
   note?: string
 }>()
-const NAMES_MOST = 30
+const MAX_NAMES = 30
 const { t, count } = useFormat()
 const isOpen = ref(false)
 const marked = (mark: string) =>
@@ -47,7 +47,7 @@ const figures = computed(() => {
     {{ t('minutes.countsDiffer', { n: count(counts.present) }) }}
   </p>
   <template v-for="(names, mark) in away" :key="mark">
-    <p v-if="names.length && names.length <= NAMES_MOST">
+    <p v-if="names.length && names.length <= MAX_NAMES">
       <span class="quiet">{{ t(`minutes.people.${mark}`) }}</span>
       {{ names.map(nameOf).join(t('minutes.comma')) }}
     </p>

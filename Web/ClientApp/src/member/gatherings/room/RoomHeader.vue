@@ -30,14 +30,14 @@ const waiting = computed(
 )
 /** Nothing is left of a trial that is over. */
 const forgotten = computed(() => brief.value?.trial && !isOpen.value)
-const MOST_COUNTED = 99
+const MAX_COUNTED = 99
 const seen = ref(0)
 /** Only what came since one last looked. */
 const fresh = computed(() => (isOpen.value ? Math.max(0, waiting.value - seen.value) : 0))
 /** Of very many questions a page that has just loaded has only some. */
 const badge = computed(() =>
-  fresh.value > MOST_COUNTED || (fresh.value && props.room.hasMoreQuestions.value)
-    ? `${Math.min(fresh.value, MOST_COUNTED)}+`
+  fresh.value > MAX_COUNTED || (fresh.value && props.room.hasMoreQuestions.value)
+    ? `${Math.min(fresh.value, MAX_COUNTED)}+`
     : fresh.value,
 )
 function more() {

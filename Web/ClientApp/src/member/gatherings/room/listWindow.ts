@@ -1,5 +1,5 @@
 /** How many rows stay in the document at most, and how many when it is cut: 5,000 messages scroll like 80. */
-export const MOST_ROWS = 80
+export const MAX_ROWS = 80
 export const KEPT_ROWS = 60
 /** The window moves by so few that a slow phone draws them within a frame. */
 export const STEP_ROWS = 3
@@ -42,7 +42,7 @@ export class ListWindow {
   up(): boolean {
     if (this.from === 0) return false
     this.from = Math.max(0, this.from - STEP_ROWS)
-    if (this.to - this.from > MOST_ROWS) this.to = this.from + KEPT_ROWS
+    if (this.to - this.from > MAX_ROWS) this.to = this.from + KEPT_ROWS
     return true
   }
 
@@ -54,6 +54,6 @@ export class ListWindow {
   }
 
   private cutTop(): void {
-    if (this.to - this.from > MOST_ROWS) this.from = this.to - KEPT_ROWS
+    if (this.to - this.from > MAX_ROWS) this.from = this.to - KEPT_ROWS
   }
 }

@@ -8,7 +8,7 @@ export interface FoundPage {
   place?: PlaceKey
 }
 
-const MOST = 6
+const MAX = 6
 
 /** How well one name answers what was typed: 0 is not at all. */
 function fit(name: string, typed: string): number {
@@ -44,5 +44,5 @@ export function findPages(places: readonly Place[], who: Who, words: string): Fo
     }))
     .filter((it) => it.fit)
     .sort((a, b) => b.fit - a.fit)
-    .slice(0, MOST)
+    .slice(0, MAX)
 }

@@ -7,12 +7,12 @@ import { useFormat } from '@/shared/format/useFormat'
 const props = defineProps<{ rule: PointRule }>()
 const { t, say } = useFormat()
 /** Messages of one gathering that earn. The hub tells only what a day may give. */
-const SPOKE_MOST = 3
-const LESSON_WEEK_MOST = 5
+const MAX_SPOKE = 3
+const MAX_LESSON_WEEK = 5
 const limit = computed(() => {
   const { rule, cap, today } = props.rule
-  if (rule === 'spoke') return t('points.perGathering', { n: SPOKE_MOST })
-  if (rule === 'lesson') return t('points.perWeek', { n: LESSON_WEEK_MOST })
+  if (rule === 'spoke') return t('points.perGathering', { n: MAX_SPOKE })
+  if (rule === 'lesson') return t('points.perWeek', { n: MAX_LESSON_WEEK })
   if (cap == null) return t('points.noCap')
   return cap > today ? t('points.capLeft', { n: cap - today }) : t('points.capDone')
 })

@@ -15,7 +15,7 @@ import { useSession } from '@/shared/stores/session'
 
 /** Who may see that one belongs to the branch, and from whom it is hidden. */
 const AUDIENCES: Audience[] = ['members', 'officers', 'nobody']
-const MOST = 20
+const MAX = 20
 const { t } = useFormat()
 const session = useSession()
 const audience = ref<Audience>('members')
@@ -105,7 +105,7 @@ const {
             </button>
           </li>
         </ul>
-        <div v-if="conflicts.length < MOST" class="add">
+        <div v-if="conflicts.length < MAX" class="add">
           <input
             ref="field"
             v-model="typed"

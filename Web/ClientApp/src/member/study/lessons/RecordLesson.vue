@@ -17,7 +17,7 @@ import { useForm } from '@/shared/forms/useForm'
 import { randomId } from '@/shared/live/ids'
 import { useGet } from '@/shared/reading/useGet'
 import { useReader } from '@/shared/reading/useReader'
-import { BYTES_MOST, lengthOf, SECONDS_MOST } from './lesson'
+import { MAX_BYTES, lengthOf, MAX_SECONDS } from './lesson'
 import { useLessonOutbox } from './outbox'
 import Sending from './Sending.vue'
 
@@ -26,7 +26,7 @@ const { t } = useFormat()
 const { query } = useRoute()
 const router = useRouter()
 const outbox = useLessonOutbox()
-const { kind, running, converting, made, seconds, fault, start, take, drop } = useRecorder(SECONDS_MOST)
+const { kind, running, converting, made, seconds, fault, start, take, drop } = useRecorder(MAX_SECONDS)
 const title = ref('')
 const item = ref(query.item?.toString())
 const call = ref(query.call?.toString())
@@ -57,7 +57,7 @@ async function chosen(event: Event) {
   const file = input.files?.[0]
   input.value = ''
   if (!file) return
-  if (file.size > BYTES_MOST || ((await secondsOf(file)) ?? 0) > SECONDS_MOST) fault.value = 'lessons.tooLong'
+  if (file.size > MAX_BYTES || ((await secondsOf(file)) ?? 0) > MAX_SECONDS) fault.value = 'lessons.tooLong'
   else take(file)
 }
 
@@ -92,7 +92,7 @@ const isPlainHttp = window.isSecureContext === false
         />
         <div class="spread">
           <p class="running" role="timer" data-testid="record-time" :data-seconds="seconds">
-            {{ lengthOf(seconds) }} / {{ lengthOf(SECONDS_MOST) }}
+            {{ lengthOf(seconds) }} / {{ lengthOf(MAX_SECONDS) }}
           </p>
           <button
             type="button"

@@ -1,5 +1,5 @@
-export const SECONDS_MOST = 300
-export const BYTES_MOST = 200 * 1024 * 1024
+export const MAX_SECONDS = 300
+export const MAX_BYTES = 200 * 1024 * 1024
 
 export const lessonPath = (id: string) => `/study/lessons/${id}`
 

@@ -13,7 +13,7 @@ const props = defineProps<{ node: string }>()
 const minutes = defineModel<string>('minutes', { required: true })
 const decidedOn = defineModel<string>('decidedOn', { required: true })
 const attachment = defineModel<string>('attachment', { required: true })
-const BYTES_MOST = 10 * 1024 * 1024
+const MAX_BYTES = 10 * 1024 * 1024
 const { t, date } = useMoney()
 
 const signed = useFigures(() => get('/api/nodes/{id}/funds/minutes', { id: props.node }), {
@@ -28,7 +28,7 @@ const decisions = computed(() => [
 ])
 
 const file = shallowRef<File>()
-const tooLarge = computed(() => (file.value?.size ?? 0) > BYTES_MOST)
+const tooLarge = computed(() => (file.value?.size ?? 0) > MAX_BYTES)
 const { busy, refusal, submit } = useCommand(async () => {
   attachment.value = ''
   if (file.value && !tooLarge.value)

@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import ConnectionLine from '@/shared/components/ConnectionLine.vue'
 import Loading from '@/shared/components/Loading.vue'
-import { MOST_SEATS } from '@/shared/components/seats'
+import { MAX_SEATS } from '@/shared/components/seats'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
@@ -48,7 +48,7 @@ watch(
 const split = computed(() => room.proceedings.value.split)
 /** With a crowd or a round, what people say gets the width, and the controls take turns behind tabs. */
 const isTabbed = computed(
-  () => live.value && ((counts.value?.present ?? 0) > MOST_SEATS || !!room.proceedings.value.round),
+  () => live.value && ((counts.value?.present ?? 0) > MAX_SEATS || !!room.proceedings.value.round),
 )
 /** Fewer people who write a lot get the width too, but no control folds away under the chair's hands. */
 const isBusy = computed(() => live.value && room.hasViews.value && !isTabbed.value)

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { defineAsyncComponent } from 'vue'
 import { exportPath } from '@/shared/api/gatherings'
-import { MOST_SEATS } from '@/shared/components/seats'
+import { MAX_SEATS } from '@/shared/components/seats'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
@@ -58,7 +58,7 @@ const session = useSession()
         </div>
         <Roster :roster="roster" :room="room" :live="false" />
       </section>
-      <Units v-if="counts && counts.expected > MOST_SEATS" :id="id" class="card" :counts="counts" is-over />
+      <Units v-if="counts && counts.expected > MAX_SEATS" :id="id" class="card" :counts="counts" is-over />
       <Split v-if="timeline" :rows="timeline.byCategory" />
       <Flags :room="room" />
       <Polls :room="room" :live="false" over />

@@ -5,7 +5,7 @@ import { handOn } from '@/shared/components/handOn'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Seats from '@/shared/components/Seats.vue'
-import { MOST_SEATS } from '@/shared/components/seats'
+import { MAX_SEATS } from '@/shared/components/seats'
 import { useFormat } from '@/shared/format/useFormat'
 import { useCommands } from '@/shared/forms/useCommand'
 import { serverNow, useNow } from '@/shared/live/clock'
@@ -60,7 +60,7 @@ const remindAll = () => act(() => room.run('SummonAgain'))
   <section v-if="counts" class="stack roll" tabindex="-1" :aria-label="t('console.roster')">
     <div v-if="counts.expected || live" class="hall">
       <NamedSeats
-        v-if="live && people.length && people.length <= MOST_SEATS"
+        v-if="live && people.length && people.length <= MAX_SEATS"
         :people="people"
         @remind="remind($event.id)"
       />
@@ -94,7 +94,7 @@ const remindAll = () => act(() => room.run('SummonAgain'))
         :figures="reach.figures.value"
       />
       <RefusalNote :refusal="refusal" />
-      <Units v-if="counts.expected > MOST_SEATS" :id="room.id" :counts="counts" @reminded="reach.read" />
+      <Units v-if="counts.expected > MAX_SEATS" :id="room.id" :counts="counts" @reminded="reach.read" />
     </template>
     <Roster :roster="roster" :room="room" :live="live" :reach="reach" @remind="remind" />
     <p v-if="live && !brief?.trial">

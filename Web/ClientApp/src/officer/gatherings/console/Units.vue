@@ -15,7 +15,7 @@ const emit = defineEmits<{ reminded: [] }>()
 const APART_MS = 3_000
 /** Nobody is called twice within this time. */
 const REST_MS = 60_000
-const MOST_DOTS = 60
+const MAX_DOTS = 60
 const { t, count } = useFormat()
 const now = useNow()
 const { data: units, load } = useGet('/api/gatherings/{id}/units', () => ({ id: props.id }))
@@ -27,7 +27,7 @@ watch(
 onUnmounted(() => clearTimeout(soon))
 
 const absent = (it: UnitTurnout) => it.expected - it.present - it.excused
-const dots = (it: UnitTurnout) => Math.min(it.expected, MOST_DOTS)
+const dots = (it: UnitTurnout) => Math.min(it.expected, MAX_DOTS)
 const here = (it: UnitTurnout) => (props.isOver ? it.present : it.inside)
 const taken = (it: UnitTurnout) => Math.ceil((here(it) / it.expected) * dots(it))
 const remindedAt = reactive(new Map<string, number>())

@@ -13,7 +13,7 @@ import Pending from '@/shared/pages/Pending.vue'
 import { useReader } from '@/shared/reading/useReader'
 
 /** The office's own Word form for 会议记录. */
-const BYTES_MOST = 5 * 1024 * 1024
+const MAX_BYTES = 5 * 1024 * 1024
 const { t, dayClock } = useFormat()
 const desk = useDeskNode()
 const id = desk.node
@@ -28,7 +28,7 @@ const braced = (name: string) => `{{${name}}}`
 
 async function send(file: File) {
   const tooLarge = t('documents.tooLarge')
-  if (file.size > BYTES_MOST)
+  if (file.size > MAX_BYTES)
     throw new RefusedError({ rule: 'record-form.size', zh: tooLarge, en: tooLarge }, 413)
   await storeFile('/api/nodes/{id}/record-form', file, { id: id.value, name: file.name })
 }

@@ -19,11 +19,11 @@ const props = defineProps<{
   material?: { id: string; title: string }[]
 }>()
 const items = defineModel<AgendaItem[]>({ required: true })
-const MOST = 20
+const MAX = 20
 const { t } = useFormat()
 const list = ref<HTMLElement>()
 const first = computed(() => props.fixed ?? 0)
-const free = computed(() => MOST - items.value.length)
+const free = computed(() => MAX - items.value.length)
 
 function splice(at: number, remove: number, ...added: AgendaItem[]) {
   items.value = [...items.value.slice(0, at), ...added, ...items.value.slice(at + remove)]

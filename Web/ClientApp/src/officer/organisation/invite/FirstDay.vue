@@ -18,7 +18,7 @@ const props = defineProps<{
   /** A meeting takes up the phone's screen, so advice waits until it is over. */
   crowded: boolean
 }>()
-const NAMES_MOST = 3
+const MAX_NAMES = 3
 const { t, count } = useFormat()
 const { data: joining, load } = useJoining(() => props.node)
 const key = `hub.first-day.${props.node}`
@@ -32,9 +32,9 @@ const isNew = computed(() => !isPutAway.value && (missing.value > 0 || joining.v
 const ready = computed(() => matching(joining.value?.claims ?? []))
 const doubtful = computed(() => joining.value?.claims.filter((it) => it.verdict !== 'matches').length ?? 0)
 const waiting = computed(() =>
-  t(ready.value.length > NAMES_MOST ? 'invite.today.waitMany' : 'invite.today.wait', {
+  t(ready.value.length > MAX_NAMES ? 'invite.today.waitMany' : 'invite.today.wait', {
     names: ready.value
-      .slice(0, NAMES_MOST)
+      .slice(0, MAX_NAMES)
       .map((it) => it.name)
       .join(t('invite.and')),
     n: ready.value.length,

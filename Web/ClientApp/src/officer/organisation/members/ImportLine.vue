@@ -12,15 +12,15 @@ import { useReader } from '@/shared/reading/useReader'
 /** One import, and the way to undo it: first what that would do. */
 const props = defineProps<{ it: RecentImport }>()
 const emit = defineEmits<{ done: [outcome: RosterOutcome] }>()
-const NAMED_MOST = 50
+const MAX_NAMED = 50
 const { t, count, dayClock } = useFormat()
 const remove = ref<string[]>([])
 const going = computed(() => preview.value?.people.filter((one) => !one.stays) ?? [])
 const undecided = computed(() => preview.value?.people.filter((one) => one.stays) ?? [])
 const names = computed(
   () =>
-    going.value.slice(0, NAMED_MOST).map(nameOf).join(t('members.separator')) +
-    (going.value.length > NAMED_MOST ? '…' : ''),
+    going.value.slice(0, MAX_NAMED).map(nameOf).join(t('members.separator')) +
+    (going.value.length > MAX_NAMED ? '…' : ''),
 )
 const effects = computed(() => {
   const { reverted = 0, surviving = 0, posts = 0, nodes = 0 } = preview.value ?? {}

@@ -18,14 +18,14 @@ const props = defineProps<{
   branch?: string
 }>()
 const emit = defineEmits<{ done: [outcome: RosterOutcome] }>()
-const NAMED_MOST = 10
+const MAX_NAMED = 10
 const { t } = useFormat()
 const router = useRouter()
 const reason = ref('')
 const members = computed(() => props.people.map((it) => it.member))
 const names = computed(() => {
-  const named = props.people.slice(0, NAMED_MOST).map(nameOf).join(t('members.separator'))
-  return props.people.length > NAMED_MOST
+  const named = props.people.slice(0, MAX_NAMED).map(nameOf).join(t('members.separator'))
+  return props.people.length > MAX_NAMED
     ? t('members.andMore', { names: named, n: props.people.length })
     : named
 })

@@ -42,10 +42,10 @@ const stars = ref([...(last?.stars ?? [])])
 const nodes = ref(start.nodes)
 const sum = computed(() => criteria.value.reduce((all, it) => all + Number(it.weight), 0))
 const hasClimate = computed(() => criteria.value.some((it) => it.figures.includes('flagsInTime')))
-const FIGURES_MOST = 3
+const MAX_FIGURES = 3
 
 /** There is always one empty choice more, up to the limit. */
-const slotsOf = (it: Criterion) => [...it.figures, ''].slice(0, FIGURES_MOST)
+const slotsOf = (it: Criterion) => [...it.figures, ''].slice(0, MAX_FIGURES)
 function choose(it: Criterion, nth: number, event: Event) {
   it.figures[nth] = (event.target as HTMLSelectElement).value
   it.figures = [...new Set(it.figures.filter(Boolean))]

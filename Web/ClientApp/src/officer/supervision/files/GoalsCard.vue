@@ -12,7 +12,7 @@ import { nameOf } from '@/shared/pages/people'
 /** A year's goals: proposed by one side, agreed by the other, and marked by the level above with the facts beside them. */
 const props = defineProps<{ file: SecretaryFile }>()
 const emit = defineEmits<{ changed: [] }>()
-const MOST = 5
+const MAX = 5
 const MARKS = ['reached', 'partly', 'missed'] as const
 const ASKS: Partial<Record<GoalView['steps'][number], string>> = {
   mark: 'assessment.reason',
@@ -85,7 +85,7 @@ function send(text: string) {
         </p>
       </li>
     </ul>
-    <template v-if="file.goals.length < MOST">
+    <template v-if="file.goals.length < MAX">
       <button
         v-for="it in file.goalPosts"
         :key="it.node"

@@ -13,7 +13,7 @@ import { firstDay, periodOf, today } from './periods'
 /** A new form. It begins as the month's report, which needs no question. */
 const props = defineProps<{ node: string }>()
 const emit = defineEmits<{ close: [] }>()
-const QUESTIONS_MOST = 5
+const MAX_QUESTIONS = 5
 const { t, say } = useFormat()
 const router = useRouter()
 const { definitions } = useDefinitions()
@@ -88,7 +88,7 @@ async function issue() {
       </select>
     </div>
     <button
-      v-if="form.questions.length < QUESTIONS_MOST"
+      v-if="form.questions.length < MAX_QUESTIONS"
       type="button"
       class="button"
       data-testid="form-ask"
