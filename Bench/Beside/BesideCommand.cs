@@ -45,8 +45,8 @@ internal static class BesideCommand
         {
             if (
                 result.GetResult(members)?.Tokens is [var count]
-                && int.TryParse(count.Value, out var asked)
-                && asked < 2
+                && int.TryParse(count.Value, out var requested)
+                && requested < 2
             )
             {
                 result.AddError("--members must be at least 2.");

@@ -61,14 +61,14 @@ internal sealed class PayingCrowd(BenchHub hub, HubDatabase database, PaymentsPl
     /// <summary>Null if nothing is left to pay.</summary>
     public async Task<string?> OrderAsync(int member, int channel, CancellationToken cancellation)
     {
-        var asked = new PayDues((PayChannel)(channel % 3), _month, Fen);
-        var answer = await PostAsync(member, "/api/me/dues/orders", asked, cancellation);
+        var requested = new PayDues((PayChannel)(channel % 3), _month, Fen);
+        var answer = await PostAsync(member, "/api/me/dues/orders", requested, cancellation);
         if (JsonSerializer.Deserialize<Checkout>(answer, ApiJson.Options) is not { Url: { } url } checkout)
         {
             return null;
         }
 
-        await (asked.Channel == PayChannel.Alipay ? PaymentsPlayed.Open(url) : Task.CompletedTask);
+        await (requested.Channel == PayChannel.Alipay ? PaymentsPlayed.Open(url) : Task.CompletedTask);
         return checkout.Id;
     }
 

@@ -87,8 +87,8 @@ internal static class FanoutCommand
         {
             if (
                 result.GetResult(rounds)?.Tokens is [var count]
-                && int.TryParse(count.Value, out var asked)
-                && asked < 1
+                && int.TryParse(count.Value, out var requested)
+                && requested < 1
             )
             {
                 result.AddError("--rounds must be at least 1.");

@@ -69,7 +69,7 @@ public static class Targets
                 Shape.ClientId(text);
                 PlainText.Clean(Shape.Short(text), lines: true);
                 break;
-            case PostAsk post when Shape.ClientId(post.ClientId) && AskShape.Picture(post.Picture):
+            case PostRequest post when Shape.ClientId(post.ClientId) && RequestShape.Picture(post.Picture):
                 PlainText.Clean(Shape.Short(post.Text), lines: true);
                 break;
         }

@@ -59,8 +59,8 @@ internal static class PhoneCommand
         command.SetAction(
             (parsed, cancellation) =>
                 RunAsync(
-                    parsed.GetValue(latency) is { Length: > 0 } asked
-                        ? [.. asked.Select(static ms => Network.Slow3G with { LatencyMs = ms })]
+                    parsed.GetValue(latency) is { Length: > 0 } requested
+                        ? [.. requested.Select(static ms => Network.Slow3G with { LatencyMs = ms })]
                         : [Network.Slow3G, Network.DevTools],
                     parsed.GetValue(slower),
                     parsed.GetValue(runs),

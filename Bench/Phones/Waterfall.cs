@@ -23,13 +23,13 @@ internal sealed class Waterfall
             );
         phone.Event("Network.loadingFinished").OnEvent += (_, told) =>
         {
-            if (_asked.TryGetValue(IdOf(told), out var asked))
+            if (_asked.TryGetValue(IdOf(told), out var requested))
             {
                 _done.Enqueue(
                     new Transfer(
-                        asked.Path,
-                        asked.From,
-                        asked.From + MsOf(told, "timestamp") - asked.Ticks,
+                        requested.Path,
+                        requested.From,
+                        requested.From + MsOf(told, "timestamp") - requested.Ticks,
                         (int)told!.Value.GetProperty("encodedDataLength").GetDouble()
                     )
                 );

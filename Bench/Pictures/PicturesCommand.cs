@@ -52,7 +52,7 @@ internal static class PicturesCommand
             (parsed, _) =>
                 TakeAsync(
                     parsed.GetValue(folder)!,
-                    parsed.GetValue(widths) is { Length: > 0 } asked ? asked : Widths,
+                    parsed.GetValue(widths) is { Length: > 0 } requested ? requested : Widths,
                     parsed.GetValue(dark),
                     parsed.GetValue(language) == "en",
                     parsed.GetValue(newHub),

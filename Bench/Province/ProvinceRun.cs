@@ -45,27 +45,27 @@ internal static class ProvinceRun
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
-    public static async Task<ProvinceFigures> RunAsync(ProvinceAsked asked, string? dll, CancellationToken cancellation)
+    public static async Task<ProvinceFigures> RunAsync(ProvinceAsked request, string? dll, CancellationToken cancellation)
     {
         dll ??= Repository.Hub;
         var folder = Directory.CreateTempSubdirectory("hub-province-").FullName;
         try
         {
-            var plan = new ProvincePlan(asked.Nodes, asked.Members);
+            var plan = new ProvincePlan(request.Nodes, request.Members);
             var (tree, people) = (Path.Combine(folder, "tree.csv"), Path.Combine(folder, "people.csv"));
             plan.WriteTree(tree);
             plan.WritePeople(people);
             await SayAsync($"{plan.Nodes} organisations, {plan.Members} people: importing");
-            var import = await ProvinceImport.RunAsync(dll, folder, asked.Database, tree, people, cancellation);
+            var import = await ProvinceImport.RunAsync(dll, folder, request.Database, tree, people, cancellation);
             await SayAsync($"imported in {import:F1} s");
             var sessions = await ProvinceSessions.OpenAsync(
-                new StorageOptions { Data = folder, Postgres = asked.Database },
-                asked.Virtual == 0 ? 0 : VirtualJoin.Measured,
-                ProvinceLoad.Of(asked.Rate * asked.Seconds).Transfers,
-                ProvinceLoad.Of(asked.Rate * asked.Seconds).Moves,
+                new StorageOptions { Data = folder, Postgres = request.Database },
+                request.Virtual == 0 ? 0 : VirtualJoin.Measured,
+                ProvinceLoad.Of(request.Rate * request.Seconds).Transfers,
+                ProvinceLoad.Of(request.Rate * request.Seconds).Moves,
                 cancellation
             );
-            return await MeasureAsync(asked, plan, import, sessions, dll, folder, cancellation);
+            return await MeasureAsync(request, plan, import, sessions, dll, folder, cancellation);
         }
         finally
         {
@@ -74,7 +74,7 @@ internal static class ProvinceRun
     }
 
     private static async Task<ProvinceFigures> MeasureAsync(
-        ProvinceAsked asked,
+        ProvinceAsked request,
         ProvincePlan plan,
         double import,
         ProvinceSessions sessions,
@@ -83,7 +83,7 @@ internal static class ProvinceRun
         CancellationToken cancellation
     )
     {
-        string[] where = asked.Database is null ? [] : ["--database", asked.Database];
+        string[] where = request.Database is null ? [] : ["--database", request.Database];
         var cold = Stopwatch.StartNew();
         await using var hub = await ServerProcess.StartAsync(dll, ["run", "--port", "0", "--data", folder, .. where]);
         using var http = new ProvinceHttp(hub.Url);
@@ -93,32 +93,32 @@ internal static class ProvinceRun
         await SayAsync($"the root answers {start:F1} s after the start; {hub.Resident() / 1024} MB");
 
         var changes = new ProvinceChanges(http, sessions);
-        await changes.PrepareAsync(ProvinceLoad.Of(asked.Rate * asked.Seconds).Corrections, cancellation);
+        await changes.PrepareAsync(ProvinceLoad.Of(request.Rate * request.Seconds).Corrections, cancellation);
         (string, long)? guesthouse =
             sessions.Joiners.Length == 0
                 ? null
                 : await VirtualJoin.FoundAsync(http, sessions.Root, "来去自由虚拟党支部", cancellation);
         var (count, load) = (changes.Prepared, new ProvinceLoad(http, sessions, changes));
         await SayAsync(
-            $"{count} corrections are prepared by censuses in {sessions.Cities.Length} cities; sending {asked.Rate} commands a second"
+            $"{count} corrections are prepared by censuses in {sessions.Cities.Length} cities; sending {request.Rate} commands a second"
         );
         var joins =
             sessions.Joiners.Length == 0
                 ? null
                 : await VirtualJoin.PrepareAsync(
                     http,
-                    new StorageOptions { Data = folder, Postgres = asked.Database },
+                    new StorageOptions { Data = folder, Postgres = request.Database },
                     sessions.Root,
                     sessions.Joiners,
-                    asked.Virtual,
+                    request.Virtual,
                     cancellation
                 );
         var before = await lag.RegisteredAsync(cancellation);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var watching = lag.WatchAsync(stop.Token);
         var clock = Stopwatch.StartNew();
-        var joining = joins?.BesideAsync(TimeSpan.FromSeconds(asked.Seconds), cancellation);
-        await load.RunAsync(asked.Rate, guesthouse, cancellation);
+        var joining = joins?.BesideAsync(TimeSpan.FromSeconds(request.Seconds), cancellation);
+        await load.RunAsync(request.Rate, guesthouse, cancellation);
         var rate = load.Commands / clock.Elapsed.TotalSeconds;
         await CaughtUpAsync(lag, before + count, cancellation);
         // One more reading, so that the last change has one.
@@ -145,7 +145,7 @@ internal static class ProvinceRun
             beside?.P95Ms,
             alone?.P50Ms,
             alone?.P95Ms,
-            joins is null ? 0 : asked.Virtual,
+            joins is null ? 0 : request.Virtual,
             hub.Resident() / 1024,
             differences,
             Math.Round(rate, 1),

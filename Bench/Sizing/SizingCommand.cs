@@ -48,9 +48,9 @@ internal static class SizingCommand
         command.SetAction(
             async (parsed, cancellation) =>
             {
-                var (file, asked) = (parsed.GetValue(breaks) ?? Kept, parsed.GetValue(measure) ?? []);
+                var (file, requested) = (parsed.GetValue(breaks) ?? Kept, parsed.GetValue(measure) ?? []);
                 var measured = File.Exists(file) ? Report.Read<List<MeasuredBreak>>(file) : [];
-                foreach (var size in Plan.Where(it => asked.Contains("all") || asked.Contains($"{it}")))
+                foreach (var size in Plan.Where(it => requested.Contains("all") || requested.Contains($"{it}")))
                 {
                     measured.RemoveAll(it => it.Members == size);
                     measured.Add(

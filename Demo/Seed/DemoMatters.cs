@@ -10,7 +10,7 @@ namespace Demo.Seed;
 internal static class DemoMatters
 {
     /// <param name="members">Of the branch whose secretary can sign in.</param>
-    public static async Task AskAsync(IServiceProvider services, IReadOnlyList<Actor> members)
+    public static async Task SubmitAsync(IServiceProvider services, IReadOnlyList<Actor> members)
     {
         // One is late, the others have time.
         await CorrectAsync(17, members[3], CorrectionField.Phone, "13800138000", "换了手机号");
@@ -36,7 +36,7 @@ internal static class DemoMatters
             .GetRequiredService<IGrainFactory>()
             .GetGrain<IConsultationGrain>(Question)
             .Open(
-                new Ask(
+                new OpenConsultation(
                     members[5],
                     ConsultationTopic.Development,
                     "转正要交哪几份材料",
@@ -52,10 +52,10 @@ internal static class DemoMatters
                 .CreateInstance<CorrectionService>(services, Commands(days))
                 .File(by.Member, new FileCorrection($"demo-{field}", field, wanted, reason));
 
-        async Task DeclareAsync(int days, string id, Declare asked) =>
+        async Task DeclareAsync(int days, string id, Declare request) =>
             await ActivatorUtilities
                 .CreateInstance<DeclarationService>(services, Commands(days), DemoTime.Ago(services, days))
-                .Declare(id, null, asked, null);
+                .Declare(id, null, request, null);
 
         CommandRunner Commands(int days) =>
             ActivatorUtilities.CreateInstance<CommandRunner>(services, DemoTime.Ago(services, days));

@@ -200,7 +200,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             var programme = await CastAsync(services, stopping);
             await programme.OpenAsync(id);
             _programme.SetResult(programme);
-            await foreach (var part in Task.WhenEach(programme.RunAsync(), AskAndTalkAsync(id, services, stopping)))
+            await foreach (var part in Task.WhenEach(programme.RunAsync(), PlayDiscussionAsync(id, services, stopping)))
             {
                 await part;
             }
@@ -216,7 +216,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
         await _programme.Task is { } programme ? await programme.ReceiveAsync(role) : null;
 
     /// <summary>Those who are there ask what they have to ask, and go on talking for a while.</summary>
-    private async Task AskAndTalkAsync(string id, IServiceProvider services, CancellationToken stopping)
+    private async Task PlayDiscussionAsync(string id, IServiceProvider services, CancellationToken stopping)
     {
         var room = services.GetRequiredService<IGrainFactory>().GetGrain<IGatheringGrain>(id);
         var roster = await room.Roster(0, RoomLimits.RosterPage, null);
@@ -228,10 +228,10 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             [.. people.Skip(Hands).Take(Hands).Select(static who => new RaiseHand(who, Order: false))]
         );
         await (_plans?.PrepareAsync(services, people[1..]) ?? Task.CompletedTask);
-        await DemoMatters.AskAsync(services, [.. people.Where(static who => who.Offices.Length == 0)]);
+        await DemoMatters.SubmitAsync(services, [.. people.Where(static who => who.Offices.Length == 0)]);
         await new DemoCases(services).FileAsync(_secretary, [.. people.Where(static who => who.Offices.Length == 0)]);
         await new DemoRequests(services).FileAsync([.. people.Where(static who => who.Offices.Length == 0)]);
-        await DemoRecords.AskAsync(services, _secretary, people.Last(static who => who.Offices.Length == 0));
+        await DemoRecords.SubmitAsync(services, _secretary, people.Last(static who => who.Offices.Length == 0));
         var assessed = Task.Run(() => DemoAssessments.ConfirmAsync(services, _secretary.Node), stopping);
         foreach (var (nth, line) in DemoTalk.Later.Index())
         {

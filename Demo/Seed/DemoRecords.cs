@@ -79,7 +79,7 @@ internal static class DemoRecords
     }
 
     /// <summary>Done once, by the way anybody does it.</summary>
-    public static async Task AskAsync(IServiceProvider services, Actor secretary, Actor member)
+    public static async Task SubmitAsync(IServiceProvider services, Actor secretary, Actor member)
     {
         var (database, today) = (services.GetRequiredService<HubDatabase>(), DemoTime.Today(services));
         var root = secretary.Path.Split('/')[1];

@@ -68,14 +68,14 @@ internal sealed class FakeTencentSms(Simulator phones)
             : Refused("AuthFailure.SignatureFailure");
     }
 
-    private IResult Serve(string action, JsonNode asked)
+    private IResult Serve(string action, JsonNode request)
     {
         if (phones.Of(Way.Sms).IsLacking($"sms:{action}"))
         {
             return Refused("AuthFailure.UnauthorizedOperation");
         }
 
-        if (asked["SmsSdkAppId"] is { } app && $"{app}" != App)
+        if (request["SmsSdkAppId"] is { } app && $"{app}" != App)
         {
             return Refused("UnauthorizedOperation.SmsSdkAppIdVerifyFail");
         }
@@ -88,7 +88,7 @@ internal sealed class FakeTencentSms(Simulator phones)
             ),
             "DescribeSmsTemplateList" => Answer(
                 "DescribeTemplateStatusSet",
-                asked["TemplateIdSet"]!
+                request["TemplateIdSet"]!
                     .AsArray()
                     .Where(static id => Templates.ContainsKey($"{id}"))
                     .Select(static id => new
@@ -100,17 +100,17 @@ internal sealed class FakeTencentSms(Simulator phones)
             ),
             "SmsPackagesStatistics" => Answer("SmsPackagesStatisticsSet", Array.Empty<object>()),
             _ when phones.Of(Way.Sms).Busy => Refused("RequestLimitExceeded"),
-            _ when (string?)asked["SignName"] != Sign => Refused("FailedOperation.SignatureIncorrectOrUnapproved"),
-            _ => Answer("SendStatusSet", new[] { new { Code = Send(asked) } }),
+            _ when (string?)request["SignName"] != Sign => Refused("FailedOperation.SignatureIncorrectOrUnapproved"),
+            _ => Answer("SendStatusSet", new[] { new { Code = Send(request) } }),
         };
     }
 
     /// <summary>What concerns a number or its text is told in that number's status.</summary>
-    private string Send(JsonNode asked)
+    private string Send(JsonNode request)
     {
-        var phone = ((string)asked["PhoneNumberSet"]![0]!)[^11..];
-        var values = asked["TemplateParamSet"].Deserialize<string[]>()!;
-        var template = Templates.GetValueOrDefault((string)asked["TemplateId"]!);
+        var phone = ((string)request["PhoneNumberSet"]![0]!)[^11..];
+        var values = request["TemplateParamSet"].Deserialize<string[]>()!;
+        var template = Templates.GetValueOrDefault((string)request["TemplateId"]!);
         var refusal =
             phones.IsGone(Way.Sms, phone) ? "InvalidParameterValue.IncorrectPhoneNumber"
             : values.Any(static value => value.Contains("://"))

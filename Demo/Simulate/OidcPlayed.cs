@@ -40,7 +40,7 @@ internal static class OidcPlayed
 
     private static Task Authorize(HttpContext context)
     {
-        if (context.GetOpenIddictServerRequest() is not { } asked)
+        if (context.GetOpenIddictServerRequest() is not { } requested)
         {
             return Results.NotFound().ExecuteAsync(context);
         }
@@ -49,10 +49,10 @@ internal static class OidcPlayed
             ? context.SignInAsync(
                 OpenIddictServerAspNetCoreDefaults.AuthenticationScheme,
                 new ClaimsPrincipal(new ClaimsIdentity([new Claim(Claims.Subject, user)], "company")).SetScopes(
-                    asked.GetScopes()
+                    requested.GetScopes()
                 )
             )
-            : Simulator.AskWho(context.Request, "公司账号").ExecuteAsync(context);
+            : Simulator.ShowSignInForm(context.Request, "公司账号").ExecuteAsync(context);
     }
 
     private static ServiceProvider Build(Simulator company, TimeProvider clock)
@@ -75,20 +75,20 @@ internal static class OidcPlayed
                     .AddEncryptionKey(new SymmetricSecurityKey(RandomNumberGenerator.GetBytes(32)))
                     .Configure(options => options.TimeProvider = clock);
                 server.UseAspNetCore().DisableTransportSecurityRequirement().EnableAuthorizationEndpointPassthrough();
-                On<ValidateAuthorizationRequestContext>(static asked => Admit(asked, asked.ClientId == Client));
+                On<ValidateAuthorizationRequestContext>(static request => Admit(request, request.ClientId == Client));
                 // The client is looked at before its code.
                 On<ValidateTokenRequestContext>(
-                    static asked => Admit(asked, asked is { ClientId: Client, Request.ClientSecret: Secret }),
+                    static request => Admit(request, request is { ClientId: Client, Request.ClientSecret: Secret }),
                     OpenIddictServerHandlers.Exchange.ValidateAuthentication.Descriptor.Order - 1
                 );
-                On<HandleUserInfoRequestContext>(asked =>
+                On<HandleUserInfoRequestContext>(request =>
                 {
-                    var employee = company.Employee(asked.Subject!);
-                    (asked.Claims["employee_number"], asked.Claims[Claims.Name]) = (
+                    var employee = company.Employee(request.Subject!);
+                    (request.Claims["employee_number"], request.Claims[Claims.Name]) = (
                         employee.StaffNumber,
                         employee.Name
                     );
-                    (asked.PhoneNumber, asked.PhoneNumberVerified, asked.Email) = (
+                    (request.PhoneNumber, request.PhoneNumberVerified, request.Email) = (
                         employee.Phone,
                         employee.IsPhoneVerified,
                         employee.Mail
@@ -110,11 +110,11 @@ internal static class OidcPlayed
         return services.BuildServiceProvider();
     }
 
-    private static void Admit(BaseValidatingContext asked, bool isKnown)
+    private static void Admit(BaseValidatingContext request, bool isKnown)
     {
         if (!isKnown)
         {
-            asked.Reject(Errors.InvalidClient);
+            request.Reject(Errors.InvalidClient);
         }
     }
 }

@@ -285,7 +285,7 @@ internal sealed class Simulator(TimeProvider clock)
     {
         if (InHand(phone) is not { } user)
         {
-            return AskWho(phone, "扫码登录");
+            return ShowSignInForm(phone, "扫码登录");
         }
 
         var code = Guid.NewGuid().ToString("N");
@@ -297,7 +297,7 @@ internal sealed class Simulator(TimeProvider clock)
     public static string? InHand(HttpRequest phone) => phone.Cookies[Hand] is { Length: > 0 } user ? user : null;
 
     /// <summary>Stands for the provider's own sign-in or QR code, and then goes on.</summary>
-    public static IResult AskWho(HttpRequest browser, string title) =>
+    public static IResult ShowSignInForm(HttpRequest browser, string title) =>
         Results.Content(
             $"""
             <!doctype html><html lang="zh-CN"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>{title}</title>

@@ -40,14 +40,14 @@ internal sealed class GatheringGrain(
         Proceedings? plan = null
     )
     {
-        var asked = charter.ByKind() with
+        var requested = charter.ByKind() with
         {
             Topic = PlainText.Clean(charter.Topic),
             OpensAt = charter.OpensAt.WholeMilliseconds(),
             SummonedAt = clock.Now(),
         };
-        var refusal = SummonsRules.Ask(Id, by, asked, length, isRepeat: Turn.State is not null)
-            ?? await Found(by, asked, length, plan ?? Proceedings.None);
+        var refusal = SummonsRules.Validate(Id, by, requested, length, isRepeat: Turn.State is not null)
+            ?? await Found(by, requested, length, plan ?? Proceedings.None);
         return refusal is null && Turn.State is { } room
             ? new SummonAnswer(null, room.ToBrief())
             : new SummonAnswer(refusal ?? Rulebook.Uncertain, null);
@@ -60,7 +60,7 @@ internal sealed class GatheringGrain(
             return Turn.Missing;
         }
 
-        return room.Planning.AskStart(by) ?? (room.IsOpen ? null : await Open(startedBy: by));
+        return room.Planning.AuthorizeStart(by) ?? (room.IsOpen ? null : await Open(startedBy: by));
     }
 
     public async Task<Refusal?> Reopen(Actor by)
@@ -97,7 +97,7 @@ internal sealed class GatheringGrain(
             static refusal => refusal
         );
 
-        Refusal? AskReopen(Room room) => ReopenRules.Ask(by, room.Charter, room.Terms, room.IsEnteredLate, Now);
+        Refusal? AskReopen(Room room) => ReopenRules.Validate(by, room.Charter, room.Terms, room.IsEnteredLate, Now);
     }
 
     public async Task Reread()
@@ -136,7 +136,7 @@ internal sealed class GatheringGrain(
             return new SplitAnswer(Turn.Missing, []);
         }
 
-        if (hall.Splitting.AskSplit(by, request) is { } wrong)
+        if (hall.Splitting.ValidateSplit(by, request) is { } wrong)
         {
             return new SplitAnswer(wrong, []);
         }
@@ -331,19 +331,19 @@ internal sealed class GatheringGrain(
     private async ValueTask<Room?> ReadableBy(Actor by) =>
         KnownTo(by) is { } room && !await Reader.HadLapsedByTheEnd(room, by) ? room : null;
 
-    private async Task<Refusal?> Found(Actor by, GatheringCharter asked, TimeSpan length, Proceedings plan)
+    private async Task<Refusal?> Found(Actor by, GatheringCharter request, TimeSpan length, Proceedings plan)
     {
         if (Turn.State is null)
         {
-            var terms = new GatheringTerms(GatheringState.Planned, null, asked.OpensAt + length, null, 0)
+            var terms = new GatheringTerms(GatheringState.Planned, null, request.OpensAt + length, null, 0)
             {
                 Proceedings = plan,
             };
-            await store.Create(asked, terms, Guid.NewGuid().ToString("N")[..8], CancellationToken.None);
+            await store.Create(request, terms, Guid.NewGuid().ToString("N")[..8], CancellationToken.None);
         }
 
         return await Turn.Load() is not { } room ? Turn.Missing
-            : !SummonsRules.IsRepeatOf(room.Charter, by, asked) ? Rulebook.Conflict
+            : !SummonsRules.IsRepeatOf(room.Charter, by, request) ? Rulebook.Conflict
             : room.Terms.State != GatheringState.Planned ? null
             : room.Charter.OpensAt <= Now ? await Open()
             : await Turn.Change(static (_, draft) => draft.News.Add(("planned", null)));

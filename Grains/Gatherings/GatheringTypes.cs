@@ -59,7 +59,7 @@ public static class GatheringTypes
 
     /// <summary>Why an organisation can't hold this kind of meeting; null if it can.</summary>
     /// <param name="committee">How many people hold its committee posts.</param>
-    public static Refusal? AskOffered(this GatheringType type, NodeKind node, int committee)
+    public static Refusal? ValidateOffered(this GatheringType type, NodeKind node, int committee)
     {
         var branch = node is NodeKind.Branch or NodeKind.JointBranch;
         var elects = branch || node is NodeKind.GeneralBranch or NodeKind.Committee;

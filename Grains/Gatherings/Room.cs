@@ -188,7 +188,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
         }
     }
 
-    Refusal? IConversationHost.AskWrite(Actor author) => Steering.AskWrite(author);
+    Refusal? IConversationHost.AuthorizeWrite(Actor author) => Steering.AuthorizeWrite(author);
 
     Entry IConversationHost.Complete(Entry message, Actor author)
     {

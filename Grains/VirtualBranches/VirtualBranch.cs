@@ -67,7 +67,7 @@ public sealed record VirtualBranchRow(
     /// queue.
     /// </summary>
     public bool IsUnder(Actor actor) =>
-        (CountyPath is { } county ? Rights.AskOfficer(actor, county) : Rights.AskOperator(actor)) is null;
+        (CountyPath is { } county ? Rights.AuthorizeOfficer(actor, county) : Rights.AuthorizeOperator(actor)) is null;
 }
 
 /// <summary>A running election of a secretary: self-nomination, one secret vote a member, plurality.</summary>

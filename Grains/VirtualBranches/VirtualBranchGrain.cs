@@ -91,7 +91,7 @@ internal sealed class VirtualBranchGrain(
         }
 
         var rules = Rules(row, await queries.Place(Id, by.Member), [], clock.Now());
-        if (rules.AskElector(by) is { } refusal)
+        if (rules.AuthorizeElector(by) is { } refusal)
         {
             return await queries.LastElection(Id) is { } last && await boxes.HasTaken(last, by.Member, request)
                 ? null

@@ -14,7 +14,7 @@ internal sealed partial class VirtualRules
     private Changes Accept(Actor by, long pledge) =>
         row.Heir != by.Member || !place.Member ? VirtualRefusals.Offer
         : row.Election is not null ? VirtualRefusals.Electing
-        : (AskLeader(row.Kind, by) ?? AskPledge(pledge)) is { } refusal ? refusal
+        : (AuthorizeLeader(row.Kind, by) ?? ValidatePledge(pledge)) is { } refusal ? refusal
         : Done(by, "accepted", VirtualActions.HandOver, $"{row.Secretary} > {by.Member}")
             .Save(row, Seen(row) with { Secretary = by.Member, Heir = null })
             .PassPost(row, by.Member, now)
@@ -22,7 +22,7 @@ internal sealed partial class VirtualRules
 
     private Changes Stand(Actor by, long pledge)
     {
-        if (AskElector(by) is { } notYours)
+        if (AuthorizeElector(by) is { } notYours)
         {
             return notYours;
         }
@@ -30,7 +30,7 @@ internal sealed partial class VirtualRules
         var election = row.Election!;
         var free = Enumerable.Range(0, election.Places.Count + 1).Except(election.Places.Values).First();
         return election.Candidates.Contains(by.Member) ? new Changes().Answer("stands")
-            : (AskLeader(row.Kind, by) ?? AskPledge(pledge)) is { } refusal ? refusal
+            : (AuthorizeLeader(row.Kind, by) ?? ValidatePledge(pledge)) is { } refusal ? refusal
             : free >= VirtualBranchLimits.MaxCandidates ? VirtualRefusals.Candidates
             : Done(by, "stands", VirtualActions.Stand, election.Id)
                 .Save(row, row)
@@ -151,13 +151,13 @@ internal sealed partial class VirtualRules
         int VotesOf(string candidate) => tally.Counts[election.Places[candidate]];
     }
 
-    public Refusal? AskElector(Actor by) =>
+    public Refusal? AuthorizeElector(Actor by) =>
         !place.Member ? VirtualRefusals.NotMember
         : row.Election is null || now >= row.Election.ClosesAt ? VirtualRefusals.Election
         : !Rights.IsPartyMember(by.Category) ? RightRefusals.NotMember
         : place.Elector ? null
         : VirtualRefusals.Elector;
 
-    private Refusal? AskPledge(long version) =>
+    private Refusal? ValidatePledge(long version) =>
         row.Kind == NodeKind.LifeGroup || Signs(SignedText.Pledge, version) ? null : VirtualRefusals.Texts;
 }

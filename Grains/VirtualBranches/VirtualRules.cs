@@ -41,7 +41,7 @@ internal sealed partial class VirtualRules(
             return new Changes().Answer(place.Member ? "joined" : "requested");
         }
 
-        var refusal = AskBelonging(row.Kind, by, options)
+        var refusal = AuthorizeBelonging(row.Kind, by, options)
             ?? (
                 row.State == VirtualState.Suspended ? RightRefusals.VirtualSuspended
                 : row.Kind == NodeKind.Virtual && !Signs(SignedText.Rules, join.Rules) ? VirtualRefusals.Texts
@@ -122,9 +122,9 @@ internal sealed partial class VirtualRules(
             .Sign(row, by.Member, SignedText.Rules, sign.Rules, now)
             .Sign(row, by.Member, SignedText.Pledge, sign.Pledge, now);
 
-    private Changes Change(Actor by, ChangeVirtual asked)
+    private Changes Change(Actor by, ChangeVirtual request)
     {
-        var stored = asked with
+        var stored = request with
         {
             Name = row.Name,
             Topic = row.Topic,
@@ -132,10 +132,10 @@ internal sealed partial class VirtualRules(
             OpenJoining = row.OpenJoining,
             MemberSummons = row.MemberSummons,
         };
-        var clash = Edits.Merge(asked, stored, out var change);
+        var clash = Edits.Merge(request, stored, out var change);
         var (name, topic, about) = Cleaned(change.Name, change.Topic, change.About);
         return !Leads(by) ? VirtualRefusals.LeaderOnly
-            : (clash ?? AskWords(name, topic, about)) is { } refusal ? refusal
+            : (clash ?? ValidateWords(name, topic, about)) is { } refusal ? refusal
             : Done(by, "changed", VirtualActions.Change)
                 .Save(
                     row,
@@ -187,7 +187,7 @@ internal sealed partial class VirtualRules(
         };
     }
 
-    public static Refusal? AskBelonging(NodeKind kind, Actor actor, VirtualBranchOptions options) =>
+    public static Refusal? AuthorizeBelonging(NodeKind kind, Actor actor, VirtualBranchOptions options) =>
         kind == NodeKind.LifeGroup && (Rights.IsInDevelopment(actor.Category) || actor.Category == Category.SeatHolder)
             ? null
         : !Rights.IsPartyMember(actor.Category) ? RightRefusals.NotMember
@@ -199,13 +199,13 @@ internal sealed partial class VirtualRules(
     /// A secretary has the right to be chosen: a full member, wherever the formal relation is. A life group is led by
     /// any member.
     /// </summary>
-    public static Refusal? AskLeader(NodeKind kind, Actor actor) =>
+    public static Refusal? AuthorizeLeader(NodeKind kind, Actor actor) =>
         kind == NodeKind.Virtual && actor.Category != Category.Full ? VirtualRefusals.Leader : null;
 
     public static (string Name, string Topic, string About) Cleaned(string? name, string? topic, string? about) =>
         (PlainText.Clean(name), PlainText.Clean(topic), PlainText.Clean(about, lines: true));
 
-    public static Refusal? AskWords(string name, string topic, string about) =>
+    public static Refusal? ValidateWords(string name, string topic, string about) =>
         PlainText.CodePoints(name) is 0 or > VirtualBranchLimits.NameCodePoints ? VirtualRefusals.Name
         : PlainText.CodePoints(topic) is 0 or > VirtualBranchLimits.TopicCodePoints ? VirtualRefusals.Topic
         : PlainText.CodePoints(about) > VirtualBranchLimits.AboutCodePoints ? VirtualRefusals.About

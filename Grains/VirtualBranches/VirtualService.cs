@@ -44,24 +44,24 @@ public sealed class VirtualService(
     }
 
     /// <summary>Puts a new version of a text in force: officers of the root. Its number makes it happen once.</summary>
-    public async Task<Refusal?> Publish(Actor by, PublishText asked)
+    public async Task<Refusal?> Publish(Actor by, PublishText request)
     {
-        if (Rights.AskOperator(by) is not null)
+        if (Rights.AuthorizeOperator(by) is not null)
         {
             return RightRefusals.OperatorOnly;
         }
 
         var now = clock.Now();
-        var current = (await queries.Texts(DateTimeOffset.MaxValue)).FirstOrDefault(t => t.Document == asked.Document);
-        string?[] titles = [Texts.Required(() => asked.TitleZh), Texts.Required(() => asked.TitleEn)];
-        string?[] bodies = [Texts.Required(() => asked.TextZh), Texts.Required(() => asked.TextEn)];
-        if (current is null || asked.Version != current.Version + 1 || titles.Contains(null) || bodies.Contains(null))
+        var current = (await queries.Texts(DateTimeOffset.MaxValue)).FirstOrDefault(t => t.Document == request.Document);
+        string?[] titles = [Texts.Required(() => request.TitleZh), Texts.Required(() => request.TitleEn)];
+        string?[] bodies = [Texts.Required(() => request.TextZh), Texts.Required(() => request.TextEn)];
+        if (current is null || request.Version != current.Version + 1 || titles.Contains(null) || bodies.Contains(null))
         {
             return VirtualRefusals.Text;
         }
 
         var from = Math.Max(
-            asked.EffectiveAt is { } at and < VirtualQueries.MaxMoment ? at : 0,
+            request.EffectiveAt is { } at and < VirtualQueries.MaxMoment ? at : 0,
             now.ToUnixTimeMilliseconds()
         );
         var refusal = await commands.Run(
@@ -70,11 +70,11 @@ public sealed class VirtualService(
                     $"""
                     insert into signed_text (document, version, title_zh, title_en, text_zh, text_en, sha256,
                         effective_at, published_by)
-                    values ({current.Document}, {asked.Version}, {titles[0]}, {titles[1]}, {bodies[0]}, {bodies[1]},
+                    values ({current.Document}, {request.Version}, {titles[0]}, {titles[1]}, {bodies[0]}, {bodies[1]},
                         {SignedText.Hash(bodies[0]!, bodies[1]!)}, {from}, {by.Member})
                     """
                 )
-                .Audit(VirtualActions.Publish, current.Document, $"version {asked.Version}"),
+                .Audit(VirtualActions.Publish, current.Document, $"version {request.Version}"),
             by.Member
         );
         return refusal == Rulebook.Overtaken ? VirtualRefusals.Text : refusal;
@@ -126,9 +126,9 @@ public sealed class VirtualService(
         var texts = await queries.Texts(now);
         bool Signs(string document, long version) =>
             kind == NodeKind.LifeGroup || texts.Any(t => t.Document == document && t.Version == version);
-        var refusal = VirtualRules.AskBelonging(kind, by, options.Value)
-            ?? VirtualRules.AskLeader(kind, by)
-            ?? VirtualRules.AskWords(name, topic, about)
+        var refusal = VirtualRules.AuthorizeBelonging(kind, by, options.Value)
+            ?? VirtualRules.AuthorizeLeader(kind, by)
+            ?? VirtualRules.ValidateWords(name, topic, about)
             ?? (
                 !Signs(SignedText.Rules, found.Rules) || !Signs(SignedText.Pledge, found.Pledge) ? VirtualRefusals.Texts
                 : found.County is { } county && !await IsCounty(county) ? VirtualRefusals.County

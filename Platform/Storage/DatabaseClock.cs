@@ -10,12 +10,12 @@ public static class DatabaseClock
         CancellationToken cancellation
     )
     {
-        var asked = clock.GetUtcNow();
+        var requested = clock.GetUtcNow();
         var now = await NowAsync(database, cancellation);
         var answered = clock.GetUtcNow();
         return (
             now,
-            now < asked ? asked - now
+            now < requested ? requested - now
             : now > answered ? answered - now
             : TimeSpan.Zero
         );

@@ -20,7 +20,7 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         var any = false;
         foreach (var section in SettingKeys.Sections)
         {
-            await foreach (var finding in AskAsync(section))
+            await foreach (var finding in ProbeAsync(section))
             {
                 any |= section.Name is not ("S3" or "Offsite");
                 yield return finding;
@@ -43,7 +43,7 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         }
     }
 
-    private async IAsyncEnumerable<Finding> AskAsync(Section section)
+    private async IAsyncEnumerable<Finding> ProbeAsync(Section section)
     {
         var subject = new Bilingual(ChineseName(section.Name), section.Name);
         if (section.Faults(services) is [_, ..] faults)

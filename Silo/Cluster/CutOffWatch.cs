@@ -39,7 +39,7 @@ internal sealed partial class CutOffWatch(
         var (looks, before, heartbeats) = (0, Reach.Unsure, Task.FromResult(false));
         for (var turn = 0L; !stoppingToken.IsCancellationRequested; turn++)
         {
-            _ = AskAsync(turn % Witnesses);
+            _ = PollAsync(turn % Witnesses);
             var reach = database.Reach;
             var isAlone = Interlocked.Increment(ref _unanswered) > MaxUnanswered;
             var doSilosLive = heartbeats is { IsCompletedSuccessfully: true, Result: true };
@@ -71,7 +71,7 @@ internal sealed partial class CutOffWatch(
         }
     }
 
-    private async Task AskAsync(long witness)
+    private async Task PollAsync(long witness)
     {
         try
         {

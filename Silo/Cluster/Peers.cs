@@ -40,7 +40,7 @@ internal sealed class Peers(
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        keys.AskOthers(
+        keys.FetchFromPeers(
             (owner, seal) =>
                 Task.WhenAll(Others.Select(silo => Client.At(silo).PutKeyBack(owner, seal))).WaitAsync(KeyPatience)
         );
@@ -57,12 +57,12 @@ internal sealed class Peers(
                 _heard.TryRemove(gone, out _);
             }
 
-            await Task.WhenAll([.. others.Select(AskAsync), Task.Delay(Period, time, stoppingToken)])
+            await Task.WhenAll([.. others.Select(PollAsync), Task.Delay(Period, time, stoppingToken)])
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    private async Task AskAsync(SiloAddress silo)
+    private async Task PollAsync(SiloAddress silo)
     {
         try
         {

@@ -44,7 +44,7 @@ internal static class AppointCommand
 
     internal static async Task<int> RunAsync(
         StorageOptions options,
-        AppointRequest asked,
+        AppointRequest request,
         TextWriter output,
         TimeProvider clock,
         CancellationToken cancellation
@@ -59,14 +59,14 @@ internal static class AppointCommand
                 new OrganisationStore(database, clock),
                 clock.GetUtcNow()
             );
-            var people = await secretaries.Find(asked.Who);
+            var people = await secretaries.Find(request.Who);
             var member =
                 people.Count == 1
                     ? (await organisation.Actor(people[0].Member, cancellation))!
-                    : throw NotOne(asked.Who, people);
-            var node = await NodeAsync(organisation, member, asked.Organisation, cancellation);
+                    : throw NotOne(request.Who, people);
+            var node = await NodeAsync(organisation, member, request.Organisation, cancellation);
             if (
-                !asked.Replace
+                !request.Replace
                 && !Rights.IsSecretary(member, node.Id)
                 && await secretaries.Of(node.Id, now) is { } holder
             )

@@ -69,9 +69,9 @@ internal static class AuditCommand
         };
         command.Validators.Add(result =>
         {
-            var asked = result.GetResult(kind) is not null;
+            var isRequested = result.GetResult(kind) is not null;
             if (
-                asked != (result.GetResult(days) is not null || result.GetResult(forever) is not null)
+                isRequested != (result.GetResult(days) is not null || result.GetResult(forever) is not null)
                 || (result.GetResult(days) is not null && result.GetResult(forever) is not null)
             )
             {

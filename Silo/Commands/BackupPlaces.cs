@@ -32,7 +32,7 @@ internal sealed class BackupPlaces(ServerSettings? server, string data, string? 
     }
 
     /// <summary>Takes the key that the hub backs up with, if its database is still there.</summary>
-    public async Task AskHubForKeyAsync(StorageOptions storage, CancellationToken cancellation)
+    public async Task RequestHubForKeyAsync(StorageOptions storage, CancellationToken cancellation)
     {
         try
         {

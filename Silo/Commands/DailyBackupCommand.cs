@@ -157,7 +157,7 @@ internal static class DailyBackupCommand
                     parsed.GetValue(key)
                 );
                 var storage = DataOptions.Storage(parsed.GetValue(data)!, parsed.GetValue(database));
-                await places.AskHubForKeyAsync(storage, cancellation);
+                await places.RequestHubForKeyAsync(storage, cancellation);
                 return await action(places, storage, cancellation);
             }
         );

@@ -49,7 +49,7 @@ internal static class OrleansDashboard
             {
                 var refusal = await context
                     .RequestServices.GetRequiredService<OperatorDoor>()
-                    .AskAsync(context, context.RequestAborted)
+                    .AuthorizeAsync(context, context.RequestAborted)
                     ?? (
                         Hidden.Any(hidden => context.Request.Path.StartsWithSegments(hidden)) ? Rulebook.NotFound : null
                     );

@@ -89,10 +89,10 @@ public static partial class ApiDocument
         schema.Enum = schema.Enum?.Where(static value => value?.IsJsonNullSentinel() == false).ToList();
         if (schema.Properties is { } properties)
         {
-            var asked = context.ParameterDescription is not null;
+            var isRequested = context.ParameterDescription is not null;
             schema.Required = context
                 .JsonTypeInfo.Properties.Where(p =>
-                    properties.ContainsKey(p.Name) && !(asked ? MayBeLeftOut(p) : IsLeftOut(p))
+                    properties.ContainsKey(p.Name) && !(isRequested ? MayBeLeftOut(p) : IsLeftOut(p))
                 )
                 .Select(static p => p.Name)
                 .ToHashSet();

@@ -48,12 +48,12 @@ public sealed class BrowserFloorTests(DemoHub hub) : IClassFixture<DemoHub>
     {
         await using var phone = await hub.VisitAsync("floor-box", phone: true);
         await OldBrowser.ImitateAsync(OldBrowser.Chrome80, phone);
-        var asked = new ConcurrentQueue<string>();
-        phone.Page.Request += (_, request) => asked.Enqueue(new Uri(request.Url).AbsolutePath);
+        var requested = new ConcurrentQueue<string>();
+        phone.Page.Request += (_, request) => requested.Enqueue(new Uri(request.Url).AbsolutePath);
         await phone.GoAsync("/box/");
         await phone.At("box-warning").WaitForAsync();
-        Assert.Contains(asked, static path => path.StartsWith("/box/old-", StringComparison.Ordinal));
-        Assert.All(asked, static path => Assert.Matches("^(/api)?/box(/|$)", path));
+        Assert.Contains(requested, static path => path.StartsWith("/box/old-", StringComparison.Ordinal));
+        Assert.All(requested, static path => Assert.Matches("^(/api)?/box(/|$)", path));
     }
 
     [Fact]

@@ -30,9 +30,9 @@ public sealed class DisclosureStoryTests(DemoHub hub) : IClassFixture<DemoHub>
         // The app's router has saved its scroll position on leaving. The page is loaded again below.
         await visitor.Page.EvaluateAsync("sessionStorage.clear()");
         var stored = await visitor.Context.StorageStateAsync();
-        var asked = new ConcurrentQueue<string>();
-        visitor.Page.Request += (_, request) => asked.Enqueue(request.Url);
-        visitor.Page.WebSocket += (_, socket) => asked.Enqueue(socket.Url);
+        var requested = new ConcurrentQueue<string>();
+        visitor.Page.Request += (_, request) => requested.Enqueue(request.Url);
+        visitor.Page.WebSocket += (_, socket) => requested.Enqueue(socket.Url);
         await visitor.Page.ReloadAsync();
         await visitor.At("unit").FillAsync("青石站");
         await visitor.At("unit-option").First.ClickAsync();
@@ -54,7 +54,7 @@ public sealed class DisclosureStoryTests(DemoHub hub) : IClassFixture<DemoHub>
         await visitor.At("box-send").ClickAsync();
         await Expect(visitor.Page.Locator(".fault")).ToBeVisibleAsync();
         await visitor.ShootAsync("box-code");
-        Assert.DoesNotContain(asked, static it => it.EndsWith("/send", StringComparison.Ordinal));
+        Assert.DoesNotContain(requested, static it => it.EndsWith("/send", StringComparison.Ordinal));
         await visitor.At("box-last-four").FillAsync((await visitor.At("box-receipt").InnerTextAsync())[^4..]);
         var sent = await visitor.Page.RunAndWaitForRequestAsync(() => visitor.At("box-send").ClickAsync(), "**/send");
         Assert.DoesNotMatch("Wang Fang|13700000021", sent.PostData!);
@@ -67,7 +67,7 @@ public sealed class DisclosureStoryTests(DemoHub hub) : IClassFixture<DemoHub>
         await visitor.At("box-open").ClickAsync();
         await Expect(visitor.At("box-said").Last).ToContainTextAsync("这个月内给你答复。");
         await Look.LookAsync(visitor, "box-own", Labels);
-        Assert.All(asked, static it => Assert.Matches(@"//[^/]+(/api)?/box/[\w.-]*$", it));
+        Assert.All(requested, static it => Assert.Matches(@"//[^/]+(/api)?/box/[\w.-]*$", it));
         Assert.Empty(await visitor.Page.EvaluateAsync<string[]>("Object.keys(sessionStorage)"));
         Assert.Equal(stored, await visitor.Context.StorageStateAsync());
         Assert.Equal(

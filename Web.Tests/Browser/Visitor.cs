@@ -202,10 +202,10 @@ internal sealed partial class Visitor : IAsyncDisposable
     /// <summary>Reloads, waits for the browser to ask about unsent text, and stays.</summary>
     public async Task DeclineReloadAsync()
     {
-        var asked = new TaskCompletionSource<IDialog>(TaskCreationOptions.RunContinuationsAsynchronously);
-        Page.Dialog += (_, dialog) => asked.TrySetResult(dialog);
+        var requested = new TaskCompletionSource<IDialog>(TaskCreationOptions.RunContinuationsAsynchronously);
+        Page.Dialog += (_, dialog) => requested.TrySetResult(dialog);
         var reloading = Page.EvaluateAsync("() => location.reload()");
-        await (await asked.Task.WaitAsync(TimeSpan.FromMilliseconds(Chromium.Patience))).DismissAsync();
+        await (await requested.Task.WaitAsync(TimeSpan.FromMilliseconds(Chromium.Patience))).DismissAsync();
         await reloading;
     }
 

@@ -118,11 +118,11 @@ internal sealed class WebKitDevice : IDevice, IAsyncDisposable
 
     private async Task<JsonElement> PostAsync(string command, object body)
     {
-        var asked = JsonSerializer.Serialize(body);
-        using var content = new StringContent(asked, Encoding.UTF8, "application/json");
+        var requested = JsonSerializer.Serialize(body);
+        using var content = new StringContent(requested, Encoding.UTF8, "application/json");
         using var answer = await _driver.PostAsync(_session + command, content);
         var value = (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("value");
-        Assert.True(answer.IsSuccessStatusCode, $"{value} for {command} {asked}");
+        Assert.True(answer.IsSuccessStatusCode, $"{value} for {command} {requested}");
         return value;
     }
 }

@@ -30,17 +30,17 @@ internal sealed class History
     {
         lock (_gate)
         {
-            var asked = new Try(member, clientId, text, ++_moment);
-            _tries.Add(asked);
-            return asked;
+            var requested = new Try(member, clientId, text, ++_moment);
+            _tries.Add(requested);
+            return requested;
         }
     }
 
-    public void Answer(Try asked, RoomAnswer answer)
+    public void Answer(Try request, RoomAnswer answer)
     {
         lock (_gate)
         {
-            (asked.Answered, asked.Seq, asked.Rule) = (++_moment, answer.Seq, answer.Refusal?.Rule);
+            (request.Answered, request.Seq, request.Rule) = (++_moment, answer.Seq, answer.Refusal?.Rule);
         }
     }
 
@@ -98,8 +98,8 @@ internal sealed class History
             var overtaken = log.Take((int)done.Seq - 1)
                 .FirstOrDefault(e =>
                     e.ClientId is not null
-                    && firstAsked.TryGetValue((e.Author!, e.ClientId), out var asked)
-                    && asked > done.Answered
+                    && firstAsked.TryGetValue((e.Author!, e.ClientId), out var requested)
+                    && requested > done.Answered
                 );
             if (overtaken is not null)
             {

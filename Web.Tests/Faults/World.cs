@@ -111,11 +111,11 @@ internal sealed class World(int seed, ModelHub hub)
 
         var (node, text) = (_nodes[_random.Next(_nodes.Count)], $"{member} {id}");
         var target = Log.Count > 1 && _random.Next(4) == 0 ? Log[_random.Next(Log.Count)].Seq : (long?)null;
-        var asked = _history.Ask(member, id, text);
+        var requested = _history.Ask(member, id, text);
         var actor = ModelHub.Actor(member);
         await node.Gate.Submit(new Enter(actor, $"{node.Name}-{member}"));
         var answer = await node.Gate.Submit(new Post(actor, id, text, target, null));
-        _history.Answer(asked, answer);
+        _history.Answer(requested, answer);
         Expect(answer);
     }
 

@@ -27,13 +27,13 @@ public sealed partial class DeployTests
                     .Select(static it => it.Key.Replace(":", "__", StringComparison.Ordinal))
             )
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var asked = Asked()
+        var requested = Asked()
             .Matches(File.ReadAllText(Path.Combine(Root(), file)))
             .Select(static match => Plain(match.Groups[1].Value))
             .Distinct()
             .ToList();
-        Assert.True(asked.Count >= min, "The file was not read.");
-        Assert.All(asked, option => Assert.Contains(option, known));
+        Assert.True(requested.Count >= min, "The file was not read.");
+        Assert.All(requested, option => Assert.Contains(option, known));
     }
 
     private static string Plain(string name) => name.Replace("-", "", StringComparison.Ordinal);

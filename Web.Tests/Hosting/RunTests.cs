@@ -95,11 +95,11 @@ public sealed class RunTests : IDisposable
     [InlineData("run", "--help")]
     [InlineData("import", "--help")]
     [InlineData("audit", "verify", "--help")]
-    public async Task Help_does_not_show_the_databases_password(params string[] asked)
+    public async Task Help_does_not_show_the_databases_password(params string[] requested)
     {
         await using var hub = HubProcess.Start(
             new Dictionary<string, string> { ["HUB__Database"] = "Host=db;Password=secret" },
-            asked
+            requested
         );
         var help = await hub.ReadAllAsync();
         Assert.Contains("--database", help, StringComparison.Ordinal);

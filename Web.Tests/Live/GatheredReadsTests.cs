@@ -31,8 +31,8 @@ public sealed class GatheredReadsTests
     [Fact]
     public async Task One_who_comes_alone_waits_for_nobody()
     {
-        var asked = new ConcurrentQueue<string[]>();
-        var reads = Reads(asked);
+        var requested = new ConcurrentQueue<string[]>();
+        var reads = Reads(requested);
 
         var answer = reads.OfAsync("a");
 
@@ -42,16 +42,16 @@ public sealed class GatheredReadsTests
             [
                 ["a"],
             ],
-            asked
+            requested
         );
     }
 
     [Fact]
     public async Task Those_who_come_while_a_read_runs_share_the_next_and_equal_keys_are_asked_for_once()
     {
-        var asked = new ConcurrentQueue<string[]>();
+        var requested = new ConcurrentQueue<string[]>();
         var gate = new TaskCompletionSource();
-        var reads = Reads(asked, gate.Task);
+        var reads = Reads(requested, gate.Task);
 
         var first = reads.OfAsync("a");
         var rest = new[] { "b", "c", "b", "a", "" }.Select(k => reads.OfAsync(k)).ToArray();
@@ -64,7 +64,7 @@ public sealed class GatheredReadsTests
                 ["a"],
                 ["b", "c", "a", ""],
             ],
-            asked
+            requested
         );
     }
 
@@ -100,10 +100,10 @@ public sealed class GatheredReadsTests
         Assert.Equal("B", await patient);
     }
 
-    private static GatheredReads<string> Reads(ConcurrentQueue<string[]> asked, Task? gate = null) =>
+    private static GatheredReads<string> Reads(ConcurrentQueue<string[]> requested, Task? gate = null) =>
         new(async keys =>
         {
-            asked.Enqueue([.. keys]);
+            requested.Enqueue([.. keys]);
             await (gate ?? Task.CompletedTask);
             return keys.Where(static k => k.Length > 0).ToDictionary(static k => k, static k => k.ToUpperInvariant());
         });

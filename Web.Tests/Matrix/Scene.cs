@@ -356,7 +356,7 @@ public sealed record Scene(
             new Hide(officer, answers[1].Seq, "离题"),
             new Appeal(spare, answers[1].Seq, "请再看看")
         );
-        var asked = await hub.SubmitAsync(
+        var requested = await hub.SubmitAsync(
             id,
             new AskQuestion(spare, "q-1", "第一问"),
             new AskQuestion(above, "q-2", "第二问")
@@ -385,6 +385,6 @@ public sealed record Scene(
             await hub.SubmitAsync(id, new Close(officer));
         }
 
-        return new Scene(id, answers[0].Seq, answers[1].Seq, asked[0].Seq, picture.Id, "q-none", "v-none");
+        return new Scene(id, answers[0].Seq, answers[1].Seq, requested[0].Seq, picture.Id, "q-none", "v-none");
     }
 }

@@ -118,9 +118,9 @@ internal sealed class FakeBucket(string endpoint, string name, string region) : 
                 Objects.TryRemove(key, out _);
                 return new HttpResponseMessage(HttpStatusCode.NoContent);
             case "GET" or "HEAD" when Objects.TryGetValue(key, out var bytes):
-                if (RangeHeaderValue.TryParse(Header(request, "Range"), out var asked))
+                if (RangeHeaderValue.TryParse(Header(request, "Range"), out var requested))
                 {
-                    var range = asked.Ranges.Single();
+                    var range = requested.Ranges.Single();
                     bytes = bytes[(int)range.From!..Math.Min(bytes.Length, (int)range.To! + 1)];
                     answer.StatusCode = HttpStatusCode.PartialContent;
                 }

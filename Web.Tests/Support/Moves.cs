@@ -48,7 +48,7 @@ public static class Moves
 
         var id = NewId("c-");
         var until = new HubCalendar().DateOf(hub.Clock.GetUtcNow()).AddMonths(1);
-        Assert.Null(await cards.Ask(actor, new(Request(), id, Tenant.Elsewhere, until, "")));
+        Assert.Null(await cards.Request(actor, new(Request(), id, Tenant.Elsewhere, until, "")));
         return id;
     }
 }

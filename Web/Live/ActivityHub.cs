@@ -36,11 +36,11 @@ public sealed partial class ActivityHub(
     /// <summary>Entries that one Replay answers.</summary>
     public const int MaxReplay = 300;
 
-    public async Task<IHubAnswer> Hello(HelloAsk? ask)
+    public async Task<IHubAnswer> Hello(HelloRequest? request)
     {
         var me = Me();
         var actor = await actors.Of(me);
-        var missed = ask?.PointsSeq is { } seq and >= 0 ? await grains.Member(me.Member).Replay(seq) : [];
+        var missed = request?.PointsSeq is { } seq and >= 0 ? await grains.Member(me.Member).Replay(seq) : [];
         return new Welcome(actor, time.GetUtcNow(), missed, await board.For(actor))
         {
             Calm = connections.IsCalm,
@@ -123,15 +123,15 @@ public sealed partial class ActivityHub(
         return new Done();
     }
 
-    public async Task<IHubAnswer> Post(string? gathering, PostAsk? message)
+    public async Task<IHubAnswer> Post(string? gathering, PostRequest? message)
     {
         if (
             message is null
             || !Shape.ClientId(message.ClientId)
-            || !AskShape.Picture(message.Picture)
-            || !AskShape.Clip(message.Clip)
-            || !AskShape.Meant(gathering, message.Meant)
-            || !AskShape.Extras(gathering, message)
+            || !RequestShape.Picture(message.Picture)
+            || !RequestShape.Clip(message.Clip)
+            || !RequestShape.Meant(gathering, message.Meant)
+            || !RequestShape.Extras(gathering, message)
         )
         {
             return new Ack(
@@ -144,7 +144,7 @@ public sealed partial class ActivityHub(
         var picture = message.Picture is { } p ? new PictureRef(p.Media!, p.Width, p.Height) : null;
         if (
             picture is not null
-            && await pictures.AskPostAsync(gathering ?? "", Me().Member, picture, Context.ConnectionAborted)
+            && await pictures.ValidatePostAsync(gathering ?? "", Me().Member, picture, Context.ConnectionAborted)
                 is { } refusal
         )
         {
@@ -156,7 +156,7 @@ public sealed partial class ActivityHub(
             : null;
         if (
             clip is not null
-            && await pictures.AskClipAsync(gathering ?? "", Me().Member, clip, Context.ConnectionAborted) is { } wrong
+            && await pictures.ValidateClipAsync(gathering ?? "", Me().Member, clip, Context.ConnectionAborted) is { } wrong
         )
         {
             return new Ack(wrong, ClientId: message.ClientId);
@@ -283,8 +283,8 @@ public sealed partial class ActivityHub(
     /// <summary>The author removes a message or a reflection.</summary>
     public Task<IHubAnswer> TakeBack(string? item, long seq) => Command(item, me => new TakeBack(me, seq));
 
-    public async Task<IHubAnswer> PreparePoll(string? gathering, PollAsk? poll) =>
-        AskShape.Poll(poll) is { } form
+    public async Task<IHubAnswer> PreparePoll(string? gathering, PollRequest? poll) =>
+        RequestShape.Poll(poll) is { } form
             ? await Command(gathering, me => new PreparePoll(me, form))
             : new Ack(PollRefusals.Form);
 
@@ -371,7 +371,7 @@ public sealed partial class ActivityHub(
         }
 
         var actor = await actors.Of(me);
-        if (relay.Room.AskRoster(actor) is { } notYours)
+        if (relay.Room.AuthorizeRoster(actor) is { } notYours)
         {
             return new Done(notYours);
         }
@@ -455,8 +455,8 @@ public sealed partial class ActivityHub(
         }
 
         using var activity = LiveMeter.Source.StartActivity("command");
-        var asked = command(await actors.Of(me));
-        var answer = await relays.Gate(gathering).Submit(asked);
+        var requested = command(await actors.Of(me));
+        var answer = await relays.Gate(gathering).Submit(requested);
         if (
             answer.Refusal?.Rule == GatheringRefusals.NotInside.Rule
             && !me.IsProgram
@@ -465,12 +465,12 @@ public sealed partial class ActivityHub(
         )
         {
             await relay.Review.Remind(seat);
-            answer = await relays.Gate(gathering).Submit(asked);
+            answer = await relays.Gate(gathering).Submit(requested);
         }
 
         activity
             ?.SetTag("gathering", gathering)
-            .SetTag("command", asked.GetType().Name)
+            .SetTag("command", requested.GetType().Name)
             .SetTag("seq", answer.Seq)
             .SetTag("refusal", answer.Refusal?.Rule);
         return Ack.Of(answer, clientId);

@@ -43,8 +43,8 @@ public sealed class TodayRoutes : IRoutes
                 var now = gatherings.Read(by, cancellation);
                 var week = studies ? study.Week(by, null, cancellation) : Task.FromResult(StudyWeek.None(parts.Today));
                 var talk = chats.Read(by.Actor.Member, cancellation);
-                var asked = censuses.Own(by.Actor.Member, cancellation);
-                return await now is { } found ? new TodayView(found, await week, await talk, await asked) : null;
+                var requested = censuses.Own(by.Actor.Member, cancellation);
+                return await now is { } found ? new TodayView(found, await week, await talk, await requested) : null;
             })
         );
     }

@@ -33,17 +33,17 @@ internal sealed class Http1Connection : HttpConnection
 
     protected override void Closed()
     {
-        while (_waiting.TryDequeue(out var asked))
+        while (_waiting.TryDequeue(out var requested))
         {
-            asked.Reply.SetResult(Reply.None);
+            requested.Reply.SetResult(Reply.None);
         }
     }
 
     private void Answered(string[] first, Header[] headers, byte[] body)
     {
-        if (_waiting.TryDequeue(out var asked))
+        if (_waiting.TryDequeue(out var requested))
         {
-            asked.Reply.SetResult(new Reply(Http1Reader.Status(first), headers, body));
+            requested.Reply.SetResult(new Reply(Http1Reader.Status(first), headers, body));
         }
 
         if (_waiting.TryPeek(out var next))

@@ -134,17 +134,17 @@ public abstract partial class CaseSuite
     [Fact]
     public async Task A_new_version_of_a_limit_holds_for_cases_filed_from_its_start()
     {
-        var (limits, asked) = (
+        var (limits, requested) = (
             Get<CaseLimits>(),
             new SetCaseLimit(NewId, CaseLimit.Mediation, 45, new DateOnly(2026, 10, 1), "党委会决定")
         );
 
-        Assert.Equal(RightRefusals.PolicyOnly, await limits.Set(_above, asked));
+        Assert.Equal(RightRefusals.PolicyOnly, await limits.Set(_above, requested));
         Assert.Equal(
             CaseRefusals.LimitValues,
-            await limits.Set(_top, asked with { Starts = new DateOnly(2026, 9, 30) })
+            await limits.Set(_top, requested with { Starts = new DateOnly(2026, 9, 30) })
         );
-        Assert.Null(await limits.Set(_top, asked));
+        Assert.Null(await limits.Set(_top, requested));
 
         Assert.Equal(
             (Limit.CalendarDays(90), Limit.CalendarDays(45)),

@@ -210,9 +210,9 @@ public abstract partial class CaseSuite
     [Fact]
     public async Task A_secretary_raises_a_mediation_for_others_and_invites_a_member_by_account_for_good()
     {
-        var asked = new RaiseMediation(NewId, _branch.Id, "楼道堆物", "两家吵了几次", null, "王小明", "周副书记", null);
-        Assert.Equal(RightRefusals.OfficerOnly, (await Mediations.Raise(_member, asked)).Refusal);
-        var id = IdOf(await Mediations.Raise(_secretary, asked));
+        var requested = new RaiseMediation(NewId, _branch.Id, "楼道堆物", "两家吵了几次", null, "王小明", "周副书记", null);
+        Assert.Equal(RightRefusals.OfficerOnly, (await Mediations.Raise(_member, requested)).Refusal);
+        var id = IdOf(await Mediations.Raise(_secretary, requested));
         Assert.Equal(
             ("李书记", false),
             ((await ViewAsync(id, _secretary)).Summary.Officer, await SeesAsync(_deputy, id))

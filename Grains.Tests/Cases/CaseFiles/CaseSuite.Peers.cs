@@ -111,7 +111,7 @@ public abstract partial class CaseSuite
     {
         await CardAsync(_secretary, new PeerCard(PeerLevel.Branch, "物流", [], []));
         await CardAsync(_above, new PeerCard(PeerLevel.Committee, "制造", [], []));
-        return IdOf(await Joint.Ask(_secretary, new AskPeer(NewId, _above.Member, "借用仓库", "")));
+        return IdOf(await Joint.Request(_secretary, new RequestPeerHelp(NewId, _above.Member, "借用仓库", "")));
     }
 
     private Task<Refusal?> JointAsync(Actor by, string id, JointStep step) =>

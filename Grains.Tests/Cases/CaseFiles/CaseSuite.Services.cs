@@ -251,14 +251,14 @@ public abstract partial class CaseSuite
     public async Task The_counter_files_for_somebody_without_an_account_and_the_code_opens_that_one_case()
     {
         var code = NewId;
-        var asked = Asking(await OfferAsync(await ListAsync("公安"), "居住证")) with
+        var requested = Asking(await OfferAsync(await ListAsync("公安"), "居住证")) with
         {
             Visitor = new CounterVisitor("陈先生", "13800000000", null) { Secret = CaseCaller.SecretOf(code) },
         };
-        Assert.Equal(ServiceRefusals.Counter, (await Get<ServiceRequests>().File(_member, asked)).Refusal);
+        Assert.Equal(ServiceRefusals.Counter, (await Get<ServiceRequests>().File(_member, requested)).Refusal);
 
-        var id = IdOf(await Get<ServiceRequests>().File(_above, asked));
-        Assert.Equal(id, IdOf(await Get<ServiceRequests>().File(_above, asked with { RequestId = NewId })));
+        var id = IdOf(await Get<ServiceRequests>().File(_above, requested));
+        Assert.Equal(id, IdOf(await Get<ServiceRequests>().File(_above, requested with { RequestId = NewId })));
         var (found, by) = (await Get<CaseService>().ByCode(code))!;
         Assert.Equal((id, PartyRole.Owner), (found, (await Get<CaseService>().Open(by, id))!.Me!.Role));
         Assert.True((await Get<CaseService>().Open(CaseCaller.Of(_above), id))!.AtDesk);

@@ -79,7 +79,7 @@ public abstract partial class CaseSuite
     {
         var id = await QuestionAsync();
         Assert.Equal(new[] { _secretary.Member, _deputy.Member }.Order(), await AlertedAsync(id, 9, 30, 9, 10));
-        var asked = (await Questions.Find(id))!.WaitingSince;
+        var requested = (await Questions.Find(id))!.WaitingSince;
         MoveTo(9, 30, 10);
         Assert.Null(await SubmitAsync(id, new TakeInHand(_deputy)));
         Assert.Null(await SubmitAsync(id, new ReferToServices(_deputy)));
@@ -89,7 +89,7 @@ public abstract partial class CaseSuite
 
         await AlertedAsync(id, 9, 30, 18);
         var it = (await Questions.Find(id))!;
-        Assert.Equal((ConsultationState.Waiting, null, asked), (it.State, it.Officer, it.WaitingSince));
+        Assert.Equal((ConsultationState.Waiting, null, requested), (it.State, it.Officer, it.WaitingSince));
         Assert.Null(await SubmitAsync(id, new Say(_secretary, NewId, "周一来办", null)));
         Assert.Null((await Questions.Find(id))!.WakesAt);
         Assert.Empty(await AlertedAsync(id, 10, 2, 9));
@@ -173,7 +173,7 @@ public abstract partial class CaseSuite
             (
                 await hub
                     .Grains.GetGrain<IConsultationGrain>(id)
-                    .Open(new Ask(_member, ConsultationTopic.Dues, "党费", NewId, "怎么交", null, id))
+                    .Open(new OpenConsultation(_member, ConsultationTopic.Dues, "党费", NewId, "怎么交", null, id))
             ).Refusal
         );
         return id;

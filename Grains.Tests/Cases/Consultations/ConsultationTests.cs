@@ -48,11 +48,11 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
     {
         var (id, grain) = await OpenAsync();
         Assert.Equal(ConsultationState.Waiting, (await ItAsync(id)).State);
-        var asked = (await ItAsync(id)).WaitingSince;
-        Assert.NotNull(asked);
+        var requested = (await ItAsync(id)).WaitingSince;
+        Assert.NotNull(requested);
 
         await Done(grain, new TakeInHand(_secretary));
-        Assert.Equal(asked, (await ItAsync(id)).WaitingSince);
+        Assert.Equal(requested, (await ItAsync(id)).WaitingSince);
         Assert.Equal("consultation.taken", (await grain.Submit(new TakeInHand(_deputy))).Refusal?.Rule);
         await Done(grain, new Say(_secretary, "c-1", "您好", null));
         Assert.Null((await ItAsync(id)).WaitingSince);
@@ -352,7 +352,7 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
 
     private IConsultationGrain Grain(string id) => hub.Grains.GetGrain<IConsultationGrain>(id);
 
-    private static Ask Question(Actor by) =>
+    private static OpenConsultation Question(Actor by) =>
         new(by, ConsultationTopic.Dues, "党费怎么交", "c-0", "想问一下", null, null);
 
     private async Task<(string Id, IConsultationGrain Grain)> OpenAsync(Actor? by = null)

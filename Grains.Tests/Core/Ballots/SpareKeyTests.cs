@@ -36,10 +36,10 @@ public sealed class SpareKeyTests(PostgresFixture fixture) : IClassFixture<Postg
         await CountAsync(fixture.Database, row, 7);
         await second.Execute($"delete from poll_key");
 
-        new SpareKeys(second).AskOthers(static (_, _) => throw new TimeoutException());
+        new SpareKeys(second).FetchFromPeers(static (_, _) => throw new TimeoutException());
         await Assert.ThrowsAsync<TimeoutException>(() => StoredAsync(second, row));
 
-        new SpareKeys(second).AskOthers(new SpareKeys(fixture.Database).PutBack);
+        new SpareKeys(second).FetchFromPeers(new SpareKeys(fixture.Database).PutBack);
         Assert.Equal(7, await StoredAsync(second, row));
     }
 

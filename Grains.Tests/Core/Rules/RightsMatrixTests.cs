@@ -72,11 +72,11 @@ public sealed class RightsMatrixTests
                 .SelectMany(static t => t.GetMethods())
         )
         {
-            var asked = method
+            var requested = method
                 .GetParameters()
                 .Select(static p => p.ParameterType.GetElementType() ?? p.ParameterType)
                 .ToList();
-            if (method.DeclaringType!.IsInterface && asked.Contains(typeof(Actor)))
+            if (method.DeclaringType!.IsInterface && requested.Contains(typeof(Actor)))
             {
                 yield return $"{method.DeclaringType.Name}.{method.Name}";
             }
@@ -88,7 +88,7 @@ public sealed class RightsMatrixTests
                     && type != typeof(ListReader)
                     // Its RequestId is the provider's.
                     && type != typeof(ProviderError)
-                    && asked.Any(of => HubModules.Assemblies.Contains(of.Assembly) && type.IsAssignableTo(of))
+                    && requested.Any(of => HubModules.Assemblies.Contains(of.Assembly) && type.IsAssignableTo(of))
                     && type.GetProperties().Any(static p => p.PropertyType == typeof(Actor) || p.Name == "RequestId")
                 )
                 .ToList();
@@ -100,7 +100,7 @@ public sealed class RightsMatrixTests
             if (
                 commands.Count == 0
                 && method.DeclaringType.IsClass
-                && asked.Contains(typeof(Actor))
+                && requested.Contains(typeof(Actor))
                 && method.ReturnType == typeof(Task<Refusal>)
             )
             {
@@ -120,7 +120,7 @@ public sealed class RightsMatrixTests
         )
         {
             Right[] votes = [Right.Vote, Right.Elect, Right.Stand, Right.CountForVotes];
-            var has = votes.Any(right => Rights.Ask(place, right) is null);
+            var has = votes.Any(right => Rights.Authorize(place, right) is null);
             Assert.Equal(place is { Granted: true, Kind: MembershipKind.Home, Category: Category.Full }, has);
         }
     }
@@ -188,7 +188,7 @@ public sealed class RightsMatrixTests
             "Summoning.Ask",
             "Summoning.AskPast"
         ),
-        .. Of("a member of a node with a committee", typeof(Ask)),
+        .. Of("a member of a node with a committee", typeof(OpenConsultation)),
         .. Of("the member who asked, else Desk", typeof(Say), typeof(Settle), typeof(MarkRead)),
         .. Of("the member who asked", typeof(Reopen), typeof(Rate)),
         .. Of("Desk", typeof(TakeInHand), typeof(HandOver)),
@@ -231,7 +231,7 @@ public sealed class RightsMatrixTests
         .. Of("who holds the slip, while its issuer may still invite them", typeof(SlipHolder)),
         .. Of("one's own, else Appoint", typeof(EndOffice)),
         .. Of("Superior", typeof(SetVotePolicy), typeof(AllowPhones)),
-        .. Of("Personnel", typeof(AskExclusion), typeof(NameIntroducers)),
+        .. Of("Personnel", typeof(RequestExclusion), typeof(NameIntroducers)),
         .. Of("Personnel; to consent, the level above", typeof(DecideExclusion)),
         .. Of("Personnel at the approving committee", typeof(RecordReview), typeof(StateAuthority)),
         .. Of("Personnel at the root, where the approving committee is outside Hub", typeof(RecordApproval)),
@@ -268,7 +268,7 @@ public sealed class RightsMatrixTests
         .. Of("who publishes for the node", typeof(CorrectStudio), typeof(RemoveStudio), typeof(GiveBackItem)),
         .. Of("who may seek the member", typeof(WithdrawOutreach)),
         .. Of("Personnel, never for oneself", typeof(RecordTalk), typeof(ReviewActivist), typeof(AnswerUnseen)),
-        .. Of("one's own", typeof(DenyTalk), typeof(CorrectTalkNote), typeof(AskContact)),
+        .. Of("one's own", typeof(DenyTalk), typeof(CorrectTalkNote), typeof(RequestContact)),
         .. Of("who may call or cancel each of the meetings", typeof(AcceptYearPlan), typeof(WithdrawYearPlan)),
         .. Of("Policy", typeof(SetDutyPolicy)),
         .. Of("the branch's own secretary or deputy", typeof(SetSeenPolicy)),
@@ -292,8 +292,8 @@ public sealed class RightsMatrixTests
         .. Of("an examiner; for a test on paper, Superior", typeof(GiveScore)),
         .. Of("anyone; to recommend, Personnel", typeof(EnterSelection)),
         .. Of("the candidate, by link or as a member", typeof(TakeCandidateStep)),
-        .. Of("the contact's link, or whoever acts as secretary", typeof(AskAttestation), typeof(AttestationStep)),
-        .. Of("one's own", typeof(SetPrivacy), typeof(AskConfirmation)),
+        .. Of("the contact's link, or whoever acts as secretary", typeof(RequestAttestation), typeof(AttestationStep)),
+        .. Of("one's own", typeof(SetPrivacy), typeof(RequestConfirmation)),
         .. Of("another member of the branch or an officer above, never who issued the code", typeof(ConfirmOwner)),
         .. Of("as Summoning.Ask", "IGatheringGrain.Summon"),
         .. Of("Lead", "IGatheringGrain.Sign", "IGatheringGrain.Split"),
@@ -343,7 +343,7 @@ public sealed class RightsMatrixTests
         .. Of("the member who moves, Personnel of the source or of the desk", typeof(PutPaper)),
         .. Of("Personnel of both sides, never for oneself", typeof(CheckPaper)),
         .. Of("Personnel of the source", typeof(ReachOut)),
-        .. Of("a registered member of the Party", typeof(AskCard)),
+        .. Of("a registered member of the Party", typeof(RequestCard)),
         .. Of("Personnel of the home branch, never for oneself", typeof(GiveCard)),
         .. Of("one's own, else Personnel of the home branch", typeof(EndCard)),
         .. Of("Personnel of the host, never for oneself", typeof(EnterCardDues), typeof(RemoveCardDues)),
@@ -378,7 +378,7 @@ public sealed class RightsMatrixTests
         .. Of("a side or the mediator, as the step says", typeof(TakeMediationStep)),
         .. Of("anybody at or below the node", typeof(OpenTopic)),
         .. Of("its author, or an officer of its node or above", typeof(CorrectTopicTitle)),
-        .. Of("a secretary", typeof(SetPeerCard), typeof(AskPeer)),
+        .. Of("a secretary", typeof(SetPeerCard), typeof(RequestPeerHelp)),
         .. Of("one of its two secretaries", typeof(TakeJointStep)),
         .. Of("one's own", typeof(PutOffLine), "BulletinService.Agree", "ResultService.Leave", "StatedFigures.State"),
         .. Of("Personnel", typeof(IssueForm), typeof(WithdrawForm)),
@@ -496,7 +496,7 @@ public sealed class RightsMatrixTests
         .. Of("the root's secretary", typeof(SetDeskHours)),
         .. Of("the desk's secretary and deputies", typeof(SetDeskRota)),
         .. Of("whose appointment it is", typeof(TickPapers), typeof(DisputeNoShow)),
-        .. Of("one's own", typeof(AskDues)),
+        .. Of("one's own", typeof(RequestDues)),
         .. Of("the finance officer who serves the member", typeof(EnterBase), typeof(TakeCash)),
         .. Of(
             "the finance officer; their own line waits for a second officer",
@@ -637,7 +637,7 @@ public sealed class RightsMatrixTests
                 place.Kind == MembershipKind.Home
                     ? $"{place.Category} {place.Relation}{(place.Granted ? " granted" : "")}"
                     : $"{place.Category} at a {place.Kind}";
-            Line(text, name, Enum.GetValues<Right>().Select(right => Cell(Rights.Ask(place, right))));
+            Line(text, name, Enum.GetValues<Right>().Select(right => Cell(Rights.Authorize(place, right))));
         }
 
         text.Append("\n# Who may answer a poll: standing × electorate.\n");
@@ -647,7 +647,7 @@ public sealed class RightsMatrixTests
             Line(
                 text,
                 $"{place.Category} {place.Relation}{(place.Granted ? " granted" : "")}",
-                Enum.GetValues<Electorate>().Select(e => Cell(Rights.Ask(place, e)))
+                Enum.GetValues<Electorate>().Select(e => Cell(Rights.Authorize(place, e)))
             );
         }
 
@@ -677,14 +677,14 @@ public sealed class RightsMatrixTests
 
     private static readonly (string Name, Func<Actor, Refusal?> Ask)[] Actions =
     [
-        ("Moderate", static a => Rights.AskOfficer(a, Node)),
-        ("Summon", static a => Rights.AskSummon(a, Node)),
-        ("Desk", static a => Rights.AskDesk(a, "b-branch")),
-        ("Personnel", static a => Rights.AskPersonnel(a, Node)),
-        ("Superior", static a => Rights.AskSuperior(a, Node)),
-        ("Appoint secretary", static a => Rights.AskAppoint(a, Role.Secretary, NodeKind.Branch, Node)),
-        ("Appoint finance", static a => Rights.AskAppoint(a, Role.Finance, NodeKind.Committee, Node)),
-        ("Operate", static a => Rights.AskOperator(a)),
+        ("Moderate", static a => Rights.AuthorizeOfficer(a, Node)),
+        ("Summon", static a => Rights.AuthorizeSummon(a, Node)),
+        ("Desk", static a => Rights.AuthorizeDesk(a, "b-branch")),
+        ("Personnel", static a => Rights.AuthorizePersonnel(a, Node)),
+        ("Superior", static a => Rights.AuthorizeSuperior(a, Node)),
+        ("Appoint secretary", static a => Rights.AuthorizeAppoint(a, Role.Secretary, NodeKind.Branch, Node)),
+        ("Appoint finance", static a => Rights.AuthorizeAppoint(a, Role.Finance, NodeKind.Committee, Node)),
+        ("Operate", static a => Rights.AuthorizeOperator(a)),
         ("Instruct", static a => Rights.Instructs(a, Node) ? null : Rulebook.NotFound),
     ];
 

@@ -11,7 +11,7 @@ public sealed class RightsTests
         var voters =
             from category in Enum.GetValues<Category>()
             from relation in Enum.GetValues<Relation>()
-            where Rights.Ask(category, relation, Right.Vote) is null
+            where Rights.Authorize(category, relation, Right.Vote) is null
             select (category, relation);
         Assert.Equal([(Category.Full, Relation.Registered)], voters);
     }
@@ -34,7 +34,7 @@ public sealed class RightsTests
             "/b-5/",
             [new Office(role, "b-1", "/b-1/")]
         );
-        Assert.Equal(allowed, Rights.AskOfficer(actor, path) is null);
+        Assert.Equal(allowed, Rights.AuthorizeOfficer(actor, path) is null);
     }
 
     [Theory]
@@ -53,6 +53,6 @@ public sealed class RightsTests
             "/b-5/",
             [new Office(role, "b-1", path)]
         );
-        Assert.Equal(allowed ? null : "right.operator-only", Rights.AskOperator(actor)?.Rule);
+        Assert.Equal(allowed ? null : "right.operator-only", Rights.AuthorizeOperator(actor)?.Rule);
     }
 }

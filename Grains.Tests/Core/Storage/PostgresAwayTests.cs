@@ -96,9 +96,9 @@ public sealed class PostgresAwayTests
 
         await server.FreezeAsync();
         await using var thaw = new Thaw(server);
-        var asked = System.Diagnostics.Stopwatch.StartNew();
+        var requested = System.Diagnostics.Stopwatch.StartNew();
         Assert.NotEqual(Commit.Done, await journal.AppendAsync(Scene.Facts(row, 1, Scene.Message(2, "frozen"))));
-        Timing.Aim(asked.Elapsed, JournalLimits.CommandSeconds + 5);
+        Timing.Aim(requested.Elapsed, JournalLimits.CommandSeconds + 5);
         Assert.False(journal.IsUp);
         for (var i = 0; i < 10_000; i++)
         {

@@ -53,7 +53,7 @@ public sealed class SilentServerTests
             }
 
             Assert.Equal(0, await other.First<long>($"select count(*) from poll_key"));
-            new SpareKeys(other).AskOthers(new SpareKeys(database).PutBack);
+            new SpareKeys(other).FetchFromPeers(new SpareKeys(database).PutBack);
             var polls = await new Scene(other).Gatherings.Polls(row.Charter.Id, Scene.None);
             Assert.Equal([3, 2], polls.Counts.Single().Counts!);
         }

@@ -78,9 +78,9 @@ public sealed class RosterAgainTests
         );
 
         Assert.Equal((added, 1 - added), (verdict.Good().Members.Count, verdict.Plan!.Updates.Count));
-        var asked = Assert.Single(verdict.Namesakes);
-        Assert.Equal((2, "沈砚", joined), (asked.Line, asked.Name, $"{asked.Joined:O}"));
-        Assert.Equal([new RosterNamesake("m-沈砚", "青禾党支部", new DateOnly(2016, 3, 5))], asked.OnRoster);
+        var requested = Assert.Single(verdict.Namesakes);
+        Assert.Equal((2, "沈砚", joined), (requested.Line, requested.Name, $"{requested.Joined:O}"));
+        Assert.Equal([new RosterNamesake("m-沈砚", "青禾党支部", new DateOnly(2016, 3, 5))], requested.OnRoster);
     }
 
     [Fact]

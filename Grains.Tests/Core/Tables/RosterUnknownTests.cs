@@ -13,10 +13,10 @@ public sealed class RosterUnknownTests
     {
         const string Text = Heading + "沈砚,2025-10-01,\n乔木,2001-07-01,";
 
-        var asked = Check(Text);
+        var requested = Check(Text);
 
-        Assert.True(asked.Preview.Doubts is [{ Kind: "probation", Line: 3 }]);
-        Assert.Equal(["林望舒", "乔木"], asked.Good().Members.Select(static it => it.Name));
+        Assert.True(requested.Preview.Doubts is [{ Kind: "probation", Line: 3 }]);
+        Assert.Equal(["林望舒", "乔木"], requested.Good().Members.Select(static it => it.Name));
         var ticked = Check(Text, Branch with { Taken = [new("", 3)] }).Good().Members[1];
         Assert.Equal(("沈砚", Category.Full, null), (ticked.Name, ticked.Category, ticked.Confirmed));
     }

@@ -13,12 +13,12 @@ public sealed class TableDoubtTests
     public void A_doubtful_line_is_named_and_left_out_until_it_is_ticked_or_its_column_is_explained()
     {
         const string Text = "姓名,是否有效\n林望舒,是\n沈砚,否";
-        var asked = Check(Text);
-        Assert.Equal(["林望舒"], asked.People());
-        Assert.True(asked.Preview.Doubts is [{ Line: 3, Column: 1, Taken: false }]);
+        var requested = Check(Text);
+        Assert.Equal(["林望舒"], requested.People());
+        Assert.True(requested.Preview.Doubts is [{ Line: 3, Column: 1, Taken: false }]);
         Assert.Contains(
             "line 3: the column 是否有效 says “否”; left out, unless --take names it",
-            new PreviewText(asked.Preview, chinese: false).Reading()
+            new PreviewText(requested.Preview, chinese: false).Reading()
         );
         Assert.Equal(["林望舒", "沈砚"], Check(Text, Branch with { Taken = [new("", 3)] }).People());
         Assert.Equal(["林望舒", "沈砚"], Check(Text, Branch with { Columns = [new("是否有效")] }).People());

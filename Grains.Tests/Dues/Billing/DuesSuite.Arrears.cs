@@ -113,7 +113,7 @@ public abstract partial class DuesSuite
             DuesRefusals.Period,
             await _scene
                 .Get<DuesRequests>()
-                .Ask(deputy, new(NewId(), DuesRequestKind.Relief, June, 13, quarters, "生病"))
+                .Request(deputy, new(NewId(), DuesRequestKind.Relief, June, 13, quarters, "生病"))
         );
         var relief = await AskAsync(deputy, new(NewId(), DuesRequestKind.Relief, June, 1, quarters, "生病"));
         Assert.Equal(
@@ -229,7 +229,7 @@ public abstract partial class DuesSuite
         _scene.SetClock("2026-07-11 00:00");
         Assert.Equal(
             DuesRefusals.Dispute,
-            await _scene.Get<DuesRequests>().Ask(member, new(NewId(), DuesRequestKind.Dispute, Receipt: receipt))
+            await _scene.Get<DuesRequests>().Request(member, new(NewId(), DuesRequestKind.Dispute, Receipt: receipt))
         );
     }
 
@@ -282,9 +282,9 @@ public abstract partial class DuesSuite
         Assert.Equal(50_00, (await _scene.BalancesAsync()).On(FundAccount.Cash));
     }
 
-    private async Task<string> AskAsync(Actor member, AskDues asked)
+    private async Task<string> AskAsync(Actor member, RequestDues request)
     {
-        Done(await _scene.Get<DuesRequests>().Ask(member, asked));
+        Done(await _scene.Get<DuesRequests>().Request(member, request));
         return (await _scene.Dues.Own(member)).Requests.Single(static it => it.DecidedAt is null).Id;
     }
 

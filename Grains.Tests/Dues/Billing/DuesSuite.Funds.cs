@@ -113,14 +113,14 @@ public abstract partial class DuesSuite
             FundsRefusals.Level,
             (await MakeAsync(Branch, Spending(1) with { Kind = FundKind.Ask, Target = _scene.Root.Id })).Refusal
         );
-        var asked = await MakeAsync(Branch, Spending(1_300_000_00) with { Kind = FundKind.Ask });
+        var requested = await MakeAsync(Branch, Spending(1_300_000_00) with { Kind = FundKind.Ask });
         var allocation = await _scene.EnterAsync(
             Committee,
             Spending(1_300_000_00) with
             {
                 Kind = FundKind.Allocate,
                 Target = Branch.Id,
-                Subject = asked.Result,
+                Subject = requested.Result,
             }
         );
         Assert.Equal(FundsRefusals.Short, (await MakeAsync(Branch, Spending(1))).Refusal);

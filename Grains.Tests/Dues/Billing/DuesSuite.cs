@@ -301,7 +301,7 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
         var (west, host) = await WestAsync();
         var (member, card, cards) = (await _scene.MemberAsync(), Town.NewId("c-"), _scene.Get<CardService>());
         Assert.Equal(Rulebook.NotFound, (await _scene.Dues.Look(host.Finance, member.Member)).Item1);
-        Done(await cards.Ask(member, new(NewId(), card, host.Id, June.AddMonths(3))));
+        Done(await cards.Request(member, new(NewId(), card, host.Id, June.AddMonths(3))));
         Done(await cards.Give(Branch.Secretary, card, new(NewId())));
         Assert.Empty((await _scene.Dues.Look(host.Finance, member.Member)).Item2!.Bases);
         await _scene.CashAsync(member, at: host);

@@ -11,10 +11,10 @@ public abstract partial class DuesSuite
     public async Task The_dues_of_120_people_are_one_command_with_a_receipt_each_and_sent_again_book_nothing()
     {
         var members = await MembersAsync(120);
-        var asked = new CollectDues(NewId(), DuesWay.Transfer, LinesOf(await SheetAsync()), June.AddDays(4));
+        var requested = new CollectDues(NewId(), DuesWay.Transfer, LinesOf(await SheetAsync()), June.AddDays(4));
 
-        Done(await CollectAsync(asked));
-        Done(await CollectAsync(asked));
+        Done(await CollectAsync(requested));
+        Done(await CollectAsync(requested));
 
         var (sheet, balances) = (await SheetAsync(), await _scene.BalancesAsync());
         Assert.True(sheet.Collections is [{ Receipts: 120, Standing: 120, Fen: 6_000_00, Way: DuesWay.Transfer }]);
@@ -206,6 +206,6 @@ public abstract partial class DuesSuite
         return sheet!;
     }
 
-    private Task<Refusal?> CollectAsync(CollectDues asked, Actor? by = null) =>
-        _scene.Get<DuesCollections>().Collect(by ?? Branch.Finance, Branch.Id, asked);
+    private Task<Refusal?> CollectAsync(CollectDues request, Actor? by = null) =>
+        _scene.Get<DuesCollections>().Collect(by ?? Branch.Finance, Branch.Id, request);
 }

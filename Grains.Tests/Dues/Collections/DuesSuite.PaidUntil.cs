@@ -45,8 +45,8 @@ public abstract partial class DuesSuite
     public async Task A_member_objects_to_paid_until_and_the_correction_opens_the_months_without_arrears()
     {
         var member = await _scene.MemberAsync();
-        var objection = new AskDues(NewId(), DuesRequestKind.Dispute, Receipt: DuesMonth.BeforeHub);
-        Assert.Equal(CollectionRefusals.UntilNone, await _scene.Get<DuesRequests>().Ask(member, objection));
+        var objection = new RequestDues(NewId(), DuesRequestKind.Dispute, Receipt: DuesMonth.BeforeHub);
+        Assert.Equal(CollectionRefusals.UntilNone, await _scene.Get<DuesRequests>().Request(member, objection));
         await _scene.OnAsync("2026-08-10");
         Done(await PaidUntilAsync(12, member));
         Assert.True((await _scene.MonthAsync(member, 12)).BeforeHub);
@@ -155,7 +155,7 @@ public abstract partial class DuesSuite
         );
         Assert.Null(await ReadAsync(Committee.Secretary));
         Assert.Equal(June.AddMonths(-3), (await _scene.Dues.Own(early)).PaidUntil);
-        await AskAsync(early, new AskDues(NewId(), DuesRequestKind.Dispute, Receipt: DuesMonth.BeforeHub));
+        await AskAsync(early, new RequestDues(NewId(), DuesRequestKind.Dispute, Receipt: DuesMonth.BeforeHub));
         Done(await PaidUntilAsync(null, early));
         Assert.Equal([paying.Member], (await ReadAsync(Branch.Secretary))!.Keys);
 

@@ -48,11 +48,11 @@ public abstract partial class ElectionSuite
         foreach (var away in Ids(5, 6))
         {
             Assert.Null(
-                await exclusions.Ask(Secretary, Branch, new AskExclusion(Request, away, ExclusionGround.Abroad))
+                await exclusions.Request(Secretary, Branch, new RequestExclusion(Request, away, ExclusionGround.Abroad))
             );
-            var asked = (await exclusions.Of(Branch)).Single(it => it.Member == away);
+            var requested = (await exclusions.Of(Branch)).Single(it => it.Member == away);
             Assert.Null(
-                await exclusions.Decide(_people.Above, asked.Id, new DecideExclusion(Request, ExclusionState.Consented))
+                await exclusions.Decide(_people.Above, requested.Id, new DecideExclusion(Request, ExclusionState.Consented))
             );
             await ShowHandsAsync(Exclusions.Topic, 7);
         }

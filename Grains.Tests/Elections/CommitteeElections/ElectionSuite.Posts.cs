@@ -39,8 +39,8 @@ public abstract partial class ElectionSuite
         Assert.Null(await PostElections.Accept(_members[2], _id, new WinnersAnswer(Request, true)));
 
         var holder = await _people.ActorAsync(_members[2].Member);
-        Assert.Null(StudyRules.AskPublish(holder, Branch));
-        Assert.Equal(RightRefusals.PersonnelOnly, Rights.AskPersonnel(holder, _people.Branch.Path));
+        Assert.Null(StudyRules.AuthorizePublish(holder, Branch));
+        Assert.Equal(RightRefusals.PersonnelOnly, Rights.AuthorizePersonnel(holder, _people.Branch.Path));
     }
 
     [Fact]

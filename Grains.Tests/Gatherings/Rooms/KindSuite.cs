@@ -233,7 +233,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
         Assert.Equal("chair.named", await Ask(plain, BranchCommittee));
 
         async Task<string?> Ask(Actor by, GatheringType type) =>
-            (await Summoning.Ask(await Actor(by.Member), Row(branch), type))?.Rule;
+            (await Summoning.Validate(await Actor(by.Member), Row(branch), type))?.Rule;
 
         async Task<string?> Name(Actor by, Actor whom, bool named) =>
             (await Summoning.Name(by, branch.Id, new NameStandIn(People.Request(), whom.Member, named)))?.Rule;
@@ -270,7 +270,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
             // Reasons for 请假 are on the roster, for those who keep the attendance.
             Assert.Equal(
                 (RightRefusals.OfficerOnly, false),
-                (RosterScope.AskRoster(meeting, holder), RosterScope.KeepsAttendance(meeting, holder))
+                (RosterScope.AuthorizeRoster(meeting, holder), RosterScope.KeepsAttendance(meeting, holder))
             );
             Assert.Null(await Do(meeting, new Close(secretary)));
             Assert.Equal(Rulebook.NotFound, await Sign(meeting, holder));
@@ -287,7 +287,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
         var (secretary, holder) = (await Holder(branch, branch, Role.Secretary), await Holder(branch, branch, post));
         foreach (var type in new[] { OrganisationalLife, DemocraticLife })
         {
-            Assert.Equal(RightRefusals.OfficerOnly, await Summoning.Ask(holder, Row(branch), type));
+            Assert.Equal(RightRefusals.OfficerOnly, await Summoning.Validate(holder, Row(branch), type));
             var charter = Summoning.Charter(holder, Row(branch), type) with { Id = Scene.Id("g-"), Topic = "例会" };
             Assert.Equal(
                 RightRefusals.OfficerOnly,
@@ -455,7 +455,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
 
     private async Task<GatheringCharter> Call(Actor by, RosterNode node, GatheringType type, bool planned = false)
     {
-        Assert.Null(await Summoning.Ask(by, Row(node), type));
+        Assert.Null(await Summoning.Validate(by, Row(node), type));
         var blank = Summoning.Charter(by, Row(node), type);
         var charter = blank with
         {

@@ -285,7 +285,7 @@ public sealed class ProceedingsTests
     public void Each_kind_of_organisation_is_offered_its_own_kinds_of_meeting(NodeKind node, GatheringType[] own) =>
         Assert.Equal(
             own.Concat([Flash, Lesson, ThemeDay]).Order(),
-            Enum.GetValues<GatheringType>().Where(type => type.AskOffered(node, committee: 3) is null)
+            Enum.GetValues<GatheringType>().Where(type => type.ValidateOffered(node, committee: 3) is null)
         );
 
     /// <summary>Opens a room of seven members, the first of whom come in.</summary>

@@ -162,7 +162,7 @@ public sealed class QuestionTests(HubFixture hub) : IClassFixture<HubFixture>
             "question.text",
             (await gathering.Do(new AskQuestion(me, "q-0", new string('问', 201)))).Refusal!.Rule
         );
-        var asked = new List<long>();
+        var requested = new List<long>();
         foreach (var batch in Enumerable.Range(0, RoomLimits.MaxQuestions).Chunk(RoomLimits.BatchCommands))
         {
             var answers = await gathering.Grain.Submit(
@@ -170,15 +170,15 @@ public sealed class QuestionTests(HubFixture hub) : IClassFixture<HubFixture>
                 [.. batch.Select(n => new AskQuestion(me, $"q-{n}", "何时？"))]
             );
             Assert.All(answers, static it => Assert.Null(it.Refusal));
-            asked.AddRange(answers.Select(static it => it.Seq));
+            requested.AddRange(answers.Select(static it => it.Seq));
         }
 
         RoomCommand[] makeRoom =
         [
-            new MergeQuestion(HubFixture.Secretary, asked[1], asked[0]),
-            new Hide(HubFixture.Secretary, asked[2], "离题"),
-            new AnswerQuestion(HubFixture.Secretary, asked[3], ""),
-            new TakeBack(me, asked[4]),
+            new MergeQuestion(HubFixture.Secretary, requested[1], requested[0]),
+            new Hide(HubFixture.Secretary, requested[2], "离题"),
+            new AnswerQuestion(HubFixture.Secretary, requested[3], ""),
+            new TakeBack(me, requested[4]),
         ];
         foreach (var command in makeRoom)
         {

@@ -33,7 +33,7 @@ public abstract class VotePolicySuite(GrainsOverStorage hub) : IAsyncLifetime
         var lines = await FreezeAsync();
         Assert.All(lines, static line =>
         {
-            Assert.Equal(Rights.Ask(line.Category, line.Relation, Right.Vote) is null, line.Eligible);
+            Assert.Equal(Rights.Authorize(line.Category, line.Relation, Right.Vote) is null, line.Eligible);
             Assert.Equal(Rights.IsPartyMember(line.Category), line.Expected);
             Assert.False(line.Granted);
         });

@@ -349,21 +349,21 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         foreach (var away in meeting.Voters[45..])
         {
             Assert.Null(
-                await exclusions.Ask(
+                await exclusions.Request(
                     meeting.Chair,
                     meeting.Node.Id,
-                    new AskExclusion(People.Request(), away.Member, ExclusionGround.Abroad)
+                    new RequestExclusion(People.Request(), away.Member, ExclusionGround.Abroad)
                 )
             );
         }
 
         Assert.Equal(VoteRefusals.ExclusionConsent, await meeting.Open(topic: Exclusions.Topic));
         Assert.Single(await ((IDesk)exclusions).Waits(_committee.Chair, hub.Clock.GetUtcNow(), default));
-        foreach (var asked in await exclusions.Of(meeting.Node.Id))
+        foreach (var requested in await exclusions.Of(meeting.Node.Id))
         {
             var consent = new DecideExclusion(People.Request(), ExclusionState.Consented);
-            Assert.Equal(RightRefusals.SuperiorOnly, await exclusions.Decide(meeting.Chair, asked.Id, consent));
-            Assert.Null(await exclusions.Decide(_committee.Chair, asked.Id, consent));
+            Assert.Equal(RightRefusals.SuperiorOnly, await exclusions.Decide(meeting.Chair, requested.Id, consent));
+            Assert.Null(await exclusions.Decide(_committee.Chair, requested.Id, consent));
         }
 
         Assert.Null(await meeting.Open(topic: Exclusions.Topic));

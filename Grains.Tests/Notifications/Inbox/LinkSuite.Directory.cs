@@ -172,9 +172,9 @@ public abstract partial class LinkSuite
     public async Task The_directory_is_read_once_every_night()
     {
         await StaffAsync(1);
-        var (calendar, asked) = (new HubCalendar(), await RunAsync(Present(1)));
-        var night = calendar.At(calendar.DateOf(asked.At.AddHours(-2)).AddDays(1), new TimeOnly(2, 0));
-        hub.Clock.Advance(night - asked.At);
+        var (calendar, requested) = (new HubCalendar(), await RunAsync(Present(1)));
+        var night = calendar.At(calendar.DateOf(requested.At.AddHours(-2)).AddDays(1), new TimeOnly(2, 0));
+        hub.Clock.Advance(night - requested.At);
 
         await Runs.Next();
         hub.Clock.Advance(TimeSpan.FromHours(12));
@@ -215,7 +215,7 @@ public abstract partial class LinkSuite
         var settings = hub.Services.GetRequiredService<IOptions<DirectoryOptions>>().Value;
         await File.WriteAllTextAsync(settings.File = Path.GetTempFileName(), file);
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
-        Assert.Null(await (accepting is null ? Runs.Ask("hub") : Runs.Decide("hub", accepting.Id, accept: true)));
+        Assert.Null(await (accepting is null ? Runs.Validate("hub") : Runs.Decide("hub", accepting.Id, accept: true)));
         await Runs.Next();
         File.Delete(settings.File);
         return (await Runs.Latest(1))[0];

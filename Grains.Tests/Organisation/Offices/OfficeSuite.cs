@@ -24,11 +24,11 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
         var holder = await _people.ActorAsync(_people.Member.Member);
         var office = Assert.Single(holder.Offices);
         Assert.Equal((Role.Secretary, hub.Clock.GetUtcNow().AddYears(3).Date), (office.Role, office.Until!.Value.Date));
-        Assert.Null(Rights.AskOfficer(holder, _people.Branch.Path));
+        Assert.Null(Rights.AuthorizeOfficer(holder, _people.Branch.Path));
 
         hub.Clock.Advance(TimeSpan.FromDays(365 * 3 + 2));
         var later = await _people.ActorAsync(_people.Member.Member);
-        Assert.Same(RightRefusals.OfficerOnly, Rights.AskOfficer(later, _people.Branch.Path));
+        Assert.Same(RightRefusals.OfficerOnly, Rights.AuthorizeOfficer(later, _people.Branch.Path));
         Assert.Null(await AppointAsync(_people.Above, (await _people.PersonAsync()).Member, Role.Secretary));
     }
 

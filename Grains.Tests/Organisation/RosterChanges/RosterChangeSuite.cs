@@ -291,13 +291,13 @@ public abstract partial class RosterChangeSuite(GrainsOverStorage hub) : IAsyncL
     {
         var (member, target) = (await _room.MemberAsync(), await Dues.UnitAsync(Dues.Committee, name: "二支部"));
         var (id, transfers) = (Scene.Id("t-"), Dues.Get<TransferQueries>());
-        var asked = new BeginTransfer(NewId(), id, target.Id, null, TransferReason.Other, null, null, null);
+        var requested = new BeginTransfer(NewId(), id, target.Id, null, TransferReason.Other, null, null, null);
         Assert.Equal(
             Rulebook.NotFound,
-            await Dues.Get<TransferService>().BeginFor(target.Secretary, member.Member, asked)
+            await Dues.Get<TransferService>().BeginFor(target.Secretary, member.Member, requested)
         );
 
-        Assert.Null(await Dues.Get<TransferService>().BeginFor(Secretary, member.Member, asked));
+        Assert.Null(await Dues.Get<TransferService>().BeginFor(Secretary, member.Member, requested));
         Assert.Equal(TransferState.Submitted, (await transfers.Find(id))!.State);
 
         Outcome(await _room.EndAsync(Above, member, EndReason.Deceased));

@@ -33,7 +33,7 @@ public sealed class RosterRightsTests
         {
             var problems = Check(officer, node, "在册", RosterPost.Word(role));
             Assert.Equal(
-                (officer.Offices[0], role, node.Id, Rights.AskAppoint(officer, role, node.Kind, node.Path) is null),
+                (officer.Offices[0], role, node.Id, Rights.AuthorizeAppoint(officer, role, node.Kind, node.Path) is null),
                 (
                     officer.Offices[0],
                     role,

@@ -35,69 +35,69 @@ internal sealed class TreeModel
 
     public IEnumerable<string> Subtree(string id) => Children(id).SelectMany(Subtree).Prepend(id);
 
-    public bool Allows(Asked asked) =>
-        asked.Command switch
+    public bool Allows(Asked request) =>
+        request.Command switch
         {
             FoundNode c => Nodes.TryGetValue(c.Parent!, out var parent)
                 && RosterPath.MayStand(c.Kind!.Value, parent.Kind)
                 && Depth(c.Parent!) < TreeRules.MaxDepth
                 && IsFree(c.Parent!, c.Name!, ""),
-            RenameNode c => Nodes.TryGetValue(asked.On, out var node)
+            RenameNode c => Nodes.TryGetValue(request.On, out var node)
                 && node.Name != c.Name
-                && (node.Parent is null || IsFree(node.Parent, c.Name!, asked.On)),
-            MoveNode { Parent: { } to } => Nodes.TryGetValue(asked.On, out var node)
+                && (node.Parent is null || IsFree(node.Parent, c.Name!, request.On)),
+            MoveNode { Parent: { } to } => Nodes.TryGetValue(request.On, out var node)
                 && Nodes.TryGetValue(to, out var parent)
                 && node.Parent is not null
                 && node.Parent != to
-                && !Subtree(asked.On).Contains(to)
+                && !Subtree(request.On).Contains(to)
                 && RosterPath.MayStand(node.Kind, parent.Kind)
-                && Depth(to) + Height(asked.On) <= TreeRules.MaxDepth
-                && (node.Sector is not null || !SectorLine(to).Contains(asked.On))
-                && IsFree(to, node.Name, asked.On),
-            MergeNode c => Folds(asked.On, c.Into!),
-            DissolveNode { To.Length: > 0 } c => Folds(asked.On, c.To),
-            DissolveNode => Nodes.TryGetValue(asked.On, out var node)
+                && Depth(to) + Height(request.On) <= TreeRules.MaxDepth
+                && (node.Sector is not null || !SectorLine(to).Contains(request.On))
+                && IsFree(to, node.Name, request.On),
+            MergeNode c => Folds(request.On, c.Into!),
+            DissolveNode { To.Length: > 0 } c => Folds(request.On, c.To),
+            DissolveNode => Nodes.TryGetValue(request.On, out var node)
                 && node.Parent is not null
-                && !Homes.ContainsValue(asked.On)
-                && !Children(asked.On).Any()
-                && !SectorChildren(asked.On).Any(),
-            SetSector { Sector: { } to } => Nodes.TryGetValue(asked.On, out var node)
+                && !Homes.ContainsValue(request.On)
+                && !Children(request.On).Any()
+                && !SectorChildren(request.On).Any(),
+            SetSector { Sector: { } to } => Nodes.TryGetValue(request.On, out var node)
                 && (node.Sector ?? "") != to
                 && (
                     to.Length == 0
-                        ? node.Parent is null || !SectorLine(node.Parent).Contains(asked.On)
+                        ? node.Parent is null || !SectorLine(node.Parent).Contains(request.On)
                         : Nodes.TryGetValue(to, out var sector)
                             && TreeRules.LeadsSector(sector.Kind)
                             && node.Kind != NodeKind.Group
-                            && !SectorLine(to).Contains(asked.On)
+                            && !SectorLine(to).Contains(request.On)
                 ),
             _ => throw new InvalidOperationException(),
         };
 
-    public void Apply(Asked asked, OrganisationAnswer answer)
+    public void Apply(Asked request, OrganisationAnswer answer)
     {
-        switch (asked.Command)
+        switch (request.Command)
         {
             case FoundNode c:
                 Nodes[answer.Id] = new ModelNode(c.Parent, null, c.Kind!.Value, c.Name!);
                 break;
             case RenameNode c:
-                Nodes[asked.On] = Nodes[asked.On] with { Name = c.Name! };
+                Nodes[request.On] = Nodes[request.On] with { Name = c.Name! };
                 break;
             case MoveNode c:
-                Nodes[asked.On] = Nodes[asked.On] with { Parent = c.Parent };
+                Nodes[request.On] = Nodes[request.On] with { Parent = c.Parent };
                 break;
             case MergeNode c:
-                Fold(asked.On, c.Into!);
+                Fold(request.On, c.Into!);
                 break;
             case DissolveNode { To.Length: > 0 } c:
-                Fold(asked.On, c.To);
+                Fold(request.On, c.To);
                 break;
             case DissolveNode:
-                Nodes.Remove(asked.On);
+                Nodes.Remove(request.On);
                 break;
             case SetSector c:
-                Nodes[asked.On] = Nodes[asked.On] with { Sector = string.IsNullOrEmpty(c.Sector) ? null : c.Sector };
+                Nodes[request.On] = Nodes[request.On] with { Sector = string.IsNullOrEmpty(c.Sector) ? null : c.Sector };
                 break;
         }
     }

@@ -51,12 +51,12 @@ internal sealed class TreeScene(GrainsOverStorage hub)
     public static string Request() => $"r-{Interlocked.Increment(ref _requests)}";
 
     /// <summary>Sends until the answer is certain, as a client does.</summary>
-    public async Task<OrganisationAnswer> DoAsync(Asked asked)
+    public async Task<OrganisationAnswer> DoAsync(Asked request)
     {
         var journal = hub.Services.GetRequiredService<IJournal>();
         while (true)
         {
-            var answer = await SendAsync(asked);
+            var answer = await SendAsync(request);
             if (
                 answer.Refusal != Rulebook.Uncertain
                 && answer.Refusal != Rulebook.Unavailable
@@ -70,15 +70,15 @@ internal sealed class TreeScene(GrainsOverStorage hub)
         }
     }
 
-    public Task<OrganisationAnswer> SendAsync(Asked asked)
+    public Task<OrganisationAnswer> SendAsync(Asked request)
     {
         var (by, on, tree, enterprises) = (
-            asked.By ?? Officer,
-            asked.On,
+            request.By ?? Officer,
+            request.On,
             hub.Services.GetRequiredService<TreeService>(),
             hub.Services.GetRequiredService<EnterpriseService>()
         );
-        return asked.Command switch
+        return request.Command switch
         {
             FoundNode { Enterprise: not null } c => enterprises.Found(by, c),
             FoundNode c => tree.Found(by, c),
@@ -121,7 +121,7 @@ internal sealed class TreeScene(GrainsOverStorage hub)
         return member.Id;
     }
 
-    public async Task RefuseAsync(Refusal rule, Asked asked) => Assert.Equal(rule, (await SendAsync(asked)).Refusal);
+    public async Task RefuseAsync(Refusal rule, Asked request) => Assert.Equal(rule, (await SendAsync(request)).Refusal);
 
     /// <summary>Names from the root to where the member belonged at that moment.</summary>
     public async Task<string> PlaceAsync(string member, DateTimeOffset at) =>

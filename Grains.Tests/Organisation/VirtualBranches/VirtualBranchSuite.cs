@@ -30,11 +30,11 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         var id = await _world.FoundAsync(founder);
         var actor = await _world.ActorAsync(founder);
         Assert.Equal(new Office(Role.Secretary, id, $"/{id}/"), Assert.Single(actor.Offices));
-        Assert.Null(Rights.AskOfficer(actor, $"/{id}/"));
-        Assert.Equal(RightRefusals.OperatorOnly, Rights.AskOperator(actor));
-        Assert.Equal(RightRefusals.OfficerOnly, Rights.AskOfficer(actor, _world.Root.Path));
-        Assert.Equal(RightRefusals.OfficerOnly, Rights.AskOfficer(actor, actor.Path));
-        Assert.Equal(Rulebook.NotFound, Rights.AskDesk(actor, id));
+        Assert.Null(Rights.AuthorizeOfficer(actor, $"/{id}/"));
+        Assert.Equal(RightRefusals.OperatorOnly, Rights.AuthorizeOperator(actor));
+        Assert.Equal(RightRefusals.OfficerOnly, Rights.AuthorizeOfficer(actor, _world.Root.Path));
+        Assert.Equal(RightRefusals.OfficerOnly, Rights.AuthorizeOfficer(actor, actor.Path));
+        Assert.Equal(Rulebook.NotFound, Rights.AuthorizeDesk(actor, id));
         Assert.Equal(1, (await _world.RowAsync(id)).Members);
         Assert.Equal(
             2,
@@ -226,7 +226,7 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(VirtualRefusals.Reason, (await SuperviseAsync(id, officer, VirtualState.Suspended, " ")).Refusal);
         Assert.Equal("suspended", (await SuperviseAsync(id, officer, VirtualState.Suspended, "核查")).Result);
         Assert.Equal(RightRefusals.VirtualSuspended, (await _world.JoinAsync(id, member)).Refusal);
-        Assert.Equal(RightRefusals.VirtualSuspended, Rights.AskSummon(await _world.ActorAsync(founder), $"/{id}/"));
+        Assert.Equal(RightRefusals.VirtualSuspended, Rights.AuthorizeSummon(await _world.ActorAsync(founder), $"/{id}/"));
         Assert.Equal("resumed", (await SuperviseAsync(id, officer, VirtualState.Active, "核查完毕")).Result);
         Assert.Equal("joined", (await _world.JoinAsync(id, member)).Result);
         Assert.Equal("dissolved", (await SuperviseAsync(id, officer, VirtualState.Dissolved, "违反规则")).Result);

@@ -312,12 +312,12 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
         try
         {
             Assert.Equal(RightRefusals.VirtualSign, (await EnterAsync(before, member)).Refusal);
-            Assert.Equal(RightRefusals.VirtualSign, Rights.AskSummon(await _world.ActorAsync(founder), $"/{id}/"));
+            Assert.Equal(RightRefusals.VirtualSign, Rights.AuthorizeSummon(await _world.ActorAsync(founder), $"/{id}/"));
             Assert.Equal(VirtualRefusals.Texts, (await SignAsync(id, member, rules: 1)).Refusal);
             Assert.Equal("signed", (await SignAsync(id, member, rules: 2)).Result);
             Assert.Null((await EnterAsync(before, member)).Refusal);
             Assert.Equal("signed", (await SignAsync(id, founder, rules: 2)).Result);
-            Assert.Null(Rights.AskSummon(await _world.ActorAsync(founder), $"/{id}/"));
+            Assert.Null(Rights.AuthorizeSummon(await _world.ActorAsync(founder), $"/{id}/"));
         }
         finally
         {
@@ -356,8 +356,8 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
             static it => it.Refusal
         );
         Assert.Equal("changed", changed.Result);
-        Assert.Equal(RightRefusals.VirtualSummon, Rights.AskSummon(await _world.ActorAsync(member), $"/{id}/"));
-        Assert.Null(Rights.AskSummon(await _world.ActorAsync(founder), $"/{id}/"));
+        Assert.Equal(RightRefusals.VirtualSummon, Rights.AuthorizeSummon(await _world.ActorAsync(member), $"/{id}/"));
+        Assert.Null(Rights.AuthorizeSummon(await _world.ActorAsync(founder), $"/{id}/"));
         Assert.Equal("新名", (await _world.RowAsync(id)).Name);
     }
 

@@ -62,7 +62,7 @@ public abstract class DevelopmentSuite(GrainsOverStorage hub) : IAsyncLifetime
         hub.Clock.Advance(TimeSpan.FromDays(366));
         Assert.Null(await TakeAsync(person.Member, DevelopmentStep.Converted, Today, _people.Above));
         Assert.Null(
-            Rights.Ask((await _people.StandingAsync(person.Member))!.Category, Relation.Registered, Right.Vote)
+            Rights.Authorize((await _people.StandingAsync(person.Member))!.Category, Relation.Registered, Right.Vote)
         );
     }
 

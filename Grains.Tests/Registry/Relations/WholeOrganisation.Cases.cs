@@ -175,9 +175,9 @@ internal sealed partial class WholeOrganisation
                 Town.NewId("c-"),
                 new HubCalendar().DateOf(_hub.Clock.GetUtcNow()).AddDays(_random.Next(1, 150))
             );
-            var (by, ask) = (await _town.ActorAsync(Member()), new AskCard(_town.Request(), id, Node(), until, ""));
+            var (by, ask) = (await _town.ActorAsync(Member()), new RequestCard(_town.Request(), id, Node(), until, ""));
             _cards.Add(id);
-            await DoAsync("card asked", () => Cards.Ask(by, ask));
+            await DoAsync("card asked", () => Cards.Request(by, ask));
             return "card asked";
         }
 

@@ -77,21 +77,21 @@ internal sealed class WholeOrganisationTruths(GrainsOverStorage hub)
             new CensusPlace(census, new NodeRow(census.Node, null, default, "", census.Path), Decides: true)
         );
         using var lease = await hub.Database.ReadAsync(default);
-        var (asked, answered) = await lease.Connection.QuerySingleAsync<(long, long)>(
+        var (requested, answered) = await lease.Connection.QuerySingleAsync<(long, long)>(
             "select count(*), count(answer) from census_line where census = @Id",
             new { census.Id }
         );
         Assert.True(
-            asked == cells.Sum(static cell => cell.Count),
-            $"{when}: the census counts {cells.Sum(static cell => cell.Count)} of {asked}"
+            requested == cells.Sum(static cell => cell.Count),
+            $"{when}: the census counts {cells.Sum(static cell => cell.Count)} of {requested}"
         );
         Assert.True(
             answered == cells.Where(static cell => cell.Answer is not null).Sum(static cell => cell.Count),
             $"{when}: the census counts other answers than there are"
         );
         Assert.True(
-            _asked.TryAdd(census.Id, asked) || _asked[census.Id] == asked,
-            $"{when}: the census asked {_asked[census.Id]} and now asks {asked}"
+            _asked.TryAdd(census.Id, requested) || _asked[census.Id] == requested,
+            $"{when}: the census asked {_asked[census.Id]} and now asks {requested}"
         );
     }
 

@@ -50,7 +50,7 @@ public abstract class CardSuite(GrainsOverStorage hub)
         var member = await town.MemberAsync();
         var actor = await town.ActorAsync(member);
         async Task<string?> Try(DateOnly until) =>
-            (await Cards.Ask(actor, new(town.Request(), Town.NewId("c-"), town.To.Id, until, "")))?.Rule;
+            (await Cards.Request(actor, new(town.Request(), Town.NewId("c-"), town.To.Id, until, "")))?.Rule;
         Assert.Equal("card.until", await Try(Today.AddMonths(6).AddDays(2)));
         Assert.Equal("card.until", await Try(Today.AddDays(-1)));
         var id = await AskAsync(town, member, Today.AddMonths(4));
@@ -121,11 +121,11 @@ public abstract class CardSuite(GrainsOverStorage hub)
             )
         );
         // A request that nobody answered is over too, and cannot be given any more.
-        var asked = await AskAsync(town, member, Today.AddDays(3));
+        var requested = await AskAsync(town, member, Today.AddDays(3));
         hub.Clock.Advance(TimeSpan.FromDays(5));
         Assert.Equal(
             "card.state",
-            (await Cards.Give(await town.ActorAsync(town.FromOfficer), asked, new(town.Request())))?.Rule
+            (await Cards.Give(await town.ActorAsync(town.FromOfficer), requested, new(town.Request())))?.Rule
         );
         await TickAsync();
         Assert.Empty((await town.ActorAsync(member)).Memberships);
@@ -193,7 +193,7 @@ public abstract class CardSuite(GrainsOverStorage hub)
         var town = await Town.BuildAsync(hub);
         async Task<string?> TryAsync(string member, RosterNode host) =>
             (
-                await Cards.Ask(
+                await Cards.Request(
                     await town.ActorAsync(member),
                     new(town.Request(), Town.NewId("c-"), host.Id, Today.AddDays(20), "")
                 )
@@ -255,7 +255,7 @@ public abstract class CardSuite(GrainsOverStorage hub)
     {
         var id = Town.NewId("c-");
         Done(
-            await Cards.Ask(await town.ActorAsync(member), new(town.Request(), id, (host ?? town.To).Id, until, "出差"))
+            await Cards.Request(await town.ActorAsync(member), new(town.Request(), id, (host ?? town.To).Id, until, "出差"))
         );
         return id;
     }

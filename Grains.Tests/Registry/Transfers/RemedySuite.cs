@@ -216,7 +216,7 @@ public abstract class RemedySuite(GrainsOverStorage hub) : IAsyncLifetime
         var (member, id) = (await _town.ActorAsync(await _town.MemberAsync()), Town.NewId("c-"));
         var (home, host) = (await _town.ActorAsync(_town.FromOfficer), await _town.ActorAsync(_town.ToOfficer));
         var (cards, dues, month) = (Get<CardService>(), Get<CardDues>(), $"{Today:yyyy-MM}");
-        Town.Ok(await cards.Ask(member, new(_town.Request(), id, _town.To.Id, Today.AddMonths(2), "")));
+        Town.Ok(await cards.Request(member, new(_town.Request(), id, _town.To.Id, Today.AddMonths(2), "")));
         Town.Ok(await cards.Give(home, id, new(_town.Request())));
         Town.Ok(await dues.Enter(host, id, new(_town.Request(), month, 500_00)));
         Assert.True(await MonthAsync() is { Paid: true, Noted: true });

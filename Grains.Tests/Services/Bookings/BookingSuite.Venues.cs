@@ -207,7 +207,7 @@ public abstract partial class BookingSuite
     [Fact]
     public async Task An_import_names_its_system_and_the_list_of_440_venues_has_at_most_40_KB()
     {
-        Assert.Equal(VenueRefusals.System, VenueSheet.Ask(_keeper, _committee.Id, null));
+        Assert.Equal(VenueRefusals.System, VenueSheet.Validate(_keeper, _committee.Id, null));
         string[] lines =
         [
             .. Enumerable

@@ -526,13 +526,13 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task A_dispute_that_nobody_answers_in_5_working_days_can_be_taken_one_level_up()
     {
         var member = await _scene.MemberAsync(_scene.Branch);
-        var asked = new FileCorrection(Request(), CorrectionField.Figure, null, null, $"{_month}/days");
-        var id = (await Corrections.File(member.Member, asked)).Result;
+        var requested = new FileCorrection(Request(), CorrectionField.Figure, null, null, $"{_month}/days");
+        var id = (await Corrections.File(member.Member, requested)).Result;
         hub.Clock.Advance(TimeSpan.FromDays(9));
-        Assert.Equal(id, (await Corrections.File(member.Member, asked with { RequestId = Request() })).Result);
+        Assert.Equal(id, (await Corrections.File(member.Member, requested with { RequestId = Request() })).Result);
         Assert.Equal(
             CorrectionRefusals.Running,
-            (await Corrections.File(member.Member, asked with { RequestId = Request() })).Refusal
+            (await Corrections.File(member.Member, requested with { RequestId = Request() })).Refusal
         );
         Assert.Equal(
             RightRefusals.CorrectionAbove,

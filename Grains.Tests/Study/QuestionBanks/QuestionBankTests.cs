@@ -21,7 +21,7 @@ public sealed class QuestionBankTests
             [("先做什么？", "切断电源", "带电时不能用水。"), ("可以在楼道里充电。", "错误", "正确答案：错误")],
             bank.Questions.Select(static it => (it.Text, it.Options[it.Right], it.Why))
         );
-        Assert.Null(QuizRules.AskReady(QuizRules.Clean([.. bank.Questions])!));
+        Assert.Null(QuizRules.ValidateReady(QuizRules.Clean([.. bank.Questions])!));
         Assert.Equal([(3, "no-options")], bank.Problems.Select(static it => (it.Line, it.Kind)));
         Assert.Empty(QuestionBank.Read(TableFile.Of(Bank), new TableChoices { Lines = [new("", 3)] }).Problems);
     }

@@ -33,13 +33,13 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task Each_answer_is_stored_at_once_and_the_key_leaves_the_hub_only_after_it()
     {
         await PublishAsync(7);
-        var asked = await OpenAsync();
-        Assert.Equal(5, asked.Cards.Length);
-        Assert.All(asked.Cards, static card =>
+        var requested = await OpenAsync();
+        Assert.Equal(5, requested.Cards.Length);
+        Assert.All(requested.Cards, static card =>
             Assert.Equal((null, null, null, null), (card.Choice, card.Correct, card.Right, card.Why))
         );
 
-        var view = await AnswerAsync(asked, 1, right: true);
+        var view = await AnswerAsync(requested, 1, right: true);
         Assert.Equal(
             (0, true, 0, "因为第一项是对的"),
             (view.Cards[0].Choice, view.Cards[0].Correct, view.Cards[0].Right, view.Cards[0].Why)
@@ -48,7 +48,7 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         // Another device goes on from there, and its answer to the same question changes nothing.
         Assert.Equal(0, (await OpenAsync()).Cards[0].Choice);
-        Assert.Equal(0, (await AnswerAsync(asked, 1, right: false)).Cards[0].Choice);
+        Assert.Equal(0, (await AnswerAsync(requested, 1, right: false)).Cards[0].Choice);
     }
 
     [Theory]
@@ -161,8 +161,8 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
         );
 
         var item = await PublishAsync(2);
-        var asked = await OpenAsync();
-        Assert.Equal(2, asked.Cards.Length);
+        var requested = await OpenAsync();
+        Assert.Equal(2, requested.Cards.Length);
         Assert.Null(
             await _scene.Study.Withdraw(
                 _scene.Editor(_scene.Branch),
@@ -171,7 +171,7 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
             )
         );
         Assert.Empty((await OpenAsync()).Cards);
-        Assert.Equal(Rulebook.NotFound, (await _quiz.Answer(_reader, new AnswerQuiz(asked.Day, 1, 0))).Refusal);
+        Assert.Equal(Rulebook.NotFound, (await _quiz.Answer(_reader, new AnswerQuiz(requested.Day, 1, 0))).Refusal);
         Assert.Empty((await _quiz.Open(await _scene.MemberAsync(_scene.Village), new OpenQuiz(false))).View!.Cards);
     }
 
@@ -185,12 +185,12 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
                 Questions = [.. Text(3).Questions!.Select(static it => it with { RightOnes = [2, 0] })],
             }
         );
-        var asked = await OpenAsync();
-        Assert.All(asked.Cards, static it => Assert.True(it is { Multiple: true, RightOnes: null }));
-        Assert.Equal(Rulebook.Invalid, (await _quiz.Answer(_reader, new(asked.Day, 1, 0, [0, 3]))).Refusal);
-        await _quiz.Answer(_reader, new(asked.Day, 1, 2, [2, 0]));
-        await _quiz.Answer(_reader, new(asked.Day, 2, 0, [0, 1, 2]));
-        await _quiz.Answer(_reader, new(asked.Day, 3, 0));
+        var requested = await OpenAsync();
+        Assert.All(requested.Cards, static it => Assert.True(it is { Multiple: true, RightOnes: null }));
+        Assert.Equal(Rulebook.Invalid, (await _quiz.Answer(_reader, new(requested.Day, 1, 0, [0, 3]))).Refusal);
+        await _quiz.Answer(_reader, new(requested.Day, 1, 2, [2, 0]));
+        await _quiz.Answer(_reader, new(requested.Day, 2, 0, [0, 1, 2]));
+        await _quiz.Answer(_reader, new(requested.Day, 3, 0));
         Assert.True(
             (await OpenAsync()).Cards
                 is [

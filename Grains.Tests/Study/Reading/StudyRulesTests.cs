@@ -43,24 +43,24 @@ public sealed class StudyRulesTests
     [Fact]
     public void What_is_not_fit_to_be_read_is_refused_with_its_rule()
     {
-        Assert.Null(StudyRules.AskReady(Text, null));
-        Assert.Equal(StudyRefusals.Title, StudyRules.AskReady(Text with { Title = "" }, null));
-        Assert.Equal(StudyRefusals.Text, StudyRules.AskReady(Text with { Body = "" }, null));
+        Assert.Null(StudyRules.ValidateReady(Text, null));
+        Assert.Equal(StudyRefusals.Title, StudyRules.ValidateReady(Text with { Title = "" }, null));
+        Assert.Equal(StudyRefusals.Text, StudyRules.ValidateReady(Text with { Body = "" }, null));
         Assert.Null(
-            StudyRules.AskReady(Text with { Column = StudyColumn.News, Title = "", Body = new string('字', 300) }, null)
+            StudyRules.ValidateReady(Text with { Column = StudyColumn.News, Title = "", Body = new string('字', 300) }, null)
         );
         Assert.Equal(
             StudyRefusals.News,
-            StudyRules.AskReady(Text with { Column = StudyColumn.News, Body = new string('字', 301) }, null)
+            StudyRules.ValidateReady(Text with { Column = StudyColumn.News, Body = new string('字', 301) }, null)
         );
-        Assert.Equal(StudyRefusals.Link, StudyRules.AskReady(Text with { Column = StudyColumn.Links }, null));
-        Assert.Equal(StudyRefusals.Link, StudyRules.AskReady(Text with { Link = "http://example.cn/a" }, null));
+        Assert.Equal(StudyRefusals.Link, StudyRules.ValidateReady(Text with { Column = StudyColumn.Links }, null));
+        Assert.Equal(StudyRefusals.Link, StudyRules.ValidateReady(Text with { Link = "http://example.cn/a" }, null));
         Assert.Equal(
             StudyRefusals.Link,
-            StudyRules.AskReady(Text with { Body = "见[原文](javascript:alert(1))" }, null)
+            StudyRules.ValidateReady(Text with { Body = "见[原文](javascript:alert(1))" }, null)
         );
         Assert.Null(
-            StudyRules.AskReady(Text with { Column = StudyColumn.Links, Link = "https://flk.npc.gov.cn" }, null)
+            StudyRules.ValidateReady(Text with { Column = StudyColumn.Links, Link = "https://flk.npc.gov.cn" }, null)
         );
     }
 
@@ -68,10 +68,10 @@ public sealed class StudyRulesTests
     public void A_reprint_names_its_source_and_author_and_keeps_its_title()
     {
         var reprint = Text with { Reprint = true, Source = "某报", Author = "记者" };
-        Assert.Null(StudyRules.AskReady(reprint, null));
-        Assert.Equal(StudyRefusals.Source, StudyRules.AskReady(reprint with { Source = "" }, null));
-        Assert.Equal(StudyRefusals.Source, StudyRules.AskReady(reprint with { Author = "" }, null));
-        Assert.Equal(StudyRefusals.Source, StudyRules.AskReady(reprint with { Title = "改过的标题" }, reprint.Title));
+        Assert.Null(StudyRules.ValidateReady(reprint, null));
+        Assert.Equal(StudyRefusals.Source, StudyRules.ValidateReady(reprint with { Source = "" }, null));
+        Assert.Equal(StudyRefusals.Source, StudyRules.ValidateReady(reprint with { Author = "" }, null));
+        Assert.Equal(StudyRefusals.Source, StudyRules.ValidateReady(reprint with { Title = "改过的标题" }, reprint.Title));
     }
 
     [Theory]

@@ -113,11 +113,11 @@ public abstract partial class AssessmentSuite
             (goal.Mark, goal.Reason, goal.Reply, goal.Evidence.Count)
         );
 
-        Task<Refusal?> ProposeAsync(int asked) =>
+        Task<Refusal?> ProposeAsync(int requested) =>
             goals.Propose(
                 holder,
                 holder.Member,
-                new ProposeGoal(NewId, _branch.Id, asked, "讲两次党课", new(ProofKind.Gatherings, "lesson", 2))
+                new ProposeGoal(NewId, _branch.Id, requested, "讲两次党课", new(ProofKind.Gatherings, "lesson", 2))
             );
 
         async Task<Refusal?> StepAsync(Actor by, GoalStep step, string text = "只讲了一次") =>

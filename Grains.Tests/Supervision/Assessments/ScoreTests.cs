@@ -37,7 +37,7 @@ public sealed class ScoreTests
         Assert.Equal(
             rule,
             SchemeRules
-                .Ask([new("运转", measured, ["duties"]), new("口碑", judged, [])], SchemeRules.MaxSector, static _ =>
+                .Validate([new("运转", measured, ["duties"]), new("口碑", judged, [])], SchemeRules.MaxSector, static _ =>
                     true
                 )
                 ?.Rule
@@ -47,7 +47,7 @@ public sealed class ScoreTests
     public void The_sector_line_has_at_most_6_criteria() =>
         Assert.Equal(
             AssessmentRefusals.SchemeTooMany,
-            SchemeRules.Ask(
+            SchemeRules.Validate(
                 [
                     .. Enumerable
                         .Range(0, 7)

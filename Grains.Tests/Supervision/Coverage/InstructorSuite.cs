@@ -77,12 +77,12 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
 
         Assert.Equal([.. Enumerable.Repeat("", 10), TieService.Overloaded], answers);
         var policies = it.Get<CoveragePolicies>();
-        var asked = new SetCoveragePolicy(District.Request(), 0, 12, Cycle.Quarter, 1, 1, 12, "区委文件");
-        Assert.Equal(RightRefusals.PolicyOnly, await policies.Set(instructor, asked));
-        Assert.Null(await policies.Set(it.Secretary, asked));
+        var requested = new SetCoveragePolicy(District.Request(), 0, 12, Cycle.Quarter, 1, 1, 12, "区委文件");
+        Assert.Equal(RightRefusals.PolicyOnly, await policies.Set(instructor, requested));
+        Assert.Null(await policies.Set(it.Secretary, requested));
         Assert.Equal(
             CoverageRefusals.PolicyChanged,
-            await policies.Set(it.Secretary, asked with { RequestId = District.Request() })
+            await policies.Set(it.Secretary, requested with { RequestId = District.Request() })
         );
         Assert.True(await IsOverloaded());
         it.Begin(Cycle.Quarter);

@@ -267,7 +267,7 @@ public abstract partial class DutySuite
         var year = await YearScene.Found(hub, "2027-12-10 10:00");
         var (policies, usual) = (year.Get<DutyPolicies>(), DutyPolicy.Default);
         await year.Hold("2028-01-14 16:00", ThemeDay, year.Members, minutes: 20);
-        var asked = new SetDutyPolicy(
+        var requested = new SetDutyPolicy(
             "",
             0,
             new DateOnly(2028, 2, 1),
@@ -280,9 +280,9 @@ public abstract partial class DutySuite
             [.. usual.Duties, new("", "志愿服务", "", Cycle.Quarter)]
         );
 
-        Assert.Equal(RightRefusals.PolicyOnly, await Set(year.Secretary, asked));
-        Assert.Equal(DutyRefusals.PolicyStart, await Set(year.Above, asked with { Since = new DateOnly(2028, 1, 1) }));
-        Assert.Equal((null, DutyRefusals.PolicyVersion), (await Set(year.Above, asked), await Set(year.Above, asked)));
+        Assert.Equal(RightRefusals.PolicyOnly, await Set(year.Secretary, requested));
+        Assert.Equal(DutyRefusals.PolicyStart, await Set(year.Above, requested with { Since = new DateOnly(2028, 1, 1) }));
+        Assert.Equal((null, DutyRefusals.PolicyVersion), (await Set(year.Above, requested), await Set(year.Above, requested)));
         await year.Hold("2028-02-18 16:00", ThemeDay, year.Members, minutes: 20);
         await year.Hold("2028-04-21 16:00", ThemeDay, year.Members, agenda: ["志愿服务：清理河道"]);
 

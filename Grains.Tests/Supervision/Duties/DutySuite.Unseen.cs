@@ -105,7 +105,7 @@ public abstract partial class DutySuite
         Assert.NotNull(await year.Line(year.Secretary, MatterKind.Unseen));
         Assert.Null(
             await Answer(year.Secretary, UnseenAnswer.Searching)
-                ?? await service.AskContact(member, new AskContact(People.Request()))
+                ?? await service.RequestContact(member, new RequestContact(People.Request()))
         );
         Assert.Equal("asks", (await year.Line(year.Secretary, MatterKind.Unseen))?.Variant);
 

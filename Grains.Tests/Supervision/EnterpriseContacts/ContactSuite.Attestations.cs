@@ -19,9 +19,9 @@ public abstract partial class ContactSuite
     [Fact]
     public async Task An_attestation_needs_both_consents_is_signed_and_lasts_at_most_90_days()
     {
-        var ask = new AskAttestation(Request, _link, null, "杭州银行", "流动资金贷款", 91);
-        Assert.Equal(AttestationRefusals.Fields, await Attestations.Ask(ask));
-        Assert.Null(await Attestations.Ask(ask with { Days = 90 }));
+        var ask = new RequestAttestation(Request, _link, null, "杭州银行", "流动资金贷款", 91);
+        Assert.Equal(AttestationRefusals.Fields, await Attestations.Request(ask));
+        Assert.Null(await Attestations.Request(ask with { Days = 90 }));
         var waiting = await AttestationAsync();
         Assert.Equal((AttestationState.Waiting, null), (waiting.State, waiting.Link));
         Assert.Single(await DeskAsync<AttestationQueries>(_secretary));
@@ -140,7 +140,7 @@ public abstract partial class ContactSuite
     [Fact]
     public async Task A_consent_ends_with_the_link_of_whoever_gave_it_and_without_a_secretary_the_deputy_consents()
     {
-        Assert.Null(await Attestations.Ask(new AskAttestation(Request, _link, null, "杭州银行", "授信", 30)));
+        Assert.Null(await Attestations.Request(new RequestAttestation(Request, _link, null, "杭州银行", "授信", 30)));
         var (id, deputy) = ((await AttestationAsync()).Id, await PersonAsync(_branch, "副书记", Role.Deputy));
         await RevokeLinkAsync();
         _link = await LinkAsync(_enterprise, "新来的");
@@ -163,7 +163,7 @@ public abstract partial class ContactSuite
     private async Task<AttestationLine> IssueAsync()
     {
         Assert.Null(
-            await Attestations.Ask(_secretary, new AskAttestation(Request, null, _enterprise, "杭州银行", "授信", 30))
+            await Attestations.Request(_secretary, new RequestAttestation(Request, null, _enterprise, "杭州银行", "授信", 30))
         );
         Assert.Null(
             await Attestations.Consent(null, (await AttestationAsync()).Id, new AttestationStep(Request, _link))

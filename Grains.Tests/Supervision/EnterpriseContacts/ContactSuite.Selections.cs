@@ -363,12 +363,12 @@ public abstract partial class ContactSuite
 
     private async Task<ByLink> ApplyAsync(string name)
     {
-        var asked = new EnterSelection(Request, Ids.New(""), null, name, "13800138000", "做过五年党务");
+        var requested = new EnterSelection(Request, Ids.New(""), null, name, "13800138000", "做过五年党务");
         Assert.All(
-            await Task.WhenAll(Candidates.Apply(null, _selection, asked), Candidates.Apply(null, _selection, asked)),
+            await Task.WhenAll(Candidates.Apply(null, _selection, requested), Candidates.Apply(null, _selection, requested)),
             Assert.Null
         );
-        return asked;
+        return requested;
     }
 
     private async Task<ByLink> PassAsync(string name)

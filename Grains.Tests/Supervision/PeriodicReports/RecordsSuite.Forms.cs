@@ -136,17 +136,17 @@ public abstract partial class RecordsSuite
     public async Task Of_two_officers_the_first_sends_the_report_and_the_other_reads_who_that_was()
     {
         var (form, reports) = (await IssueAsync(Monthly with { Figures = ["attendance"] }), Get<ReportService>());
-        var asked = new SendReport(People.Request(), null, (await ReportAsync(form)).Stamp);
-        Assert.Equal(ReportRefusals.Own, await reports.Send(_people.Above, form, _people.Branch.Id, asked));
+        var requested = new SendReport(People.Request(), null, (await ReportAsync(form)).Stamp);
+        Assert.Equal(ReportRefusals.Own, await reports.Send(_people.Above, form, _people.Branch.Id, requested));
         Assert.Equal(
             ReportRefusals.Changed,
-            await reports.Send(_secretary, form, _people.Branch.Id, asked with { Seen = "1/2" })
+            await reports.Send(_secretary, form, _people.Branch.Id, requested with { Seen = "1/2" })
         );
-        Assert.Null(await reports.Send(_secretary, form, _people.Branch.Id, asked));
-        Assert.Null(await reports.Send(_secretary, form, _people.Branch.Id, asked));
+        Assert.Null(await reports.Send(_secretary, form, _people.Branch.Id, requested));
+        Assert.Null(await reports.Send(_secretary, form, _people.Branch.Id, requested));
         Assert.Equal(
             ReportRefusals.Sent.After("林岚"),
-            await reports.Send(_people.Officer, form, _people.Branch.Id, asked)
+            await reports.Send(_people.Officer, form, _people.Branch.Id, requested)
         );
         Assert.Equal("林岚", (await reports.Read(_people.Officer, form, _people.Branch.Id))!.SentBy);
     }
@@ -254,7 +254,7 @@ public abstract partial class RecordsSuite
             Assert.All(open, it => Assert.Null(Ask(it, kind)));
         }
 
-        Refusal? Ask(string text, QuestionKind kind) => QuestionRules.Ask(text, kind, Get<Catalogue>().All);
+        Refusal? Ask(string text, QuestionKind kind) => QuestionRules.Validate(text, kind, Get<Catalogue>().All);
     }
 
     [Fact]

@@ -7,13 +7,13 @@ public sealed class Agenda(Room room)
 {
     public RoomAnswer DecideAgenda(SetAgenda set, Draft draft)
     {
-        if (AgendaItem.Checked(set.Items) is not { } asked)
+        if (AgendaItem.Checked(set.Items) is not { } requested)
         {
             return Refuse(AgendaRefusals.Agenda);
         }
 
         var before = room.Proceedings.Agenda;
-        if (Edits.Merge(set.Was, new { Items = asked }, new { Items = before }, out var edit) is { } clash)
+        if (Edits.Merge(set.Was, new { Items = requested }, new { Items = before }, out var edit) is { } clash)
         {
             return Refuse(clash);
         }
@@ -38,7 +38,7 @@ public sealed class Agenda(Room room)
 
     public RoomAnswer DecideItem(GoToItem go, Draft draft)
     {
-        if ((room.Chairing.AskChair(go.By) ?? AskItem(go.Item)) is { } refusal)
+        if ((room.Chairing.AuthorizeChair(go.By) ?? ValidateItem(go.Item)) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -78,7 +78,7 @@ public sealed class Agenda(Room room)
         return item with { AboutPerson = (item.AboutPerson ?? known?.AboutPerson) == true ? true : null };
     }
 
-    private Refusal? AskItem(int item) =>
+    private Refusal? ValidateItem(int item) =>
         item >= 1 && item <= room.Proceedings.Agenda.Length ? null : AgendaRefusals.Item;
 
     // The material of the latest item that has any. Before the first such item it is that item's.

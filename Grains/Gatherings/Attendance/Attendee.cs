@@ -23,7 +23,7 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     /// <summary>Of those who get points at all: guests, observers and seat holders do not.</summary>
     public bool Earns { get; } =
         line is not null
-        && Rights.Ask(line.Belonging, Right.EarnPoints) is null
+        && Rights.Authorize(line.Belonging, Right.EarnPoints) is null
         && (!inLifeGroup || Rights.IsPartyMember(line.Category));
 
     /// <summary>An interval is open: a device is here, or was lost a moment ago.</summary>

@@ -73,7 +73,7 @@ public sealed class RollCall(Room room)
             return RefuseUnlisted(enter.By);
         }
 
-        if (Rights.AskSigned(enter.By, room.Charter.NodePath) is { } unsigned)
+        if (Rights.AuthorizeSigned(enter.By, room.Charter.NodePath) is { } unsigned)
         {
             return Refuse(unsigned);
         }
@@ -147,7 +147,7 @@ public sealed class RollCall(Room room)
 
     public RoomAnswer DecideOnSite(MarkOnSite mark, Draft draft)
     {
-        var isOfficer = RosterScope.AskRoster(room.Charter, mark.By) is null;
+        var isOfficer = RosterScope.AuthorizeRoster(room.Charter, mark.By) is null;
         if (!isOfficer && (mark.Member != mark.By.Member || mark.On))
         {
             return room.RefuseOrder(mark.By);

@@ -404,7 +404,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         CancellationToken cancellation = default
     )
     {
-        var nodes = DeskScope.NodesOf(officer, Rights.AskOfficer);
+        var nodes = DeskScope.NodesOf(officer, Rights.AuthorizeOfficer);
         if (nodes.Length == 0)
         {
             return [];
@@ -432,7 +432,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             )}))
                     or v.county in {nodes}
                     or (v.node is not null and v.county is null
-                    and {Rights.AskOperator(officer) is null} = 1)) {which}
+                    and {Rights.AuthorizeOperator(officer) is null} = 1)) {which}
             order by w.at, w.gathering, w.seq
             """,
             cancellation

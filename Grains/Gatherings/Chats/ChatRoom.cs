@@ -22,7 +22,7 @@ internal sealed class ChatRoom : IConversationHost
     public ChatPeople People { get; set; } = ChatPeople.None;
 
     public RoomAnswer Decide(RoomCommand command, Draft draft) =>
-        Ask(command, draft.At) is { } refusal
+        Validate(command, draft.At) is { } refusal
             ? Refuse(command, refusal)
             : command switch
             {
@@ -70,12 +70,12 @@ internal sealed class ChatRoom : IConversationHost
         Conversation.Call(draft, message, Conversation.Named(message, names, meant, static _ => true));
     }
 
-    private Refusal? Ask(RoomCommand command, DateTimeOffset now) =>
+    private Refusal? Validate(RoomCommand command, DateTimeOffset now) =>
         command switch
         {
             Exit => null,
             _ when !Knows(command.By) => Rulebook.NotFound,
-            Enter { Watching: false } => Rights.AskSigned(command.By, Charter.NodePath),
+            Enter { Watching: false } => Rights.AuthorizeSigned(command.By, Charter.NodePath),
             Post { Until: not null } when !IsOfficer(command.By) => ChatRefusals.Notice,
             Post { Until: { } until } when until <= now || until > now + ChatLimits.NoticeLongest => ChatRefusals.Until,
             Post or Edit when IsSuspended(command.By) => RightRefusals.VirtualSuspended,

@@ -68,8 +68,8 @@ public sealed class Conversation : ITalk
             : !Rules.HasAccepted(post.By.Member) ? PostRefusals.Rules
             : text.Length == 0 && post.Picture is null && post.Clip is null && post.File is null ? PostRefusals.Empty
             : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
-            : _host.AskWrite(post.By)
-                ?? Posting.AskTarget(post.ReplyTo)
+            : _host.AuthorizeWrite(post.By)
+                ?? Posting.ValidateTarget(post.ReplyTo)
                 ?? Posting.Spend(post.By.Member, _log.Fold.SlowSeconds, _host.IsOfficer(post.By), draft.At);
         if (refusal is not null)
         {
@@ -120,8 +120,8 @@ public sealed class Conversation : ITalk
             !_host.IsInside(edit.By.Member) ? GatheringRefusals.NotInside
             : _log.Fold.IsMuted(edit.By.Member) ? PostRefusals.Muted
             : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
-            : _host.AskWrite(edit.By)
-                ?? Posting.AskEdit(edit.Seq, edit.By.Member, text, draft.At)
+            : _host.AuthorizeWrite(edit.By)
+                ?? Posting.ValidateEdit(edit.Seq, edit.By.Member, text, draft.At)
                 ?? Posting.Spend(edit.By.Member, slowSeconds: 0, _host.IsOfficer(edit.By), draft.At);
         if (refusal is not null)
         {

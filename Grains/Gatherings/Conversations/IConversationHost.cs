@@ -11,7 +11,7 @@ public interface IConversationHost
     bool IsOfficer(Actor actor);
 
     /// <summary>Why somebody who is inside and not muted may not write now.</summary>
-    Refusal? AskWrite(Actor author) => null;
+    Refusal? AuthorizeWrite(Actor author) => null;
 
     /// <summary>Adds to a new message what only this kind of room stores with it.</summary>
     Entry Complete(Entry message, Actor author) => message;

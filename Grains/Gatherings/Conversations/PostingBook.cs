@@ -84,7 +84,7 @@ public sealed class PostingBook(RoomOptions options)
     }
 
     /// <summary>Any message can be answered, also one that was hidden or recalled while the reply was being written.</summary>
-    public Refusal? AskTarget(long? target) =>
+    public Refusal? ValidateTarget(long? target) =>
         target is { } seq && Find(seq) is not { Question: false } ? PostRefusals.Target : null;
 
     /// <summary>The beginning of a message, for a reply to it; null where it is hidden or not there.</summary>
@@ -94,7 +94,7 @@ public sealed class PostingBook(RoomOptions options)
     /// <summary>
     /// Null: the author may give the message this text. A message that shows nothing else keeps a text.
     /// </summary>
-    public Refusal? AskEdit(long seq, string author, string text, DateTimeOffset now) =>
+    public Refusal? ValidateEdit(long seq, string author, string text, DateTimeOffset now) =>
         !_posts.TryGetValue(seq, out var post) || post.Hidden || post.Question ? PostRefusals.Target
         : post.Author != author ? PostRefusals.EditOther
         : now - post.At > RoomLimits.EditWithin ? PostRefusals.EditLate

@@ -33,7 +33,7 @@ public sealed class Feeds(Room room)
 
         // A page that has only lost its network opens its feed as at first.
         open = Book.HasLapsed(open) ? open with { Resume = false } : open;
-        var refusal = AskSeen(open.By, open.Kind)
+        var refusal = AuthorizeSeen(open.By, open.Kind)
             ?? (
                 !RequestId.IsValid(open.Tap) ? PostRefusals.ClientId
                 : open.Resume && !Book.MayResume(open) ? FeedRefusals.Closed
@@ -115,7 +115,7 @@ public sealed class Feeds(Room room)
     {
         foreach (var held in Book.All)
         {
-            if (AskSeen(held.Owner, held.Shown.Kind) is not null)
+            if (AuthorizeSeen(held.Owner, held.Shown.Kind) is not null)
             {
                 Close(held, draft);
             }
@@ -163,7 +163,7 @@ public sealed class Feeds(Room room)
     private void ForgetOldLapses(DateTimeOffset now) =>
         Book.ForgetLapses(it =>
             now - it.HeardAt >= FeedLimits.MaxSilence + FeedLimits.MaxLapse
-            || (room.IsInside(it.Owner.Member) && AskSeen(it.Owner, it.Shown.Kind) is not null)
+            || (room.IsInside(it.Owner.Member) && AuthorizeSeen(it.Owner, it.Shown.Kind) is not null)
         );
 
     private void AwaitScreen(Draft draft)
@@ -184,13 +184,13 @@ public sealed class Feeds(Room room)
         }
     }
 
-    private Refusal? AskSeen(Actor actor, FeedKind kind) =>
+    private Refusal? AuthorizeSeen(Actor actor, FeedKind kind) =>
         !room.Knows(actor) ? Rulebook.NotFound
         : !room.IsOpen ? GatheringRefusals.NotOpen
         : !room.IsInside(actor.Member) ? GatheringRefusals.NotInside
         : room.Proceedings.Split is not null ? GroupRefusals.Out
-        : kind == FeedKind.Camera ? Voice.AskHeard(actor)
-        : room.Stage.AskPresent(actor);
+        : kind == FeedKind.Camera ? Voice.AuthorizeHeard(actor)
+        : room.Stage.AuthorizePresent(actor);
 
     private Refusal? OpenScreen(OpenFeed open, Draft draft)
     {
@@ -206,7 +206,7 @@ public sealed class Feeds(Room room)
             return null;
         }
 
-        if (room.Stage.AskDisplace(open.By) is { } taken)
+        if (room.Stage.AuthorizeDisplace(open.By) is { } taken)
         {
             return taken;
         }
@@ -222,7 +222,7 @@ public sealed class Feeds(Room room)
 
     private Refusal? OpenCamera(OpenFeed open, HeldFeed? own, Draft draft)
     {
-        if (!open.Resume && Voice.AskNew(open.By) is { } refusal)
+        if (!open.Resume && Voice.AuthorizeNew(open.By) is { } refusal)
         {
             return refusal;
         }

@@ -17,10 +17,10 @@ public sealed class FilmShow(Room room)
         var current = room.Proceedings.Film;
         var staying = current?.Id == cue.Film?.Id ? current : null;
         var refusal =
-            room.Stage.AskPresent(cue.By) is { } notOnStage ? notOnStage
+            room.Stage.AuthorizePresent(cue.By) is { } notOnStage ? notOnStage
             : cue.Film is not null && room.Proceedings.Split is not null ? GroupRefusals.Out
             : current is not null && current.By != cue.By.Member && !room.Stage.Leads(cue.By) ? FeedRefusals.Taken
-            : cue.Film is { Video: true } ? room.Stage.AskDisplace(cue.By)
+            : cue.Film is { Video: true } ? room.Stage.AuthorizeDisplace(cue.By)
             : null;
         if (refusal is not null)
         {

@@ -19,7 +19,7 @@ public sealed class Chairing(Room room)
     /// <summary>A meeting that votes has one chair at a time. Any officer can lead the other kinds.</summary>
     public bool IsChair(Actor actor) => MayChair(actor) && (!room.Charter.Type.Votes() || actor.Member == Chair.Member);
 
-    public Refusal? AskChair(Actor actor) =>
+    public Refusal? AuthorizeChair(Actor actor) =>
         IsChair(actor) ? null
         : room.Knows(actor) ? AgendaRefusals.ChairOnly
         : Rulebook.NotFound;
@@ -59,7 +59,7 @@ public sealed class Chairing(Room room)
 
     public RoomAnswer DecideRecorder(NameRecorder name, Draft draft)
     {
-        if (AskChair(name.By) is { } refusal)
+        if (AuthorizeChair(name.By) is { } refusal)
         {
             return Refuse(refusal);
         }

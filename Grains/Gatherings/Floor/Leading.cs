@@ -43,13 +43,13 @@ public sealed class Leading(Room room)
 
     /// <summary>They hold in later gatherings too, so who only summoned this one does not set them.</summary>
     public RoomAnswer DecideRules(SetPostingRules set, Draft draft) =>
-        Rights.AskOfficer(set.By, room.Charter.NodePath) is { } refusal
+        Rights.AuthorizeOfficer(set.By, room.Charter.NodePath) is { } refusal
             ? Refuse(OutsideTree.IsOutside(room.Charter.NodePath) ? VirtualRefusals.LeaderOnly : refusal)
             : room.Conversation.Rules.Publish(set, room.Charter.Node, draft);
 
     public RoomAnswer JudgeAppeal(DecideAppeal decide, Draft draft) =>
         room.Conversation.Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null }
-        && Rights.AskSuperior(decide.By, room.Charter.NodePath) is not null
+        && Rights.AuthorizeSuperior(decide.By, room.Charter.NodePath) is not null
             ? Refuse(ModerationRefusals.AppealAbove)
             : room.Conversation.Moderation.Decide(decide, draft);
 

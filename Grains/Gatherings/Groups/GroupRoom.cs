@@ -148,7 +148,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
 
     bool IMicrophoneHost.IsOnSite(string member) => SpeakersOnSite.Contains(member);
 
-    Refusal? IMicrophoneHost.AskHeard(Actor actor) =>
+    Refusal? IMicrophoneHost.AuthorizeHeard(Actor actor) =>
         !IsOpen ? GroupRefusals.NotOut
         : _movedOut.ContainsKey(actor.Member) ? Rulebook.NotFound
         : IsMuted(actor.Member) ? PostRefusals.Muted
@@ -192,7 +192,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
     private RoomAnswer Admit(Enter enter, Draft draft)
     {
         var member = enter.By.Member;
-        if (Rights.AskSigned(enter.By, _hall.NodePath) is { } unsigned)
+        if (Rights.AuthorizeSigned(enter.By, _hall.NodePath) is { } unsigned)
         {
             return Refuse(unsigned);
         }

@@ -12,9 +12,9 @@ public sealed class Splitting(Room room)
 
     public LateSummaries LateSummaries { get; } = new(room);
 
-    public Refusal? AskSplit(Actor by, SplitRequest request) =>
+    public Refusal? ValidateSplit(Actor by, SplitRequest request) =>
         !room.IsOpen ? GatheringRefusals.NotOpen
-        : room.Chairing.AskChair(by) is { } refusal ? refusal
+        : room.Chairing.AuthorizeChair(by) is { } refusal ? refusal
         : request.By is not { } how || !Enum.IsDefined(how) ? Rulebook.Invalid
         : how == SplitBy.Random && request.Size is not (>= 2 and <= Breakout.MaxPeople) ? GroupRefusals.Size
         : null;
@@ -57,7 +57,7 @@ public sealed class Splitting(Room room)
         var refusal =
             question is null ? GroupRefusals.Question
             : room.Votes.Open is not null ? VoteRefusals.Running
-            : AskGroupsEnd(endsAt, draft);
+            : ValidateGroupsEnd(endsAt, draft);
         if (refusal is not null)
         {
             return refusal;
@@ -120,7 +120,7 @@ public sealed class Splitting(Room room)
 
     public RoomAnswer DecideMove(MoveToGroup move, Draft draft)
     {
-        if (room.Chairing.AskChair(move.By) is { } notChair)
+        if (room.Chairing.AuthorizeChair(move.By) is { } notChair)
         {
             return Refuse(notChair);
         }
@@ -160,7 +160,7 @@ public sealed class Splitting(Room room)
 
     public RoomAnswer DecideEndGroups(EndGroups end, Draft draft)
     {
-        if (room.Chairing.AskChair(end.By) is { } refusal)
+        if (room.Chairing.AuthorizeChair(end.By) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -177,7 +177,7 @@ public sealed class Splitting(Room room)
         }
         else if (at > split.EndsAt)
         {
-            if (AskGroupsEnd(at, draft) is { } tooLong)
+            if (ValidateGroupsEnd(at, draft) is { } tooLong)
             {
                 return Refuse(tooLong);
             }
@@ -251,7 +251,7 @@ public sealed class Splitting(Room room)
         (draft.ChangedGroups ??= []).Add(group);
     }
 
-    private Refusal? AskGroupsEnd(long endsAt, Draft draft) =>
+    private Refusal? ValidateGroupsEnd(long endsAt, Draft draft) =>
         endsAt - WallTime(draft) is <= 0 or > Breakout.MaxMinutes * 60_000L ? GroupRefusals.Minutes
         : endsAt > room.Terms.ClosesAt.ToUnixTimeMilliseconds() ? GroupRefusals.PastTheEnd
         : null;

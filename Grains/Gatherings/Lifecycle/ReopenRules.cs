@@ -5,7 +5,7 @@ public static class ReopenRules
 {
     public static readonly TimeSpan Within = TimeSpan.FromMinutes(30);
 
-    public static Refusal? Ask(
+    public static Refusal? Validate(
         Actor by,
         GatheringCharter charter,
         GatheringTerms terms,

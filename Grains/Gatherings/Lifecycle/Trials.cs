@@ -10,7 +10,7 @@ public static class Trials
     /// Only a flash gathering that begins now can be a trial, because nothing may outlast it: a vote changes standings, and an SMS,
     /// a call at night and the calls of what members founded are each counted against a limit or put on record.
     /// </summary>
-    public static Refusal? Ask(GatheringCharter charter) =>
+    public static Refusal? Validate(GatheringCharter charter) =>
         !charter.Trial ? null
         : OutsideTree.IsOutside(charter.NodePath) ? GatheringRefusals.TrialOrganisation
         : charter is not { Type: GatheringType.Flash, Sms: false, Emergency: null, Activity: null }

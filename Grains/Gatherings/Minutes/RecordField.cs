@@ -61,7 +61,7 @@ public static partial class RecordKeys
     /// <summary>For the fields that are typed, which marks and photos are not.</summary>
     /// <param name="agenda">How many items the meeting's own agenda has.</param>
     /// <param name="isLate">Only then does the hub not know who chaired.</param>
-    public static Refusal? AskTyped(RecordField field, int agenda, bool isLate)
+    public static Refusal? ValidateTyped(RecordField field, int agenda, bool isLate)
     {
         var ofItem = OfItem().Match(field.Key);
         var isKnown =

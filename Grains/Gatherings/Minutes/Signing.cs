@@ -26,7 +26,7 @@ public sealed class Signing(Room room, Draft draft)
             return new SignAnswer(null, latest);
         }
 
-        if ((room.Votes.Open is null ? AskSign(latest, version, note, why) : VoteRefusals.Running) is { } refusal)
+        if ((room.Votes.Open is null ? ValidateSign(latest, version, note, why) : VoteRefusals.Running) is { } refusal)
         {
             return new SignAnswer(refusal, null);
         }
@@ -36,7 +36,7 @@ public sealed class Signing(Room room, Draft draft)
         return new SignAnswer(null, signed);
     }
 
-    public static Refusal? AskSign(MinutesVersion latest, int version, string note, string why) =>
+    public static Refusal? ValidateSign(MinutesVersion latest, int version, string note, string why) =>
         version != latest.Version ? MinutesRefusals.Version
         : PlainText.CodePoints(note) > MinutesDraft.RemarksCodePoints ? MinutesRefusals.Remarks
         : latest.SignedBy is not null && why.Length == 0 || PlainText.CodePoints(why) > RoomLimits.ReasonCodePoints

@@ -47,7 +47,7 @@ public static class PlanRules
         && (
             !charter.Type.Votes()
             || RosterScope.MayChair(charter, actor)
-            || Rights.AskPersonnel(
+            || Rights.AuthorizePersonnel(
                 actor with
                 {
                     Offices = [.. actor.Offices.Where(o => o.Path == charter.NodePath)],

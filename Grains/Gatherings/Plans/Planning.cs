@@ -28,7 +28,7 @@ public sealed class Planning(Room room)
             out var edit
         );
         var (opensAt, place) = (DateTimeOffset.FromUnixTimeMilliseconds(edit.OpensAt), PlainText.Clean(edit.Place));
-        if ((AskChange(to.By, draft.At) ?? clash ?? AskNewTime(opensAt, draft.At)) is { } refusal)
+        if ((AuthorizeChange(to.By, draft.At) ?? clash ?? ValidateNewTime(opensAt, draft.At)) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -82,7 +82,7 @@ public sealed class Planning(Room room)
         return Done with { At = draft.At };
     }
 
-    public Refusal? AskStart(Actor by) =>
+    public Refusal? AuthorizeStart(Actor by) =>
         !PlanRules.MayLead(room.Charter, by) ? RightRefusals.OfficerOnly
         : room.IsOver ? PlanRefusals.StartOver
         : null;
@@ -113,7 +113,7 @@ public sealed class Planning(Room room)
         }
 
         var reason = PlainText.Line(cancel.Reason, RoomLimits.ReasonCodePoints);
-        if ((AskChange(cancel.By, draft.At) ?? (reason is null ? PlanRefusals.Reason : null)) is { } refusal)
+        if ((AuthorizeChange(cancel.By, draft.At) ?? (reason is null ? PlanRefusals.Reason : null)) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -169,7 +169,7 @@ public sealed class Planning(Room room)
         }
     }
 
-    private Refusal? AskChange(Actor by, DateTimeOffset now) =>
+    private Refusal? AuthorizeChange(Actor by, DateTimeOffset now) =>
         room.Terms.State switch
         {
             _ when !PlanRules.MayArrange(room.Charter, by) => RightRefusals.OfficerOnly,
@@ -178,7 +178,7 @@ public sealed class Planning(Room room)
             _ => GatheringRefusals.HasOpened,
         };
 
-    private Refusal? AskNewTime(DateTimeOffset opensAt, DateTimeOffset now)
+    private Refusal? ValidateNewTime(DateTimeOffset opensAt, DateTimeOffset now)
     {
         // The later meetings of a series are beyond the usual limit already.
         var limit = now + RoomLimits.PlanAhead;

@@ -73,7 +73,7 @@ public sealed class Polling(Room room)
         }
 
         Put(draft, new PollDraft(form.Id, Form: null));
-        var eligible = room.Attendance.People.Count(w => AskBallot(w, form) is null);
+        var eligible = room.Attendance.People.Count(w => ValidateBallot(w, form) is null);
         return room.Log.Order(
             draft,
             new Entry(
@@ -133,7 +133,7 @@ public sealed class Polling(Room room)
         var refusal =
             poll.Secret.HasVoted(who.Member) ? PollRefusals.Voted
             : poll.Closed || poll.Lost ? PollRefusals.Closed
-            : AskBallot(who, poll.Form) ?? (poll.Form.Allows(vote.Choices) ? null : PollRefusals.Choice);
+            : ValidateBallot(who, poll.Form) ?? (poll.Form.Allows(vote.Choices) ? null : PollRefusals.Choice);
         if (refusal is not null)
         {
             return Refuse(refusal) with { ClientId = vote.ClientId };
@@ -163,13 +163,13 @@ public sealed class Polling(Room room)
         };
     }
 
-    private static Refusal? AskBallot(Attendee who, PollForm form) =>
+    private static Refusal? ValidateBallot(Attendee who, PollForm form) =>
         who.Line is not { } line || Guests.IsGuest(who.Member)
             ? PollRefusals.NotOnRoster
-            : Rights.Ask(line.Belonging, form.Electorate);
+            : Rights.Authorize(line.Belonging, form.Electorate);
 
     private static bool CouldAnswer(Attendee who, OpenedPoll poll) =>
-        (who.Inside || who.LastSeen >= poll.At) && AskBallot(who, poll.Form) is null;
+        (who.Inside || who.LastSeen >= poll.At) && ValidateBallot(who, poll.Form) is null;
 
     // Answering a poll of one's own earns nothing, or one person could collect points alone.
     private void RewardAnswer(Draft draft, OpenedPoll poll, string member)

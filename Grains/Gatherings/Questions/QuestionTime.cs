@@ -28,7 +28,7 @@ public sealed class QuestionTime(Room room)
             : !room.Conversation.Rules.HasAccepted(ask.By.Member) ? PostRefusals.Rules
             : PlainText.CodePoints(text) is 0 or > RoomLimits.QuestionCodePoints ? FloorRefusals.QuestionText
             : room.Log.Fold.Questions.Open >= RoomLimits.MaxQuestions ? FloorRefusals.QuestionTooMany
-            : room.Steering.AskWrite(ask.By)
+            : room.Steering.AuthorizeWrite(ask.By)
                 ?? room.Conversation.Posting.Spend(
                     ask.By.Member,
                     room.Log.Fold.SlowSeconds,

@@ -25,7 +25,7 @@ public sealed class RecordingRules(Room room)
 
     public RoomAnswer DecideRecording(SetRecording set, Draft draft)
     {
-        if (room.Chairing.AskChair(set.By) is { } notChair)
+        if (room.Chairing.AuthorizeChair(set.By) is { } notChair)
         {
             return Refuse(notChair);
         }
@@ -35,7 +35,7 @@ public sealed class RecordingRules(Room room)
             return Done with { At = draft.At };
         }
 
-        if (set.On && AskRecording() is { } refusal)
+        if (set.On && ValidateRecording() is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -86,7 +86,7 @@ public sealed class RecordingRules(Room room)
         }
     }
 
-    private Refusal? AskRecording() =>
+    private Refusal? ValidateRecording() =>
         room.Charter.Type.IsLife() ? RecordingRefusals.LifeMeeting
         : IsAboutPeople ? RecordingRefusals.Personal
         : room.Proceedings.Split is not null ? GroupRefusals.Out

@@ -91,22 +91,22 @@ public static class RosterScope
                     Offices = [.. actor.Offices.Where(static o => Rights.CommitteeRoles.Contains(o.Role))],
                 }
                 : actor;
-        return Rights.AskOfficer(holder, path) is null
+        return Rights.AuthorizeOfficer(holder, path) is null
             || (called && !type.Votes() && !type.IsLife() && Rights.Convenes(actor, path))
             || (type.Votes() && Rights.Chairs(actor, path))
             || (called && type.SpansUnits() && Rights.LeadsCentreOf(actor, path))
             || (called && OutsideTree.IsOutside(path) && Rights.Belongs(actor, path));
     }
 
-    public static Refusal? AskCall(GatheringCharter charter, Actor actor) =>
+    public static Refusal? AuthorizeCall(GatheringCharter charter, Actor actor) =>
         charter.Type switch
         {
             var type when type.Votes() => Rights.Chairs(actor, charter.NodePath) || Prepares(charter, actor)
                 ? null
                 : AgendaRefusals.ChairNamed,
             var type when type.SpansUnits() && Rights.LeadsCentreOf(actor, charter.NodePath) => null,
-            var type when type.IsLife() => Rights.AskOfficer(actor, charter.NodePath),
-            _ => Rights.AskSummon(actor, charter.NodePath),
+            var type when type.IsLife() => Rights.AuthorizeOfficer(actor, charter.NodePath),
+            _ => Rights.AuthorizeSummon(actor, charter.NodePath),
         };
 
     /// <summary>The organisation's own 党务干事 prepares its meetings, except a 生活会.</summary>
@@ -133,10 +133,10 @@ public static class RosterScope
     /// Whether the roster may be read: by officers. A member who summoned in a virtual branch or life group keeps order, but
     /// who belongs there is for its leader alone.
     /// </summary>
-    public static Refusal? AskRoster(GatheringCharter charter, Actor actor) =>
+    public static Refusal? AuthorizeRoster(GatheringCharter charter, Actor actor) =>
         RoomId.IsChat(charter.Id) ? Rulebook.NotFound
         : !IsOfficer(charter, actor) ? RightRefusals.OfficerOnly
-        : OutsideTree.IsOutside(charter.NodePath) && Rights.AskOfficer(actor, charter.NodePath) is not null
+        : OutsideTree.IsOutside(charter.NodePath) && Rights.AuthorizeOfficer(actor, charter.NodePath) is not null
             ? VirtualRefusals.LeaderOnly
         : null;
 

@@ -69,7 +69,7 @@ public sealed class OpinionRounds(Room room)
             return Done with { Seq = known.Seq, At = draft.At, Repeat = repeat };
         }
 
-        if ((room.Chairing.AskChair(open.By) ?? CheckOpening(open, question)) is { } refusal)
+        if ((room.Chairing.AuthorizeChair(open.By) ?? CheckOpening(open, question)) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -99,7 +99,7 @@ public sealed class OpinionRounds(Room room)
 
     public RoomAnswer Extend(ExtendRound extend, Draft draft)
     {
-        if (room.Chairing.AskChair(extend.By) is { } refusal)
+        if (room.Chairing.AuthorizeChair(extend.By) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -126,7 +126,7 @@ public sealed class OpinionRounds(Room room)
 
     public RoomAnswer Advance(AdvanceRound advance, Draft draft)
     {
-        if (room.Chairing.AskChair(advance.By) is { } refusal)
+        if (room.Chairing.AuthorizeChair(advance.By) is { } refusal)
         {
             return Refuse(refusal);
         }

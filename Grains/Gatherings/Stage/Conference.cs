@@ -8,7 +8,7 @@ public sealed partial class Conference(Room room)
 {
     public RoomAnswer DecideConference(SetConference set, Draft draft)
     {
-        if (room.Chairing.AskChair(set.By) is { } refusal)
+        if (room.Chairing.AuthorizeChair(set.By) is { } refusal)
         {
             return Refuse(refusal);
         }

@@ -15,7 +15,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
 
     public RoomAnswer DecideVoice(SetVoice set, Draft draft)
     {
-        if (room.Chairing.AskChair(set.By) is { } refusal)
+        if (room.Chairing.AuthorizeChair(set.By) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -38,7 +38,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
 
     public RoomAnswer DecideLecturer(NameLecturer naming, Draft draft)
     {
-        if (room.Chairing.AskChair(naming.By) is { } refusal)
+        if (room.Chairing.AuthorizeChair(naming.By) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -69,7 +69,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
     public RoomAnswer DecideShow(ShowPage show, Draft draft)
     {
         var (by, current) = (show.By.Member, room.Proceedings.Stage);
-        if (AskPresent(show.By) is { } refusal)
+        if (AuthorizePresent(show.By) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -85,7 +85,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
         // New slides come to the front.
         if (show.Page is not null && staying is null)
         {
-            if (AskDisplace(show.By) is { } taken)
+            if (AuthorizeDisplace(show.By) is { } taken)
             {
                 return Refuse(taken);
             }
@@ -135,13 +135,13 @@ public sealed class Stage(Room room) : IMicrophoneHost
     public bool Leads(Actor actor) => room.Chairing.IsChair(actor) || actor.Member == room.Proceedings.Lecturer?.Member;
 
     /// <summary>Why the person may put nothing on stage now; null if they may.</summary>
-    public Refusal? AskPresent(Actor actor) =>
+    public Refusal? AuthorizePresent(Actor actor) =>
         !IsOnStage(actor) ? (room.Knows(actor) ? StageRefusals.PresenterOnly : Rulebook.NotFound)
         : room.Log.Fold.IsMuted(actor.Member) ? PostRefusals.Muted
         : null;
 
     /// <summary>Null if what the person shows next may take the place of the screen or the video on stage.</summary>
-    public Refusal? AskDisplace(Actor actor) =>
+    public Refusal? AuthorizeDisplace(Actor actor) =>
         (room.Proceedings.Screen?.By ?? (room.Proceedings.Film is { Video: true } video ? video.By : null)) is { } owner
         && owner != actor.Member
         && !Leads(actor)
@@ -154,14 +154,14 @@ public sealed class Stage(Room room) : IMicrophoneHost
     private bool LecturesOrHasFloor(string member) =>
         member == room.Proceedings.Lecturer?.Member || member == room.Log.Fold.Floor.Speaker?.Member;
 
-    Refusal? IMicrophoneHost.AskHeard(Actor actor) =>
+    Refusal? IMicrophoneHost.AuthorizeHeard(Actor actor) =>
         !room.IsOpen ? GatheringRefusals.NotOpen
         : room.Proceedings.Voice is null ? VoiceRefusals.TextOnly
         : room.Log.Fold.IsMuted(actor.Member) ? PostRefusals.Muted
         : room.Proceedings.Voice == VoiceMode.Free || IsOnStage(actor) ? null
         : VoiceRefusals.NotYourTurn;
 
-    Refusal? IMicrophoneHost.AskNew(Actor actor) =>
+    Refusal? IMicrophoneHost.AuthorizeNew(Actor actor) =>
         IsTooFullForFreeTalk && !IsOnStage(actor) ? VoiceRefusals.TooFullForFreeTalk : null;
 
     Precedence IMicrophoneHost.PrecedenceOf(Actor actor) =>

@@ -93,7 +93,7 @@ public sealed class Summoning(
     }
 
     public static bool Calls(Actor by, string path) =>
-        Rights.AskSummon(by, path) is null || Rights.Chairs(by, path) || Rights.LeadsCentreOf(by, path);
+        Rights.AuthorizeSummon(by, path) is null || Rights.Chairs(by, path) || Rights.LeadsCentreOf(by, path);
 
     /// <summary>A meeting that opens now, with nothing chosen yet.</summary>
     public GatheringCharter Charter(Actor by, NodeRow node, GatheringType type)
@@ -115,13 +115,13 @@ public sealed class Summoning(
         );
     }
 
-    public async Task<Refusal?> Ask(Actor by, NodeRow node, GatheringType type) =>
-        Ask(by, node, type, type.IsCommittee() ? (await Committee(node.Id)).Length : 0);
+    public async Task<Refusal?> Validate(Actor by, NodeRow node, GatheringType type) =>
+        Validate(by, node, type, type.IsCommittee() ? (await Committee(node.Id)).Length : 0);
 
     /// <summary>The same for a meeting that is over, by the committee of its day or today's, whichever is larger.</summary>
-    public async Task<Refusal?> AskPast(Actor by, NodeRow node, GatheringType type, DateTimeOffset heldAt)
+    public async Task<Refusal?> AuthorizePast(Actor by, NodeRow node, GatheringType type, DateTimeOffset heldAt)
     {
-        var refusal = await Ask(by, node, type);
+        var refusal = await Validate(by, node, type);
         if (refusal != GatheringRefusals.KindSmallCommittee)
         {
             return refusal;
@@ -129,7 +129,7 @@ public sealed class Summoning(
 
         var charter = Charter(by, node, type) with { OpensAt = heldAt };
         var committee = Rosters.PastLines(charter);
-        refusal = Ask(by, node, type, await database.First<int>($"select count(*) from ({committee}) past"));
+        refusal = Validate(by, node, type, await database.First<int>($"select count(*) from ({committee}) past"));
         return refusal == GatheringRefusals.KindSmallCommittee && heldAt.AddDays(1) < charter.SummonedAt
             ? refusal with
             {
@@ -142,7 +142,7 @@ public sealed class Summoning(
     }
 
     /// <summary>Refuses a meeting that another officer has planned already.</summary>
-    public async Task<Refusal?> AskTwin(GatheringCharter charter) =>
+    public async Task<Refusal?> ValidateTwin(GatheringCharter charter) =>
         charter.OpensAt > charter.SummonedAt
         && await database.First<string>(
             $"""
@@ -160,7 +160,7 @@ public sealed class Summoning(
         var committee = await Committee(node.Id);
         var kinds = Array.ConvertAll(Enum.GetValues<GatheringType>(), type => new KindOffer(
             type,
-            Ask(by, node, type, committee.Length),
+            Validate(by, node, type, committee.Length),
             type.OfferedAgenda(),
             type.Votes(),
             type.HasScope(),
@@ -173,7 +173,7 @@ public sealed class Summoning(
         return new MeetingOffer(
             kinds,
             Rights.IsSecretary(by, node.Id) ? [.. others] : null,
-            AskCentre(by, node) is null ? await Centre(node) : null
+            AuthorizeCentre(by, node) is null ? await Centre(node) : null
         );
     }
 
@@ -282,8 +282,8 @@ public sealed class Summoning(
     }
 
     /// <summary>The naming ends with the post of either of the two.</summary>
-    public Task<Refusal?> Name(Actor by, string node, NameStandIn asked) =>
-        commands.Run(by.Member, asked.RequestId, $"stand-in {node} {asked.Member} {asked.Named}", async _ =>
+    public Task<Refusal?> Name(Actor by, string node, NameStandIn request) =>
+        commands.Run(by.Member, request.RequestId, $"stand-in {node} {request.Member} {request.Named}", async _ =>
         {
             if (!Rights.IsSecretary(by, node))
             {
@@ -291,7 +291,7 @@ public sealed class Summoning(
             }
 
             if (
-                asked.Member is not { } member
+                request.Member is not { } member
                 || member == by.Member
                 || (await Committee(node)).All(it => it.Member != member)
             )
@@ -302,33 +302,33 @@ public sealed class Summoning(
             return new Changes()
                 .Must(
                     OfficeService.NamedBy(
-                        asked.Named ? by.Member : "",
+                        request.Named ? by.Member : "",
                         $"o.node = {node} and o.member = {member} and {Rosters.CommitteePost}"
                     )
                 )
-                .Audit(RoomActions.StandIn, member, $"{node} {(asked.Named ? "named" : "withdrawn")}")
+                .Audit(RoomActions.StandIn, member, $"{node} {(request.Named ? "named" : "withdrawn")}")
                 .Tell(member, NoticeKinds.Me, member);
         });
 
-    public Task<Refusal?> Name(Actor by, string grid, NameCentre asked) =>
-        commands.Run(by.Member, asked.RequestId, $"centre {grid} {asked.Unit}", async _ =>
+    public Task<Refusal?> Name(Actor by, string grid, NameCentre request) =>
+        commands.Run(by.Member, request.RequestId, $"centre {grid} {request.Unit}", async _ =>
         {
             var node = await Find(by, grid);
-            if ((node is null ? Rulebook.NotFound : AskCentre(by, node)) is { } refusal)
+            if ((node is null ? Rulebook.NotFound : AuthorizeCentre(by, node)) is { } refusal)
             {
                 return refusal;
             }
 
             var centre = await Centre(node!);
-            if (asked.Unit is not null && centre.Units.All(it => it.Id != asked.Unit))
+            if (request.Unit is not null && centre.Units.All(it => it.Id != request.Unit))
             {
                 return GatheringRefusals.CentreUnit;
             }
 
             var changes = new Changes()
                 .May(GridCentreRows.Remove(grid))
-                .Audit(RoomActions.Centre, grid, asked.Unit ?? "");
-            string[] units = [centre.Unit ?? "", asked.Unit ?? ""];
+                .Audit(RoomActions.Centre, grid, request.Unit ?? "");
+            string[] units = [centre.Unit ?? "", request.Unit ?? ""];
             foreach (
                 var secretary in await database.Query<string>(
                     $"select member from office where node in {units} and role = 'Secretary' and ended_at is null"
@@ -338,16 +338,16 @@ public sealed class Summoning(
                 changes.Tell(secretary, NoticeKinds.Me, secretary);
             }
 
-            return asked.Unit is null ? changes : changes.Must(GridCentreRows.Add(grid, asked.Unit));
+            return request.Unit is null ? changes : changes.Must(GridCentreRows.Add(grid, request.Unit));
         });
 
-    private Refusal? Ask(Actor by, NodeRow node, GatheringType type, int committee) =>
+    private Refusal? Validate(Actor by, NodeRow node, GatheringType type, int committee) =>
         !Calls(by, node.Path) && !type.Votes()
-            ? Rights.AskSummon(by, node.Path)
-            : type.AskOffered(node.Kind, committee) ?? RosterScope.AskCall(Charter(by, node, type), by);
+            ? Rights.AuthorizeSummon(by, node.Path)
+            : type.ValidateOffered(node.Kind, committee) ?? RosterScope.AuthorizeCall(Charter(by, node, type), by);
 
-    private static Refusal? AskCentre(Actor by, NodeRow node) =>
-        Rights.AskPersonnel(by, node.Path) ?? (node.Kind == NodeKind.Grid ? null : GatheringRefusals.CentreUnit);
+    private static Refusal? AuthorizeCentre(Actor by, NodeRow node) =>
+        Rights.AuthorizePersonnel(by, node.Path) ?? (node.Kind == NodeKind.Grid ? null : GatheringRefusals.CentreUnit);
 
     private async Task<GridCentre> Centre(NodeRow grid) =>
         new(

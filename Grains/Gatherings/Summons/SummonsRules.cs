@@ -10,24 +10,24 @@ internal static class SummonsRules
 
     /// <param name="id">Of the meeting that was asked.</param>
     /// <param name="isRepeat">It exists already, so its time may have passed.</param>
-    public static Refusal? Ask(string id, Actor by, GatheringCharter asked, TimeSpan length, bool isRepeat)
+    public static Refusal? Validate(string id, Actor by, GatheringCharter request, TimeSpan length, bool isRepeat)
     {
-        var now = asked.SummonedAt;
-        return RosterScope.AskCall(asked, by)
-            ?? Trials.Ask(asked)
+        var now = request.SummonedAt;
+        return RosterScope.AuthorizeCall(request, by)
+            ?? Trials.Validate(request)
             ?? (
-                asked.Id != id || !RoomId.IsWellFormed(id, RoomKind.Meeting) ? GatheringRefusals.Id
-                : PlainText.CodePoints(asked.Topic) is 0 or > RoomLimits.TopicCodePoints
+                request.Id != id || !RoomId.IsWellFormed(id, RoomKind.Meeting) ? GatheringRefusals.Id
+                : PlainText.CodePoints(request.Topic) is 0 or > RoomLimits.TopicCodePoints
                     ? GatheringRefusals.TopicMissing
-                : asked.Type.Votes() && !asked.WasPlanned() && !isRepeat && !Rights.Chairs(by, asked.NodePath)
+                : request.Type.Votes() && !request.WasPlanned() && !isRepeat && !Rights.Chairs(by, request.NodePath)
                     ? AgendaRefusals.ClerkPlans
-                : length < ShortestLength || length > asked.Type.LongestLength() ? GatheringRefusals.LengthOutOfRange
-                : asked.OpensAt < now - OpensAtSlack && !isRepeat || asked.OpensAt > now + RoomLimits.PlanAhead
+                : length < ShortestLength || length > request.Type.LongestLength() ? GatheringRefusals.LengthOutOfRange
+                : request.OpensAt < now - OpensAtSlack && !isRepeat || request.OpensAt > now + RoomLimits.PlanAhead
                     ? GatheringRefusals.OpensAtPast
                 : null
             );
     }
 
-    public static bool IsRepeatOf(GatheringCharter stored, Actor by, GatheringCharter asked) =>
-        (stored.Summoner, stored.Node, stored.Topic, stored.Trial) == (by.Member, asked.Node, asked.Topic, asked.Trial);
+    public static bool IsRepeatOf(GatheringCharter stored, Actor by, GatheringCharter request) =>
+        (stored.Summoner, stored.Node, stored.Topic, stored.Trial) == (by.Member, request.Node, request.Topic, request.Trial);
 }

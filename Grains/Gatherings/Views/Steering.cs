@@ -25,7 +25,7 @@ public sealed class Steering(ISteeredRoom room, PostingBook posting)
 
     private long[] Pins => room.Proceedings.Pins ?? [];
 
-    public Refusal? AskWrite(Actor author) =>
+    public Refusal? AuthorizeWrite(Actor author) =>
         room.Proceedings.Paused == true
         && !room.IsOfficer(author)
         && !room.Leads(author.Member)

@@ -54,7 +54,7 @@ public sealed class MicrophoneBook(long fence)
     }
 
     /// <summary>After a restart nothing is known of anybody, and their page is believed.</summary>
-    public Refusal? AskResume(string member, string tap) =>
+    public Refusal? ValidateResume(string member, string tap) =>
         _resumable.GetValueOrDefault(member, tap) == tap ? null
         : _yielded.Contains(member) ? VoiceRefusals.Yielded
         : VoiceRefusals.Closed;

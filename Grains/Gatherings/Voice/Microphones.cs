@@ -10,10 +10,10 @@ public interface IMicrophoneHost
     bool IsOnSite(string member);
 
     /// <summary>Why the person may not be heard now; null if they may.</summary>
-    Refusal? AskHeard(Actor actor);
+    Refusal? AuthorizeHeard(Actor actor);
 
     /// <summary>What keeps a new microphone out, but lets an open one go on.</summary>
-    Refusal? AskNew(Actor actor) => null;
+    Refusal? AuthorizeNew(Actor actor) => null;
 
     Precedence PrecedenceOf(Actor actor);
 }
@@ -36,9 +36,9 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
 
         var refusal =
             !RequestId.IsValid(open.Tap) ? PostRefusals.ClientId
-            : host.AskHeard(open.By) is { } silenced ? silenced
-            : open.Resume ? Book.AskResume(member, open.Tap)
-            : host.AskNew(open.By);
+            : host.AuthorizeHeard(open.By) is { } silenced ? silenced
+            : open.Resume ? Book.ValidateResume(member, open.Tap)
+            : host.AuthorizeNew(open.By);
         if (refusal is not null || !Book.TryMakeRoom(open.By, host.PrecedenceOf, draft.At))
         {
             return Refuse(refusal ?? VoiceRefusals.AllInUse);
@@ -71,7 +71,7 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
     public void Check(DateTimeOffset now)
     {
         Book.Check(
-            held => host.AskHeard(held.Owner) is null,
+            held => host.AuthorizeHeard(held.Owner) is null,
             held => now - held.HeardAt < VoiceLimits.MaxSilence && host.IsAt(held.Owner.Member, held.Node, held.Device)
         );
         Book.Locate(host.IsOnSite);

@@ -42,7 +42,7 @@ public sealed record Exclusion(
     string Reason
 );
 
-public sealed record AskExclusion(string? RequestId, string? Member, [property: JsonRequired] ExclusionGround Ground);
+public sealed record RequestExclusion(string? RequestId, string? Member, [property: JsonRequired] ExclusionGround Ground);
 
 /// <summary>The level above consents or declines; the organisation that asked can withdraw.</summary>
 public sealed record DecideExclusion(
@@ -73,18 +73,18 @@ public sealed class Exclusions(
     public Task<IReadOnlyList<Exclusion>> Of(string node) =>
         database.Query<Exclusion>($"{Select} where e.node = {node} order by e.asked_at desc, e.id limit {MaxListed}");
 
-    public Task<Refusal?> Ask(Actor by, string node, AskExclusion asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{node}/exclude/{asked.Member}", async now =>
+    public Task<Refusal?> Request(Actor by, string node, RequestExclusion request) =>
+        commands.Run(by.Member, request.RequestId, $"{node}/exclude/{request.Member}", async now =>
         {
             if (
                 await organisation.Node(node, default) is not { } place
-                || Rights.AskPersonnel(by, place.Path) is not null
+                || Rights.AuthorizePersonnel(by, place.Path) is not null
             )
             {
                 return Rulebook.NotFound;
             }
 
-            var person = await organisation.Actor(asked.Member ?? "", default);
+            var person = await organisation.Actor(request.Member ?? "", default);
             if (
                 person is not { Category: Category.Full, Relation: Relation.Registered }
                 || !(
@@ -103,44 +103,44 @@ public sealed class Exclusions(
                 .Must(
                     $"""
                     insert into exclusion (id, node, member, ground, state, asked_by, asked_at, reason)
-                    values ({id}, {node}, {person.Member}, {asked.Ground}, {ExclusionState.Asked}, {by.Member}, {now},
+                    values ({id}, {node}, {person.Member}, {request.Ground}, {ExclusionState.Asked}, {by.Member}, {now},
                         '')
                     """
                 );
         });
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideExclusion asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{id}/{asked.State}", async now =>
+    public Task<Refusal?> Decide(Actor by, string id, DecideExclusion request) =>
+        commands.Run(by.Member, request.RequestId, $"{id}/{request.State}", async now =>
         {
             if (
                 await database.First<Exclusion>($"{Select} where e.id = {id}") is not { } found
                 || await organisation.Node(found.Node, default) is not { } place
-                || Rights.AskPersonnel(by, place.Path) is not null
+                || Rights.AuthorizePersonnel(by, place.Path) is not null
             )
             {
                 return Rulebook.NotFound;
             }
 
-            var outcome = asked.State switch
+            var outcome = request.State switch
             {
                 ExclusionState.Consented => FlowEvent.Granted,
                 ExclusionState.Declined => FlowEvent.Declined,
                 _ => FlowEvent.Dropped,
             };
             var notice = new FlowNotice(Flow.Exclusion, outcome, place.Name, $"/org/voting?node={place.Id}");
-            return AskDecision(by, found, place, asked) is { } refusal
+            return ValidateDecision(by, found, place, request) is { } refusal
                 ? refusal
                 : Notify(place)
                     .Then(notice.Send([found.AskedBy], by.Member, now))
                     .Must(
-                        $"update exclusion set state = {asked.State}, decided_at = {now}, reason = {Texts.Required(() => asked.Reason) ?? ""} where id = {id} and state = {found.State}"
+                        $"update exclusion set state = {request.State}, decided_at = {now}, reason = {Texts.Required(() => request.Reason) ?? ""} where id = {id} and state = {found.State}"
                     )
-                    .Audit(VoteActions.DecideExclusion, found.Node, $"{id} {asked.State}");
+                    .Audit(VoteActions.DecideExclusion, found.Node, $"{id} {request.State}");
         });
 
     public bool Handles(string topic) => topic == Topic;
 
-    public async Task<Proposal> Propose(Meeting meeting, VoteRequest asked)
+    public async Task<Proposal> Propose(Meeting meeting, VoteRequest request)
     {
         if (await IsTooLate(meeting))
         {
@@ -224,15 +224,15 @@ public sealed class Exclusions(
     private Task<IReadOnlyList<Exclusion>> Running(string node) =>
         database.Query<Exclusion>($"{Select} where e.node = {node} and e.state in ('Asked', 'Consented')");
 
-    private static Refusal? AskDecision(Actor by, Exclusion found, NodeRow place, DecideExclusion asked) =>
-        asked.State switch
+    private static Refusal? ValidateDecision(Actor by, Exclusion found, NodeRow place, DecideExclusion request) =>
+        request.State switch
         {
             ExclusionState.Withdrawn => found.State is ExclusionState.Asked or ExclusionState.Consented
                 ? null
                 : VoteRefusals.ExclusionDecided,
             not (ExclusionState.Consented or ExclusionState.Declined) => Rulebook.Invalid,
             _ when ApprovalOf(found, place).Check(by) is { } refusal => refusal,
-            ExclusionState.Declined when Texts.Required(() => asked.Reason) is null => VoteRefusals.Reason,
+            ExclusionState.Declined when Texts.Required(() => request.Reason) is null => VoteRefusals.Reason,
             _ => null,
         };
 
@@ -241,7 +241,7 @@ public sealed class Exclusions(
         {
             Authors = [it.AskedBy],
             Concerned = [it.Member],
-            Officer = by => PhonePermissions.AskAbove(by, place),
+            Officer = by => PhonePermissions.AuthorizeAbove(by, place),
             Settled = it.State == ExclusionState.Asked ? null : VoteRefusals.ExclusionDecided,
         };
 

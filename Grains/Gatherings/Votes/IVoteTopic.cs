@@ -10,7 +10,7 @@ public interface IVoteTopic
     bool Handles(string topic);
 
     /// <summary>Called when the chair opens a vote, before the gate is checked.</summary>
-    Task<Proposal> Propose(Meeting meeting, VoteRequest asked);
+    Task<Proposal> Propose(Meeting meeting, VoteRequest request);
 
     /// <summary>
     /// Called with the counted vote. Its changes are committed with the result; a refusal leaves the vote open.

@@ -98,52 +98,52 @@ public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database
             $"select id, name from node where kind = {NodeKind.Committee} and parent is not null and dissolved_at is null order by path"
         );
 
-    public Task<Refusal?> Set(Actor by, SetMeetingPolicy asked) =>
-        commands.Run(by.Member, asked.RequestId, $"meeting-policy {asked.Version}", async now =>
+    public Task<Refusal?> Set(Actor by, SetMeetingPolicy request) =>
+        commands.Run(by.Member, request.RequestId, $"meeting-policy {request.Version}", async now =>
         {
-            if (Rights.AskPolicy(by) is { } refusal)
+            if (Rights.AuthorizePolicy(by) is { } refusal)
             {
                 return refusal;
             }
 
             if (
-                Texts.Required(() => asked.Reason) is not { } reason
-                || Texts.Required(() => asked.Source) is not { } source
+                Texts.Required(() => request.Reason) is not { } reason
+                || Texts.Required(() => request.Source) is not { } source
             )
             {
                 return Rulebook.PolicyReason;
             }
 
             if (
-                asked.Policy is not { LogYears: >= 1 and <= MaxLogYears, NotApproving: not null }
-                || asked.Since < calendar.DateOf(now)
+                request.Policy is not { LogYears: >= 1 and <= MaxLogYears, NotApproving: not null }
+                || request.Since < calendar.DateOf(now)
             )
             {
                 return VoteRefusals.MeetingPolicy;
             }
 
             // Any longer, and somebody who still had a seat at the close would be marked 早退.
-            if (asked.Policy.GraceMinutes < 1 || asked.Policy.GraceMinutes > RoomLimits.OnTimeWithin.TotalMinutes)
+            if (request.Policy.GraceMinutes < 1 || request.Policy.GraceMinutes > RoomLimits.OnTimeWithin.TotalMinutes)
             {
                 return VoteRefusals.Grace;
             }
 
             var versions = await Versions();
-            var policy = asked.Policy with
+            var policy = request.Policy with
             {
-                GraceMinutes = asked.Policy.GraceMinutes ?? versions.FirstOrDefault()?.Policy.GraceMinutes,
-                NotApproving = [.. (await Committees()).Select(static c => c.Id).Intersect(asked.Policy.NotApproving)],
+                GraceMinutes = request.Policy.GraceMinutes ?? versions.FirstOrDefault()?.Policy.GraceMinutes,
+                NotApproving = [.. (await Committees()).Select(static c => c.Id).Intersect(request.Policy.NotApproving)],
             };
-            return asked.Version != versions.Length
+            return request.Version != versions.Length
                 ? OfficeRefusals.VotePolicyVersion
                 : new Changes()
                     .Must(
                         $"""
                         insert into meeting_policy (version, body, reason, source, since)
-                        values ({asked.Version + 1}, {VoteText.Write(policy)}, {reason}, {source}, {asked.Since})
+                        values ({request.Version + 1}, {VoteText.Write(policy)}, {reason}, {source}, {request.Since})
                         """
                     )
-                    .Audit(VoteActions.Policy, "meeting-policy", $"version {asked.Version + 1}");
+                    .Audit(VoteActions.Policy, "meeting-policy", $"version {request.Version + 1}");
         });
 
     [method: ExplicitConstructor]

@@ -30,32 +30,32 @@ public sealed class PhonePermissions(
 
     public async Task<bool> Allows(string node, DateOnly day) => (await Latest(node))?.Until >= day;
 
-    public Task<Refusal?> Set(Actor by, string node, AllowPhones asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{node}/phones", async now =>
+    public Task<Refusal?> Set(Actor by, string node, AllowPhones request) =>
+        commands.Run(by.Member, request.RequestId, $"{node}/phones", async now =>
         {
-            if (AskAbove(by, await organisation.Node(node, default)) is { } refusal)
+            if (AuthorizeAbove(by, await organisation.Node(node, default)) is { } refusal)
             {
                 return refusal;
             }
 
-            if (Texts.Required(() => asked.Reason) is not { } reason)
+            if (Texts.Required(() => request.Reason) is not { } reason)
             {
                 return VoteRefusals.Reason;
             }
 
             var (today, version) = (calendar.DateOf(now), ((await Latest(node))?.Version ?? 0) + 1);
-            return asked.Until < today || asked.Until > today.AddYears(1)
+            return request.Until < today || request.Until > today.AddYears(1)
                 ? VoteRefusals.PhonesUntil
                 : new Changes()
                     .Must(
-                        $"insert into phone_permission (node, version, reason, until, decided_by, at) values ({node}, {version}, {reason}, {asked.Until}, {by.Member}, {now})"
+                        $"insert into phone_permission (node, version, reason, until, decided_by, at) values ({node}, {version}, {reason}, {request.Until}, {by.Member}, {now})"
                     )
                     .Audit(VoteActions.Phones, node, $"version {version}")
                     .TellPage(node, NoticeKinds.Offices, node);
         });
 
     /// <summary>Whether the officer speaks for the level above the node. The root speaks for itself.</summary>
-    public static Refusal? AskAbove(Actor by, NodeRow? node)
+    public static Refusal? AuthorizeAbove(Actor by, NodeRow? node)
     {
         if (
             node is null
@@ -66,6 +66,6 @@ public sealed class PhonePermissions(
             return Rulebook.NotFound;
         }
 
-        return DataRights.AskStanding(by, node.Kind, node.Path) is null ? null : RightRefusals.SuperiorOnly;
+        return DataRights.AuthorizeStanding(by, node.Kind, node.Path) is null ? null : RightRefusals.SuperiorOnly;
     }
 }

@@ -10,25 +10,25 @@ public sealed class VoteAccess(Room room)
         && (
             room.Terms.State == GatheringState.Planned
                 ? RosterScope.MayChair(room.Charter, by)
-                : room.Chairing.AskChair(by) is null
+                : room.Chairing.AuthorizeChair(by) is null
         );
 
-    public Refusal? AskVoter(Actor by)
+    public Refusal? AuthorizeVoter(Actor by)
     {
         if (room.Terms.State != GatheringState.Planned)
         {
-            return room.Votes.AskVoter(by.Member) ?? by.CheckOwner();
+            return room.Votes.ValidateVoter(by.Member) ?? by.CheckOwner();
         }
 
         var belongs =
             RosterScope.Covers(room.Charter, by) is not null
             && (room.Charter.Type.IsCommittee() || by.Path.StartsWith(room.Charter.NodePath, StringComparison.Ordinal));
-        return belongs ? Rights.Ask(by.Category, by.Relation, Right.Vote) ?? by.CheckOwner() : RightRefusals.GuestHere;
+        return belongs ? Rights.Authorize(by.Category, by.Relation, Right.Vote) ?? by.CheckOwner() : RightRefusals.GuestHere;
     }
 
     public MeetingVotes VotesFor(Actor by)
     {
-        var (box, whyNot, chair) = (room.Votes.Open, AskVoter(by), RunsVotes(by));
+        var (box, whyNot, chair) = (room.Votes.Open, AuthorizeVoter(by), RunsVotes(by));
         var scrutineer = box?.IsScrutineer(by.Member) == true;
         var electable = box?.Rolls.Electable switch
         {

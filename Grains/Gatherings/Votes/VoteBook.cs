@@ -62,7 +62,7 @@ public sealed class VoteBook(AttendanceBook attendance)
     }
 
     /// <summary>Why the member can't vote in the open vote or, if none is open, in this meeting.</summary>
-    public Refusal? AskVoter(string member)
+    public Refusal? ValidateVoter(string member)
     {
         if (Open is { } box && box.IsVoter(member))
         {
@@ -72,7 +72,7 @@ public sealed class VoteBook(AttendanceBook attendance)
         return attendance.Find(member)?.Line switch
         {
             null => PollRefusals.NotOnRoster,
-            { Eligible: false } line => Rights.Ask(line.Belonging, Right.Vote) ?? RightRefusals.GuestHere,
+            { Eligible: false } line => Rights.Authorize(line.Belonging, Right.Vote) ?? RightRefusals.GuestHere,
             _ when _excluded.Contains(member) => VoteRefusals.Excluded,
             _ when Lost.Contains(member) => VoteRefusals.Lost,
             _ when Open is null => null,
@@ -117,5 +117,5 @@ public sealed class VoteBook(AttendanceBook attendance)
     private bool IsOfBase(Attendee who) => HasVote(who) && !who.Line!.Granted;
 
     private IEnumerable<string> Voters(IEnumerable<Attendee> people, VoteMethod method) =>
-        people.Where(who => IsPresent(who, method) && AskVoter(who.Member) is null).Select(static who => who.Member);
+        people.Where(who => IsPresent(who, method) && ValidateVoter(who.Member) is null).Select(static who => who.Member);
 }

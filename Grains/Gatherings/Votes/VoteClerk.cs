@@ -24,7 +24,7 @@ internal sealed class VoteClerk(
             or EnterCount
             or ConfirmCount
             or SendOpinion when room.Knows(by) && by.CheckOwner() is { } reset => reset,
-            OpenVote or CloseVote or VoidVote when room.Chairing.AskChair(by) is not null => AgendaRefusals.ChairOnly,
+            OpenVote or CloseVote or VoidVote when room.Chairing.AuthorizeChair(by) is not null => AgendaRefusals.ChairOnly,
             OpenVote open => await Open(room, draft, by, open.Asked),
             CloseVote close when room.Votes.Find(close.Vote) is { } box => await Close(
                 room,
@@ -61,23 +61,23 @@ internal sealed class VoteClerk(
         : await phones.Allows(room.Charter.Node, calendar.DateOf(now)) ? Enum.GetValues<VoteMethod>()
         : [VoteMethod.Open, VoteMethod.Paper];
 
-    private async Task<VoteAnswer> Open(Room room, Draft draft, Actor by, VoteRequest asked)
+    private async Task<VoteAnswer> Open(Room room, Draft draft, Actor by, VoteRequest request)
     {
-        if (room.Votes.Find(asked.Id) is { } known)
+        if (room.Votes.Find(request.Id) is { } known)
         {
-            return known.Vote.Topic == asked.Topic && known.Vote.Subject == asked.Subject
+            return known.Vote.Topic == request.Topic && known.Vote.Subject == request.Subject
                 ? VoteAnswer.Done
                 : Rulebook.Conflict;
         }
 
-        asked = asked with { Note = PlainText.Clean(asked.Note, lines: true) };
-        if (AskOpen(room, asked) is { } refusal)
+        request = request with { Note = PlainText.Clean(request.Note, lines: true) };
+        if (ValidateOpen(room, request) is { } refusal)
         {
             return refusal;
         }
 
-        var proposal = TopicOf(asked.Topic) is { } topic
-            ? await topic.Propose(MeetingOf(room, draft.At), asked)
+        var proposal = TopicOf(request.Topic) is { } topic
+            ? await topic.Propose(MeetingOf(room, draft.At), request)
             : VoteRefusals.Topic;
         if (proposal.Motion is not { } motion)
         {
@@ -87,8 +87,8 @@ internal sealed class VoteClerk(
         var scrutineers = Voting
             .MayScrutinise(room)
             .Select(static it => it.Member)
-            .Intersect(motion.Scrutineers.Length > 0 ? motion.Scrutineers : asked.Scrutineers ?? []);
-        VoteAnswer answer = asked.Method switch
+            .Intersect(motion.Scrutineers.Length > 0 ? motion.Scrutineers : request.Scrutineers ?? []);
+        VoteAnswer answer = request.Method switch
         {
             VoteMethod.Paper when await accounts.Check(scrutineers) is { } absent => new VoteAnswer(
                 absent,
@@ -98,21 +98,21 @@ internal sealed class VoteClerk(
             VoteMethod.Open when motion.Secret || motion.Candidates.Length > 0 => VoteRefusals.Secret,
             VoteMethod.Phone when !await phones.Allows(room.Charter.Node, calendar.DateOf(draft.At)) =>
                 VoteRefusals.Phones,
-            _ => new Voting(room, draft).Open(by, asked, motion),
+            _ => new Voting(room, draft).Open(by, request, motion),
         };
         if (answer.Refusal is null)
         {
-            draft.Add(new Changes().May(CommandFact.Made(by.Member, draft.At, room.Charter.Id, asked.Id)), by.Member);
+            draft.Add(new Changes().May(CommandFact.Made(by.Member, draft.At, room.Charter.Id, request.Id)), by.Member);
         }
 
         return answer;
     }
 
-    private static Refusal? AskOpen(Room room, VoteRequest asked) =>
-        !RequestId.IsValid(asked.Id) || asked is not { Topic: not null, Subject.Length: <= RequestId.MaxLength }
+    private static Refusal? ValidateOpen(Room room, VoteRequest request) =>
+        !RequestId.IsValid(request.Id) || request is not { Topic: not null, Subject.Length: <= RequestId.MaxLength }
             ? Rulebook.Invalid
         : !room.TakesVotes ? GatheringRefusals.NotOpen
-        : Texts.Optional(() => asked.Note) is null ? VoteRefusals.Title
+        : Texts.Optional(() => request.Note) is null ? VoteRefusals.Title
         : room.Votes.Open is not null ? VoteRefusals.Running
         : room.Proceedings.Split is not null ? GroupRefusals.NoVote
         : room.Votes.All.Length >= MaxVotes ? VoteRefusals.TooMany
@@ -143,7 +143,7 @@ internal sealed class VoteClerk(
     private static VoteAnswer Enter(Room room, Draft draft, Actor by, BallotBox box, PaperCount count) =>
         box switch
         {
-            _ when room.Chairing.AskChair(by) is not null && !box.IsScrutineer(by.Member) =>
+            _ when room.Chairing.AuthorizeChair(by) is not null && !box.IsScrutineer(by.Member) =>
                 VoteRefusals.ScrutineerOnly,
             { Vote.Method: not VoteMethod.Paper } => VoteRefusals.NotPaper,
             { IsOpen: false } => VoteRefusals.Over,
@@ -209,34 +209,34 @@ internal sealed class VoteClerk(
         return conclusion.Changes.Refusal is { } refusal ? refusal : voting.Close(by, box, counted, conclusion);
     }
 
-    private async Task<VoteAnswer> Announce(Room room, Draft draft, Actor by, AnnounceVote asked)
+    private async Task<VoteAnswer> Announce(Room room, Draft draft, Actor by, AnnounceVote request)
     {
         if (!room.VoteAccess.RunsVotes(by) || !room.Charter.IsAhead(room.Terms, draft.At))
         {
             return room.VoteAccess.RunsVotes(by) ? GatheringRefusals.HasOpened : AgendaRefusals.ChairOnly;
         }
 
-        var announced = room.Votes.Announced.Find(one => one.Vote.Subject == asked.Subject);
+        var announced = room.Votes.Announced.Find(one => one.Vote.Subject == request.Subject);
         var changes = new Changes().Audit(
             VoteActions.Announce,
             room.Id,
-            $"{asked.Subject} {(asked.On ? "added" : "removed")}"
+            $"{request.Subject} {(request.On ? "added" : "removed")}"
         );
-        if (announced is not null && !asked.On)
+        if (announced is not null && !request.On)
         {
             room.Votes.Announced.Remove(announced);
             draft.Set(new BallotCount(announced.Key, Counts: null));
             draft.Add(
-                changes.Must($"delete from announced_vote where gathering = {room.Id} and subject = {asked.Subject}"),
+                changes.Must($"delete from announced_vote where gathering = {room.Id} and subject = {request.Subject}"),
                 by.Member
             );
         }
-        else if (announced is null && asked.On)
+        else if (announced is null && request.On)
         {
             var offers = await Offers(MeetingOf(room, draft.At));
             if (
                 Array.Find(offers, one =>
-                    one.Subject == asked.Subject && one.Topic is VoteTopics.Admission or VoteTopics.Conversion
+                    one.Subject == request.Subject && one.Topic is VoteTopics.Admission or VoteTopics.Conversion
                 )
                 is not { } vote
             )
@@ -259,7 +259,7 @@ internal sealed class VoteClerk(
     private static VoteAnswer Opine(Room room, Draft draft, Actor by, SendOpinion opinion)
     {
         if (
-            (room.Charter.IsAhead(room.Terms, draft.At) ? room.VoteAccess.AskVoter(by) : VoteRefusals.OpinionLate) is
+            (room.Charter.IsAhead(room.Terms, draft.At) ? room.VoteAccess.AuthorizeVoter(by) : VoteRefusals.OpinionLate) is
             { } refusal
         )
         {

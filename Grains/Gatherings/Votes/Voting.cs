@@ -13,29 +13,29 @@ public sealed class Voting(Room room, Draft draft)
 
     private VoteBook Book => room.Votes;
 
-    public VoteAnswer Open(Actor by, VoteRequest asked, Motion motion)
+    public VoteAnswer Open(Actor by, VoteRequest request, Motion motion)
     {
-        var rolls = Freeze(motion, asked.Method);
+        var rolls = Freeze(motion, request.Method);
         var (voters, present) = (rolls.Base.Count, rolls.Came.Count(rolls.Base.Contains));
         var gate = Gates.Present(motion.Rule, voters, Book.Policy.HalfIsEnough);
-        if (AskGate(voters, present, gate, asked.Method) is { } refusal)
+        if (ValidateGate(voters, present, gate, request.Method) is { } refusal)
         {
             return refusal;
         }
 
-        if (Scrutineers(asked, motion) is not { } scrutineers)
+        if (Scrutineers(request, motion) is not { } scrutineers)
         {
             return new VoteAnswer(VoteRefusals.Scrutineers, "scrutineers");
         }
 
         var needed = Gates.Ayes(rolls.Majority, voters, present);
         var vote = new VoteRecord(
-            asked.Id,
-            asked.Topic,
-            asked.Subject,
+            request.Id,
+            request.Topic,
+            request.Subject,
             motion.Title,
             motion.Rule,
-            asked.Method,
+            request.Method,
             VoteState.Open,
             voters,
             present,
@@ -49,7 +49,7 @@ public sealed class Voting(Room room, Draft draft)
             Seats = motion.Seats,
             Scrutineers = scrutineers,
             Months = motion.Months,
-            Note = asked.Note,
+            Note = request.Note,
         };
         var box = new BallotBox(vote, rolls);
         Book.Add(box);
@@ -74,7 +74,7 @@ public sealed class Voting(Room room, Draft draft)
             return null;
         }
 
-        if ((Book.AskVoter(who.Member) ?? AskBallot(box, who) ?? box.Check(cast)) is { } refusal)
+        if ((Book.ValidateVoter(who.Member) ?? ValidateBallot(box, who) ?? box.Check(cast)) is { } refusal)
         {
             return refusal;
         }
@@ -223,7 +223,7 @@ public sealed class Voting(Room room, Draft draft)
         static HashSet<string> Ids(IEnumerable<Attendee> people) => [.. people.Select(static who => who.Member)];
     }
 
-    private static Refusal? AskGate(int voters, int present, int gate, VoteMethod method)
+    private static Refusal? ValidateGate(int voters, int present, int gate, VoteMethod method)
     {
         if (voters == 0)
         {
@@ -243,7 +243,7 @@ public sealed class Voting(Room room, Draft draft)
         };
     }
 
-    private static Refusal? AskBallot(BallotBox box, Attendee who) =>
+    private static Refusal? ValidateBallot(BallotBox box, Attendee who) =>
         box switch
         {
             { IsOpen: false } or { Lost: true } => VoteRefusals.Over,
@@ -253,19 +253,19 @@ public sealed class Voting(Room room, Draft draft)
         };
 
     /// <summary>Null if the people named can't do it.</summary>
-    private Scrutineer[]? Scrutineers(VoteRequest asked, Motion motion)
+    private Scrutineer[]? Scrutineers(VoteRequest request, Motion motion)
     {
-        if (asked.Method != VoteMethod.Paper)
+        if (request.Method != VoteMethod.Paper)
         {
             return [];
         }
 
-        var named = motion.Scrutineers.Length > 0 ? motion.Scrutineers : asked.Scrutineers ?? [];
+        var named = motion.Scrutineers.Length > 0 ? motion.Scrutineers : request.Scrutineers ?? [];
         Scrutineer[] able =
         [
             .. MayScrutinise(room)
                 .IntersectBy(named, static who => who.Member)
-                .ExceptBy([asked.Subject, .. motion.Candidates.Select(static one => one.Member)], static who =>
+                .ExceptBy([request.Subject, .. motion.Candidates.Select(static one => one.Member)], static who =>
                     who.Member
                 )
                 .Select(static who => new Scrutineer(who.Member, who.Name)),

@@ -58,7 +58,7 @@ public sealed class AuditRoutes : IRoutes
 
         if (
             await archive.Open(by, node is { Length: > 0 } ? node : own[0], cancellation) is not var (row, reader)
-            || DataRights.AskAudit(reader, row.Path) is not null
+            || DataRights.AuthorizeAudit(reader, row.Path) is not null
         )
         {
             return Rulebook.NotFound;

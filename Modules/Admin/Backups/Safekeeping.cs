@@ -24,13 +24,13 @@ public sealed class Safekeeping(
         new(await keys.IsSaved(cancellation), await guard.Doubt(now, cancellation), await deletions.Read(cancellation));
 
     /// <summary>The key opens every private text in a backup, so an account that an officer may have in hand does not get it.</summary>
-    public async Task<Refusal?> AskForKey(Actor actor) =>
-        Rights.AskPolicy(actor)
+    public async Task<Refusal?> AuthorizeForKey(Actor actor) =>
+        Rights.AuthorizePolicy(actor)
         ?? (await IdentityLock.IsOn(database, actor.Member) ? AccountRefusals.Unconfirmed : null);
 
     public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        if (Rights.AskPolicy(officer) is not null)
+        if (Rights.AuthorizePolicy(officer) is not null)
         {
             return [];
         }

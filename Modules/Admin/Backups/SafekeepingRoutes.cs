@@ -39,14 +39,14 @@ public sealed class SafekeepingRoutes : IRoutes
         Safekeeping safekeeping,
         TimeProvider clock,
         CancellationToken cancellation
-    ) => Rights.AskPolicy(by) is { } refusal ? refusal : await safekeeping.Read(clock.Now(), cancellation);
+    ) => Rights.AuthorizePolicy(by) is { } refusal ? refusal : await safekeeping.Read(clock.Now(), cancellation);
 
     private static async Task<Answer<BackupKeyCopy>> DownloadAsSecretary(
         Acting by,
         Safekeeping safekeeping,
         BackupKeys keys,
         TimeProvider clock
-    ) => await safekeeping.AskForKey(by) is { } refusal ? refusal : await Download(by.Actor.Member, keys, clock);
+    ) => await safekeeping.AuthorizeForKey(by) is { } refusal ? refusal : await Download(by.Actor.Member, keys, clock);
 
     private static async Task<Answer> ConfirmAsSecretary(
         BackupKeyCopy copy,
@@ -54,7 +54,7 @@ public sealed class SafekeepingRoutes : IRoutes
         BackupKeys keys,
         TimeProvider clock
     ) =>
-        Rights.AskPolicy(by) is { } refusal ? Answers.Done(refusal) : await Confirm(by.Actor.Member, copy, keys, clock);
+        Rights.AuthorizePolicy(by) is { } refusal ? Answers.Done(refusal) : await Confirm(by.Actor.Member, copy, keys, clock);
 
     private static async Task<Answer<BackupKeyCopy>> Download(string actor, BackupKeys keys, TimeProvider clock) =>
         new BackupKeyCopy((await keys.HandOut(actor, clock.Now(), default))?.Text());
@@ -64,7 +64,7 @@ public sealed class SafekeepingRoutes : IRoutes
 
     private static async Task<Answer> ConfirmClock(Acting by, ClockGuard guard)
     {
-        var refusal = Rights.AskPolicy(by);
+        var refusal = Rights.AuthorizePolicy(by);
         if (refusal is null)
         {
             await guard.Confirm(by.Actor.Member);
@@ -78,7 +78,7 @@ public sealed class SafekeepingRoutes : IRoutes
         Acting by,
         IRetentionHolds holds,
         TimeProvider clock
-    ) => Answers.Done(Rights.AskPolicy(by) ?? await holds.Confirm(by.Actor.Member, request, clock.Now()));
+    ) => Answers.Done(Rights.AuthorizePolicy(by) ?? await holds.Confirm(by.Actor.Member, request, clock.Now()));
 }
 
 public sealed record BackupKeyState(bool IsSaved);

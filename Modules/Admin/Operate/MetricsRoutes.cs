@@ -35,7 +35,7 @@ public static class MetricsRoutes
         OperatorDoor door,
         CancellationToken cancellation
     ) =>
-        Knows(context, settings) || await door.AskAsync(context, cancellation) is not { } refusal
+        Knows(context, settings) || await door.AuthorizeAsync(context, cancellation) is not { } refusal
             ? await TextAsync(board, gauges)
             : Answers.Refused(refusal);
 

@@ -25,8 +25,8 @@ public sealed class OperateRoutes : IRoutes
         api.MapLazyGet("/operate/messages", Messages);
         api.MapLazyPost(
             "/operate/messages",
-            static async (SetMessagePolicy asked, Acting by, MessagePolicies policies) =>
-                Answers.Done(Rights.AskOperator(by) ?? await policies.Set(by, asked))
+            static async (SetMessagePolicy request, Acting by, MessagePolicies policies) =>
+                Answers.Done(Rights.AuthorizeOperator(by) ?? await policies.Set(by, request))
         );
     }
 
@@ -36,12 +36,12 @@ public sealed class OperateRoutes : IRoutes
         Alarms alarms,
         CancellationToken cancellation
     ) =>
-        Rights.AskOperator(by)
+        Rights.AuthorizeOperator(by)
         ?? Answers.Ok(
             new MessagesPolicyView(
                 await policies.Now(cancellation),
                 await policies.Latest(cancellation),
-                Rights.AskPolicy(by) is null,
+                Rights.AuthorizePolicy(by) is null,
                 [.. await alarms.Troubles(cancellation)]
             )
         );
@@ -56,7 +56,7 @@ public sealed class OperateRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (Rights.AskOperator(by) is { } refusal)
+        if (Rights.AuthorizeOperator(by) is { } refusal)
         {
             return Answers.Refused(refusal);
         }

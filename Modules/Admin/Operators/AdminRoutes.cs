@@ -16,12 +16,12 @@ public sealed class AdminRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyPost("/admin/key", static (OperatorSignIn asked, HttpContext context, OperatorDesk desk) =>
-                desk.KeyAsync(context, asked)
+        api.MapLazyPost("/admin/key", static (OperatorSignIn request, HttpContext context, OperatorDesk desk) =>
+                desk.KeyAsync(context, request)
             )
             .AllowAnonymous();
-        api.MapLazyPost("/admin/sign-in", static (OperatorSignIn asked, HttpContext context, OperatorDesk desk) =>
-                desk.SignInAsync(context, asked)
+        api.MapLazyPost("/admin/sign-in", static (OperatorSignIn request, HttpContext context, OperatorDesk desk) =>
+                desk.SignInAsync(context, request)
             )
             .AllowAnonymous();
         var anyone = api.MapAdmin();
@@ -73,7 +73,7 @@ public sealed class AdminRoutes : IRoutes
     }
 
     private static async Task<Answer<AccountState>> Account(
-        AccountRequest asked,
+        AccountRequest request,
         Operating by,
         AccountService accounts,
         AccountLocks locks,
@@ -81,7 +81,7 @@ public sealed class AdminRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (RegistrationNumber.Parse(asked.Number, out var number) is { } malformed)
+        if (RegistrationNumber.Parse(request.Number, out var number) is { } malformed)
         {
             return malformed;
         }
@@ -91,7 +91,7 @@ public sealed class AdminRoutes : IRoutes
             return AccountRefusals.Unknown;
         }
 
-        var (state, ended) = await locks.Take(by, member, asked.Step);
+        var (state, ended) = await locks.Take(by, member, request.Step);
         sessions.Ended(member, ended);
         return state;
     }

@@ -27,9 +27,9 @@ public sealed class OperatorDesk(
     /// <summary>
     /// The key for the authenticator app. It is shown only to the holder of the first code, and never again after that.
     /// </summary>
-    public async Task<Answer<AuthenticatorKey>> KeyAsync(HttpContext context, OperatorSignIn asked)
+    public async Task<Answer<AuthenticatorKey>> KeyAsync(HttpContext context, OperatorSignIn request)
     {
-        var (refused, account) = await CheckAsync(context, asked, static it => it.CodeUntil is not null);
+        var (refused, account) = await CheckAsync(context, request, static it => it.CodeUntil is not null);
         if (account is null)
         {
             return refused!.Refusal == OperatorRefusals.Wrong ? OperatorRefusals.FirstCode : refused;
@@ -38,11 +38,11 @@ public sealed class OperatorDesk(
         return Authenticator.KeyOf(account.TotpSecret, "Hub", $"{account.Name}@{context.Request.Host.Host}");
     }
 
-    public async Task<Answer<Operator>> SignInAsync(HttpContext context, OperatorSignIn asked)
+    public async Task<Answer<Operator>> SignInAsync(HttpContext context, OperatorSignIn request)
     {
         if (
-            asked.Next is { } next
-            && (next == asked.Password ? AccountRefusals.PasswordSame : policy.Advise(next, null, asked.Name ?? ""))
+            request.Next is { } next
+            && (next == request.Password ? AccountRefusals.PasswordSame : policy.Advise(next, null, request.Name ?? ""))
                 is { } advice
         )
         {
@@ -50,15 +50,15 @@ public sealed class OperatorDesk(
         }
 
         long? step = null;
-        var (refused, account) = await CheckAsync(context, asked, it =>
-            (step = Authenticator.StepOf(it.TotpSecret, asked.Code, clock.Now())) is not null
+        var (refused, account) = await CheckAsync(context, request, it =>
+            (step = Authenticator.StepOf(it.TotpSecret, request.Code, clock.Now())) is not null
         );
         if (account is null)
         {
             return refused!;
         }
 
-        if (account.CodeUntil is not null && asked.Next is null)
+        if (account.CodeUntil is not null && request.Next is null)
         {
             return AccountRefusals.PasswordMustChange;
         }
@@ -68,7 +68,7 @@ public sealed class OperatorDesk(
             await sessions.Open(
                 account,
                 step!.Value,
-                asked.Next is null ? account.Hash : passwords.Hash(asked.Next),
+                request.Next is null ? account.Hash : passwords.Hash(request.Next),
                 SessionToken.IdOf(token)
             ) is
             { } refusal
@@ -87,17 +87,17 @@ public sealed class OperatorDesk(
     /// </param>
     private async Task<(Refused? Refused, OperatorAccount? Account)> CheckAsync(
         HttpContext context,
-        OperatorSignIn asked,
+        OperatorSignIn request,
         Func<OperatorAccount, bool> also
     )
     {
-        if (asked is not { Name.Length: > 0 and <= MaxName, Password.Length: > 0 and <= PasswordPolicy.Longest * 2 })
+        if (request is not { Name.Length: > 0 and <= MaxName, Password.Length: > 0 and <= PasswordPolicy.Longest * 2 })
         {
             return (Answers.Refused(Rulebook.Invalid), null);
         }
 
-        var (address, name) = (Throttle.AddressOf(context), $"operator {asked.Name.Trim().ToLowerInvariant()}");
-        var account = await accounts.Find(asked.Name, context.RequestAborted);
+        var (address, name) = (Throttle.AddressOf(context), $"operator {request.Name.Trim().ToLowerInvariant()}");
+        var account = await accounts.Find(request.Name, context.RequestAborted);
         using var place = await throttle.PlaceAsync(address, device: null, context.RequestAborted);
         if (place.Refused is { } crowded)
         {
@@ -115,7 +115,7 @@ public sealed class OperatorDesk(
             return (Answers.Refused(Rulebook.Busy), null);
         }
 
-        if (!passwords.Check(account?.Hash ?? "", asked.Password).Right || account!.CodeUntil <= clock.Now())
+        if (!passwords.Check(account?.Hash ?? "", request.Password).Right || account!.CodeUntil <= clock.Now())
         {
             return (Answers.Refused(OperatorRefusals.Wrong), null);
         }

@@ -32,11 +32,11 @@ public sealed class OutsideRoutes : IRoutes
                     )
                 )
         );
-        anyone.MapLazyPost("/channels/address", static async (AddressRequest asked, Operating by, Alarms alarms) =>
-            Answers.Done(await alarms.SetAddress(by, asked.Channel, asked.Address?.Trim() ?? ""))
+        anyone.MapLazyPost("/channels/address", static async (AddressRequest request, Operating by, Alarms alarms) =>
+            Answers.Done(await alarms.SetAddress(by, request.Channel, request.Address?.Trim() ?? ""))
         );
-        anyone.MapLazyPost("/channels/try", static async (TryRequest asked, Operating by, Alarms alarms) =>
-            Answers.Ok(await (asked.Browser is { } browser ? alarms.Try(browser) : alarms.Try(by, asked.Channel)))
+        anyone.MapLazyPost("/channels/try", static async (TryRequest request, Operating by, Alarms alarms) =>
+            Answers.Ok(await (request.Browser is { } browser ? alarms.Try(browser) : alarms.Try(by, request.Channel)))
         );
         anyone.MapLazyGet("/channels/push", static async (WebPush push) => Answers.Ok(new PushKey(await push.Key())));
 
@@ -47,9 +47,9 @@ public sealed class OutsideRoutes : IRoutes
         security
             .MapLazyPost(
                 "/webhooks",
-                static async Task<Answer<WebhookSecret>> (WebhookRequest asked, Operating by, Webhooks webhooks) =>
+                static async Task<Answer<WebhookSecret>> (WebhookRequest request, Operating by, Webhooks webhooks) =>
                 {
-                    var (refusal, made) = await webhooks.Add(by.Operator.Id, asked.Url);
+                    var (refusal, made) = await webhooks.Add(by.Operator.Id, request.Url);
                     return refusal is null ? Answers.Created(made!) : refusal;
                 }
             )

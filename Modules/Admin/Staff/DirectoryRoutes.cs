@@ -17,36 +17,36 @@ public sealed class DirectoryRoutes : IRoutes
         var admin = api.MapAdmin(Duty.System);
         admin.MapLazyGet("/directory", Read);
         admin.MapLazyPost("/directory/runs", static async (Operating by, DirectoryRuns runs) =>
-            Answers.Done(await runs.Ask(by.Operator.Id))
+            Answers.Done(await runs.Validate(by.Operator.Id))
         );
         admin.MapLazyPost(
             "/directory/runs/{id}",
-            static async (string id, DecideRun asked, Operating by, DirectoryRuns runs) =>
-                Answers.Done(await runs.Decide(by.Operator.Id, id, asked.Accept))
+            static async (string id, DecideRun request, Operating by, DirectoryRuns runs) =>
+                Answers.Done(await runs.Decide(by.Operator.Id, id, request.Accept))
         );
         admin.MapLazyPost(
             "/directory/officers/{id}",
-            static async (string id, DecideReading asked, Operating by, PausedOfficers officers) =>
-                Answers.Done(await officers.DecideAsOperator(by.Operator.Id, id, asked))
+            static async (string id, DecideReading request, Operating by, PausedOfficers officers) =>
+                Answers.Done(await officers.DecideAsOperator(by.Operator.Id, id, request))
         );
 
         api.MapLazyGet("/leavers/officers", Officers).Shows(Shown.Office, DirectoryActions.Look);
         api.MapLazyPost(
             "/leavers/{id}/reading",
-            static async (string id, DecideReading asked, Acting by, PausedOfficers officers) =>
-                Answers.Done(await officers.Decide(by, id, asked))
+            static async (string id, DecideReading request, Acting by, PausedOfficers officers) =>
+                Answers.Done(await officers.Decide(by, id, request))
         );
         api.MapLazyGet("/leavers", List).Shows(Shown.Roster, DirectoryActions.Look);
         api.MapLazyPost(
             "/leavers/{id}/transfer",
-            static async (string id, BeginTransfer asked, Acting by, Leavers leavers) =>
-                Answers.Done(await leavers.Transfer(by, id, asked))
+            static async (string id, BeginTransfer request, Acting by, Leavers leavers) =>
+                Answers.Done(await leavers.Transfer(by, id, request))
         );
-        api.MapLazyPost("/leavers/{id}/keep", static async (string id, KeepLeaver asked, Acting by, Leavers leavers) =>
-            Answers.Done(await leavers.Keep(by, id, asked))
+        api.MapLazyPost("/leavers/{id}/keep", static async (string id, KeepLeaver request, Acting by, Leavers leavers) =>
+            Answers.Done(await leavers.Keep(by, id, request))
         );
-        api.MapLazyPost("/leavers/{id}/unkeep", async (string id, TakeStepBack asked, Acting by, Leavers leavers) =>
-            Answers.Done(await leavers.Unkeep(by, id, asked))
+        api.MapLazyPost("/leavers/{id}/unkeep", async (string id, TakeStepBack request, Acting by, Leavers leavers) =>
+            Answers.Done(await leavers.Unkeep(by, id, request))
         );
     }
 

@@ -95,7 +95,7 @@ public sealed class DirectoryRuns(
         );
 
     /// <summary>Asks for a run now. The clock starts it within seconds.</summary>
-    public async Task<Refusal?> Ask(string by) =>
+    public async Task<Refusal?> Validate(string by) =>
         !options.Value.IsOn
             ? DirectoryRefusals.Off
             : await Commit(

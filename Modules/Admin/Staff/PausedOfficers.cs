@@ -46,20 +46,20 @@ public sealed class PausedOfficers(
                 .Select(static it => it.View(mayDecide: true) with { Name = null, Reason = null }),
         ];
 
-    public Task<Refusal?> Decide(Actor by, string member, DecideReading asked) =>
-        commands.Run(by.Member, asked.RequestId, $"reading {member}", async now => await Read($"l.member = {member}")
+    public Task<Refusal?> Decide(Actor by, string member, DecideReading request) =>
+        commands.Run(by.Member, request.RequestId, $"reading {member}", async now => await Read($"l.member = {member}")
                 is not [var it]
             || !it.Concerns(by)
                 ? Rulebook.NotFound
             : !it.IsDecidedBy(by) ? DirectoryRefusals.Decider
-            : Store(it, asked, now));
+            : Store(it, request, now));
 
-    public Task<Refusal?> DecideAsOperator(string by, string member, DecideReading asked) =>
-        commands.Run(by, asked.RequestId, $"reading {member}", async now => await Read($"l.member = {member}")
+    public Task<Refusal?> DecideAsOperator(string by, string member, DecideReading request) =>
+        commands.Run(by, request.RequestId, $"reading {member}", async now => await Read($"l.member = {member}")
                 is not [var it]
                 ? Rulebook.NotFound
             : it.Above is not [] ? DirectoryRefusals.Decider
-            : Store(it, asked, now));
+            : Store(it, request, now));
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
         (await Near(officer))
@@ -79,8 +79,8 @@ public sealed class PausedOfficers(
                 "/admin/directory"
             ));
 
-    private static Changes Store(Pause it, DecideReading asked, DateTimeOffset now) =>
-        asked.Reads is not { } reads || Texts.Required(() => asked.Reason) is not { } reason
+    private static Changes Store(Pause it, DecideReading request, DateTimeOffset now) =>
+        request.Reads is not { } reads || Texts.Required(() => request.Reason) is not { } reason
             ? DirectoryRefusals.Reading
             : new Changes()
                 .Must(LeaverRows.Decide(it.Row.Member, reads, reason, now))
@@ -180,7 +180,7 @@ public sealed class PausedOfficers(
             );
 
         private bool IsAbove(Actor by) =>
-            !Approval.Bars(by, Row.Member) && Posts.All(post => Rights.AskSuperior(by, post.Path) is null);
+            !Approval.Bars(by, Row.Member) && Posts.All(post => Rights.AuthorizeSuperior(by, post.Path) is null);
 
         private int Nearness(Actor by) =>
             by.Offices.Max(it => IsAbove(by with { Offices = [it] }) ? it.Path.Length : 0);

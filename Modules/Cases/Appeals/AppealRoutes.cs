@@ -17,11 +17,11 @@ public sealed class AppealRoutes : IRoutes
             .Shows(Shown.Office);
         api.MapLazyPost(
             "/appeals/preview",
-            async (FileAppeal asked, Acting by, AppealService appeals, CancellationToken cancellation) =>
-                Answers.Either(await appeals.Preview(by, asked, cancellation))
+            async (FileAppeal request, Acting by, AppealService appeals, CancellationToken cancellation) =>
+                Answers.Either(await appeals.Preview(by, request, cancellation))
         );
-        api.MapLazyPost("/appeals", async (FileAppeal asked, Acting by, AppealService appeals) =>
-            CaseRoutes.Filed(await appeals.File(by, asked))
+        api.MapLazyPost("/appeals", async (FileAppeal request, Acting by, AppealService appeals) =>
+            CaseRoutes.Filed(await appeals.File(by, request))
         );
         api.MapLazyGet(
             "/appeals/{id}",
@@ -30,13 +30,13 @@ public sealed class AppealRoutes : IRoutes
         );
         api.MapLazyPost(
             "/appeals/{id}/extend",
-            async (string id, AppealOrder asked, Acting by, AppealService appeals) =>
-                Answers.Done(await appeals.Extend(by, id, asked))
+            async (string id, AppealOrder request, Acting by, AppealService appeals) =>
+                Answers.Done(await appeals.Extend(by, id, request))
         );
         api.MapLazyPost(
             "/appeals/{id}/suspend",
-            async (string id, AppealOrder asked, Acting by, AppealService appeals) =>
-                Answers.Done(await appeals.Suspend(by, id, asked))
+            async (string id, AppealOrder request, Acting by, AppealService appeals) =>
+                Answers.Done(await appeals.Suspend(by, id, request))
         );
     }
 }

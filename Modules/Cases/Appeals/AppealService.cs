@@ -103,36 +103,36 @@ public sealed class AppealService(
     /// <summary>Who would read the appeal as it is written now.</summary>
     public async Task<(Refusal?, CaseReadership?)> Preview(
         Actor by,
-        FileAppeal asked,
+        FileAppeal request,
         CancellationToken cancellation = default
     ) =>
-        await Find(by, asked, clock.Now()) is not { } decision ? (Unknown(asked), null)
-        : await cases.Preview(by, (await Plan(by, decision, asked, clock.Now())).Case, cancellation) is { } readership
+        await Find(by, request, clock.Now()) is not { } decision ? (Unknown(request), null)
+        : await cases.Preview(by, (await Plan(by, decision, request, clock.Now())).Case, cancellation) is { } readership
             ? (null, readership)
         : (CaseRefusals.NoDesk, null);
 
     /// <summary>Answers the id of the case. A second appeal against the same decision is the first one.</summary>
-    public Task<CommandOutcome> File(Actor by, FileAppeal asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"appeal {asked.Decision}", async now =>
+    public Task<CommandOutcome> File(Actor by, FileAppeal request) =>
+        commands.RunFor(by.Member, request.RequestId, $"appeal {request.Decision}", async now =>
         {
-            if (asked.Decision is { } key && (await Filed(by)).TryGetValue(key, out var known))
+            if (request.Decision is { } key && (await Filed(by)).TryGetValue(key, out var known))
             {
                 return new Changes().Answer(known);
             }
 
-            if (await Find(by, asked, now) is not { } it)
+            if (await Find(by, request, now) is not { } it)
             {
-                return Unknown(asked);
+                return Unknown(request);
             }
 
-            var plan = await Plan(by, it, asked, now);
-            return asked.Decision is null && Texts.Required(() => asked.Text) is null
+            var plan = await Plan(by, it, request, now);
+            return request.Decision is null && Texts.Required(() => request.Text) is null
                 ? CaseRefusals.Text
                 : await cases.File(CaseCaller.Of(by), plan.Case, now, file => new Changes().Must(
                         $"""
                         insert into case_appeal (file, member, decision_key, kind, decision_id, node, at, what, reason,
                             decider, body_name, explainer, state)
-                        values ({file.Id}, {by.Member}, {asked.Decision}, {it.Kind}, {it.Id}, {it.Node}, {it.At},
+                        values ({file.Id}, {by.Member}, {request.Decision}, {it.Kind}, {it.Id}, {it.Node}, {it.At},
                             {it.What}, {it.Reason}, {it.Decider}, {plan.Body.Name}, {plan.Explainer},
                             {DecisionState.Holds})
                         """
@@ -150,21 +150,21 @@ public sealed class AppealService(
                 && !appeals.CanSuspend(appeal, file.Now)
                     ? DecisionState.Holds
                     : appeal.State,
-                AskExtend(file, appeal) is null,
-                AskSuspend(file, appeal) is null
+                ValidateExtend(file, appeal) is null,
+                ValidateSuspend(file, appeal) is null
             )
             : null;
 
-    public Task<Refusal?> Extend(Actor by, string id, AppealOrder asked) =>
-        Order(by, id, asked, "extend", AskExtend, (file, reason) =>
+    public Task<Refusal?> Extend(Actor by, string id, AppealOrder request) =>
+        Order(by, id, request, "extend", ValidateExtend, (file, reason) =>
         {
             file.Extend(Extension, reason);
             return Task.FromResult(new Changes());
         });
 
     /// <summary>The decision does not hold until the appeal is decided or withdrawn.</summary>
-    public Task<Refusal?> Suspend(Actor by, string id, AppealOrder asked) =>
-        Order(by, id, asked, "suspend", AskSuspend, (file, reason) =>
+    public Task<Refusal?> Suspend(Actor by, string id, AppealOrder request) =>
+        Order(by, id, request, "suspend", ValidateSuspend, (file, reason) =>
         {
             file.Note("suspend", Readers.All, reason);
             return appeals.Move(file, DecisionState.Suspended);
@@ -173,18 +173,18 @@ public sealed class AppealService(
     private Task<Refusal?> Order(
         Actor by,
         string id,
-        AppealOrder asked,
+        AppealOrder request,
         string what,
         Func<CaseFile, AppealRow, Refusal?> ask,
         Func<CaseFile, string, Task<Changes>> take
-    ) => cases.Act(CaseCaller.Of(by), id, asked.RequestId, what, async file => await appeals.Find(id) is not { } appeal
+    ) => cases.Act(CaseCaller.Of(by), id, request.RequestId, what, async file => await appeals.Find(id) is not { } appeal
                 ? Rulebook.NotFound
             : (ask(file, appeal) ?? file.Handle()) is { } refusal ? refusal
-            : Texts.Required(() => asked.Reason) is { } reason ? await take(file, reason)
+            : Texts.Required(() => request.Reason) is { } reason ? await take(file, reason)
             : CaseRefusals.Text);
 
-    private static Refusal? AskExtend(CaseFile file, AppealRow appeal) =>
-        AskReview(file)
+    private static Refusal? ValidateExtend(CaseFile file, AppealRow appeal) =>
+        ValidateReview(file)
         ?? (
             appeal.Kind == DecisionKind.Sanction
             || file.IsLate
@@ -193,20 +193,20 @@ public sealed class AppealService(
                 : null
         );
 
-    private Refusal? AskSuspend(CaseFile file, AppealRow appeal) =>
-        AskReview(file)
+    private Refusal? ValidateSuspend(CaseFile file, AppealRow appeal) =>
+        ValidateReview(file)
         ?? (appeals.CanSuspend(appeal, file.Now) ? null : AppealRefusals.Suspend)
         ?? (appeal.State == DecisionState.Holds ? null : CaseRefusals.MovedOn);
 
-    private static Refusal? AskReview(CaseFile file) =>
-        file.AskHandle() ?? (file.Row.State == CaseState.Accepted ? null : CaseRefusals.MovedOn);
+    private static Refusal? ValidateReview(CaseFile file) =>
+        file.AuthorizeHandle() ?? (file.Row.State == CaseState.Accepted ? null : CaseRefusals.MovedOn);
 
-    private static Refusal Unknown(FileAppeal asked) =>
-        asked.Decision is null ? AppealRefusals.Decision : Rulebook.NotFound;
+    private static Refusal Unknown(FileAppeal request) =>
+        request.Decision is null ? AppealRefusals.Decision : Rulebook.NotFound;
 
-    private async Task<Decision?> Find(Actor by, FileAppeal asked, DateTimeOffset now) =>
-        asked.Decision is { } key ? (await Against(by)).FirstOrDefault(it => it.Key == key)
-        : asked.Typed
+    private async Task<Decision?> Find(Actor by, FileAppeal request, DateTimeOffset now) =>
+        request.Decision is { } key ? (await Against(by)).FirstOrDefault(it => it.Key == key)
+        : request.Typed
             is { Kind: DecisionKind.Sanction or DecisionKind.Appraisal or DecisionKind.Other, Day: { } day } typed
         && day >= FirstDay
         && day <= calendar.DateOf(now)
@@ -218,7 +218,7 @@ public sealed class AppealService(
     private async Task<(NodeRow Body, string? Explainer, NewCase Case)> Plan(
         Actor by,
         Decision decision,
-        FileAppeal asked,
+        FileAppeal request,
         DateTimeOffset now
     )
     {
@@ -259,7 +259,7 @@ public sealed class AppealService(
             .Union(decision.TookPart.Intersect(posts.Select(static it => it.Member)))
             .Where(it => it != by.Member);
         var limit = decision.Kind == DecisionKind.Sanction ? ForSanctions : await limits.Of(CaseLimit.Appeal, now);
-        var subject = asked.Subject ?? (decision.Id.Length > 0 ? $"对{body.Name}的决定不服" : "");
+        var subject = request.Subject ?? (decision.Id.Length > 0 ? $"对{body.Name}的决定不服" : "");
         return (
             body,
             explainer,
@@ -268,11 +268,11 @@ public sealed class AppealService(
                 body.Parent ?? body.Id,
                 limit,
                 subject,
-                asked.Text ?? "",
+                request.Text ?? "",
                 [CaseParty.Of(by), .. barred.Select(CaseParty.Barred)]
             )
             {
-                Names = asked.Typed?.Names ?? "",
+                Names = request.Typed?.Names ?? "",
             }
         );
     }

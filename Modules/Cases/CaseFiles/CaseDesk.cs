@@ -110,7 +110,7 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
         return
         [
             .. files
-                .Where(static it => !it.IsPaused && it.AskHandle() is null)
+                .Where(static it => !it.IsPaused && it.AuthorizeHandle() is null)
                 .Select(it => MatterOf(it, it.Row.FiledAt, it.Deadline!.Value)),
             .. parts.Join(
                 seen,

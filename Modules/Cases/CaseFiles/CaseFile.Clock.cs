@@ -34,7 +34,7 @@ public sealed partial class CaseFile
 
     /// <summary>When the clock acts next. Acting changes what this follows from, so it acts once.</summary>
     internal DateTimeOffset? WakesAt =>
-        Row.AskedAt is { } asked ? _days.EndOf(asked, MaxPaused - Row.PausedDays)
+        Row.AskedAt is { } requested ? _days.EndOf(requested, MaxPaused - Row.PausedDays)
         : Row.IsRunning ? (Row.LateAt is null ? Deadline : null)
         : Row.ClosesAt;
 
@@ -84,15 +84,15 @@ public sealed partial class CaseFile
     /// <summary>Every deadline moves by the pause, in the days that it counts itself.</summary>
     private void Resume()
     {
-        if (Row.AskedAt is not { } asked)
+        if (Row.AskedAt is not { } requested)
         {
             return;
         }
 
         var until = Now < WakesAt ? Now : WakesAt!.Value.AddTicks(-1);
-        var working = Limit.WorkingDays(_days.Between(asked, until));
+        var working = Limit.WorkingDays(_days.Between(requested, until));
         var calendar = Limit.CalendarDays(
-            _days.Calendar.DateOf(until).DayNumber - _days.Calendar.DateOf(asked).DayNumber
+            _days.Calendar.DateOf(until).DayNumber - _days.Calendar.DateOf(requested).DayNumber
         );
         Row = Row with
         {
@@ -101,7 +101,7 @@ public sealed partial class CaseFile
             AcceptBy = Row.AcceptBy is { } first ? _days.Later(first, working) : null,
             DueAt = _days.Later(Row.DueAt, Row.LimitUnit == LimitUnit.WorkingDays ? working : calendar),
         };
-        foreach (var party in _parties.FindAll(it => it.IsAwaited && it.DueAt > asked))
+        foreach (var party in _parties.FindAll(it => it.IsAwaited && it.DueAt > requested))
         {
             Join(party with { DueAt = _days.Later(party.DueAt!.Value, working) });
         }

@@ -30,7 +30,7 @@ public sealed partial class CaseFile
     /// Null: the caller may act for the desk. Nobody else has the case, or it came up to the caller from the one who
     /// does.
     /// </summary>
-    public Refusal? AskHandle() =>
+    public Refusal? AuthorizeHandle() =>
         !AtDesk ? CaseRefusals.DeskOnly
         : Handler is not { } other
         || other.Member == By.Actor!.Member
@@ -43,7 +43,7 @@ public sealed partial class CaseFile
     /// </summary>
     public Refusal? Handle()
     {
-        if ((AskHandle() ?? When(Row.IsRunning)) is { } refusal)
+        if ((AuthorizeHandle() ?? When(Row.IsRunning)) is { } refusal)
         {
             return refusal;
         }

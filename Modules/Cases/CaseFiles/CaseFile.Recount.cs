@@ -53,17 +53,17 @@ public sealed partial class CaseFile
     private DateTimeOffset Recounted(DateTimeOffset deadline, CaseEntry start, int days)
     {
         var paused = 0;
-        DateTimeOffset? asked = null;
+        DateTimeOffset? requested = null;
         foreach (var entry in _entries.Where(it => it.Seq > start.Seq))
         {
             if (entry.Step == CaseStep.Ask && entry.At < deadline)
             {
-                asked ??= entry.At;
+                requested ??= entry.At;
             }
-            else if (asked is { } since && EndsPause(entry))
+            else if (requested is { } since && EndsPause(entry))
             {
                 paused += _days.Between(since, entry.At);
-                asked = null;
+                requested = null;
             }
         }
 

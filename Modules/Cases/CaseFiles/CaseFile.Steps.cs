@@ -53,39 +53,39 @@ public sealed partial class CaseFile
         };
 
     /// <summary>Null: the caller may take the step now.</summary>
-    public Refusal? Ask(CaseStep step) =>
+    public Refusal? Authorize(CaseStep step) =>
         step switch
         {
             _ when Terms.Without.Contains(step) => CaseRefusals.MovedOn,
             CaseStep.Write => (
-                Me is null ? AskHandle()
+                Me is null ? AuthorizeHandle()
                 : Me.Role == PartyRole.Follower ? CaseRefusals.FilerOnly
                 : null
             ) ?? When(Row.State != CaseState.Closed),
-            CaseStep.Take => AskHandle() ?? When(Row.IsRunning && Handler?.Member != By.Actor!.Member),
-            CaseStep.Release => AskHandle() ?? When(Row.IsRunning && Handler?.Member == By.Actor!.Member),
-            CaseStep.Accept or CaseStep.Decline => AskHandle() ?? When(Row.State == CaseState.Filed),
-            CaseStep.Ask => AskHandle() ?? When(Row.IsRunning && !IsPaused),
-            CaseStep.Answer => AskHandle() ?? When(Row.State == CaseState.Accepted || Row.AnsweredAt is not null),
-            CaseStep.Withdraw => AskOwner()
+            CaseStep.Take => AuthorizeHandle() ?? When(Row.IsRunning && Handler?.Member != By.Actor!.Member),
+            CaseStep.Release => AuthorizeHandle() ?? When(Row.IsRunning && Handler?.Member == By.Actor!.Member),
+            CaseStep.Accept or CaseStep.Decline => AuthorizeHandle() ?? When(Row.State == CaseState.Filed),
+            CaseStep.Ask => AuthorizeHandle() ?? When(Row.IsRunning && !IsPaused),
+            CaseStep.Answer => AuthorizeHandle() ?? When(Row.State == CaseState.Accepted || Row.AnsweredAt is not null),
+            CaseStep.Withdraw => AuthorizeOwner()
                 ?? When(Row.IsRunning && _answers.Count == 0)
                 ?? (_parties.Count(static it => it.Role == PartyRole.Owner) > 1 ? Terms.Shared : null),
-            CaseStep.Solved => AskOwner() ?? When(Row.State != CaseState.Closed && _answers.Count > 0),
-            CaseStep.Unsolved => AskOwner() ?? When(Row.State == CaseState.Answered),
-            CaseStep.Raise => AskOwner() ?? When(Now < RaiseBy),
+            CaseStep.Solved => AuthorizeOwner() ?? When(Row.State != CaseState.Closed && _answers.Count > 0),
+            CaseStep.Unsolved => AuthorizeOwner() ?? When(Row.State == CaseState.Answered),
+            CaseStep.Raise => AuthorizeOwner() ?? When(Now < RaiseBy),
             _ => Rulebook.Invalid,
         };
 
     /// <summary>Takes the step, or says why not. A file that has refused is thrown away.</summary>
-    public Refusal? Take(TakeCaseStep asked)
+    public Refusal? Take(TakeCaseStep request)
     {
-        if (Ask(asked.Step) is { } refusal)
+        if (Authorize(request.Step) is { } refusal)
         {
             return refusal;
         }
 
         if (
-            Texts.Read(() => asked.Text, required: asked.Step is CaseStep.Write or CaseStep.Ask or CaseStep.Raise)
+            Texts.Read(() => request.Text, required: request.Step is CaseStep.Write or CaseStep.Ask or CaseStep.Raise)
             is not { } text
         )
         {
@@ -94,21 +94,21 @@ public sealed partial class CaseFile
 
         if (AtDesk)
         {
-            Give(asked.Step == CaseStep.Release ? null : By.Actor!.Member);
+            Give(request.Step == CaseStep.Release ? null : By.Actor!.Member);
         }
 
-        return asked.Step switch
+        return request.Step switch
         {
-            CaseStep.Write => Write(text, asked.Readers),
-            CaseStep.Take or CaseStep.Release => Done(() => Add(asked.Step)),
+            CaseStep.Write => Write(text, request.Readers),
+            CaseStep.Take or CaseStep.Release => Done(() => Add(request.Step)),
             CaseStep.Accept => Done(Accept),
-            CaseStep.Decline => text.Length > 0 && Texts.Required(() => asked.Responsible) is { } body
-                ? Done(() => End(CaseEnding.Declined, asked.Step, text, body))
+            CaseStep.Decline => text.Length > 0 && Texts.Required(() => request.Responsible) is { } body
+                ? Done(() => End(CaseEnding.Declined, request.Step, text, body))
                 : CaseRefusals.Decline,
-            CaseStep.Ask => AskFiler(text, asked.Readers ?? Readers.All),
-            CaseStep.Answer => Answer(asked.Answer),
-            CaseStep.Withdraw => Done(() => End(CaseEnding.Withdrawn, asked.Step, text)),
-            CaseStep.Solved => Done(() => End(CaseEnding.Solved, asked.Step, text)),
+            CaseStep.Ask => AuthorizeFiler(text, request.Readers ?? Readers.All),
+            CaseStep.Answer => Answer(request.Answer),
+            CaseStep.Withdraw => Done(() => End(CaseEnding.Withdrawn, request.Step, text)),
+            CaseStep.Solved => Done(() => End(CaseEnding.Solved, request.Step, text)),
             CaseStep.Unsolved => Done(() => Unsolved(text)),
             _ => Raise(text) ? null : CaseRefusals.NoDesk,
         };
@@ -152,7 +152,7 @@ public sealed partial class CaseFile
     }
 
     /// <summary>A question that the filer cannot read would pause the clock for nothing.</summary>
-    private Refusal? AskFiler(string text, string readers)
+    private Refusal? AuthorizeFiler(string text, string readers)
     {
         if (readers != Readers.All && Party(readers)?.Role != PartyRole.Owner)
         {
@@ -294,7 +294,7 @@ public sealed partial class CaseFile
         return true;
     }
 
-    private Refusal? AskOwner() => Me?.Role == PartyRole.Owner ? null : CaseRefusals.FilerOnly;
+    private Refusal? AuthorizeOwner() => Me?.Role == PartyRole.Owner ? null : CaseRefusals.FilerOnly;
 
     private static Refusal? When(bool isTime) => isTime ? null : CaseRefusals.MovedOn;
 

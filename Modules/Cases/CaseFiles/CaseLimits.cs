@@ -66,30 +66,30 @@ public sealed class CaseLimits(CommandRunner commands, HubDatabase database, Hub
         ));
     }
 
-    public Task<Refusal?> Set(Actor by, SetCaseLimit asked) =>
-        commands.Run(by.Member, asked.RequestId, $"case limit {asked.Name}", now =>
+    public Task<Refusal?> Set(Actor by, SetCaseLimit request) =>
+        commands.Run(by.Member, request.RequestId, $"case limit {request.Name}", now =>
         {
-            var (today, source) = (calendar.DateOf(now), Texts.Required(() => asked.Source));
+            var (today, source) = (calendar.DateOf(now), Texts.Required(() => request.Source));
             var isComplete =
-                asked is { Name: { } name, Days: >= 1 and <= MaxDays }
+                request is { Name: { } name, Days: >= 1 and <= MaxDays }
                 && Enum.IsDefined(name)
-                && asked.Starts > today
-                && asked.Starts <= today.AddYears(2)
+                && request.Starts > today
+                && request.Starts <= today.AddYears(2)
                 && source is not null;
             return Task.FromResult(
-                Rights.AskPolicy(by)
+                Rights.AuthorizePolicy(by)
                     ?? (isComplete ? null : CaseRefusals.LimitValues)
                     ?? new Changes()
                         .Audit(
                             CaseActions.Limit,
                             by.Offices.First(static it => Rights.IsRoot(it.Path)).Node,
-                            $"{asked.Name} {asked.Days}"
+                            $"{request.Name} {request.Days}"
                         )
                         .Must(
                             $"""
                             insert into case_limit (name, version, days, starts, source, set_by, set_at)
-                            select {asked.Name}, coalesce(max(version), 0) + 1, {asked.Days}, {asked.Starts}, {source},
-                                {by.Member}, {now} from case_limit where name = {asked.Name}
+                            select {request.Name}, coalesce(max(version), 0) + 1, {request.Days}, {request.Starts}, {source},
+                                {by.Member}, {now} from case_limit where name = {request.Name}
                             """
                         )
             );

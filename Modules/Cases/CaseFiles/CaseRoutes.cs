@@ -26,12 +26,12 @@ public sealed class CaseRoutes : IRoutes
             )
             .Shows(Shown.Request);
         api.MapLazyGet("/cases/{id}", Read).Shows(Shown.Request | Shown.Office, CaseActions.Look);
-        api.MapLazyPost("/cases/{id}/steps", async (string id, TakeCaseStep asked, Acting by, CaseService cases) =>
-            Answers.Done(await cases.Take(CaseCaller.Of(by), id, asked))
+        api.MapLazyPost("/cases/{id}/steps", async (string id, TakeCaseStep request, Acting by, CaseService cases) =>
+            Answers.Done(await cases.Take(CaseCaller.Of(by), id, request))
         );
 
-        api.MapLazyPost("/case-code", (CaseCode asked, HttpContext context, CaseCodes codes, CaseService cases) =>
-                codes.Read(context, asked.Code, async (id, by) =>
+        api.MapLazyPost("/case-code", (CaseCode request, HttpContext context, CaseCodes codes, CaseService cases) =>
+                codes.Read(context, request.Code, async (id, by) =>
                     await cases.Open(by, id, context.RequestAborted) is { } file ? CaseView.Of(file) : null
                 )
             )
@@ -39,18 +39,18 @@ public sealed class CaseRoutes : IRoutes
             .AllowAnonymous();
         api.MapLazyPost(
                 "/case-code/steps",
-                (StepByCode asked, HttpContext context, CaseCodes codes, CaseService cases) =>
-                    codes.Act(context, asked.Code, async (id, by) =>
-                        asked.Step is null ? Rulebook.Invalid : await cases.Take(by, id, asked.Step)
+                (StepByCode request, HttpContext context, CaseCodes codes, CaseService cases) =>
+                    codes.Act(context, request.Code, async (id, by) =>
+                        request.Step is null ? Rulebook.Invalid : await cases.Take(by, id, request.Step)
                     )
             )
             .AllowAnonymous();
         api.MapLazyPost(
                 "/case-code/replace",
-                (ReplaceCode asked, HttpContext context, CaseCodes codes, CaseService cases) =>
-                    codes.Act(context, asked.Code, async (id, by) =>
-                        CaseCodes.SecretOf(asked.Next) is { } secret
-                            ? await cases.ReplaceCode(by, id, asked.RequestId, secret)
+                (ReplaceCode request, HttpContext context, CaseCodes codes, CaseService cases) =>
+                    codes.Act(context, request.Code, async (id, by) =>
+                        CaseCodes.SecretOf(request.Next) is { } secret
+                            ? await cases.ReplaceCode(by, id, request.RequestId, secret)
                             : Rulebook.Invalid
                     )
             )
@@ -60,12 +60,12 @@ public sealed class CaseRoutes : IRoutes
                 "/case-limits",
                 async (Acting by, CaseLimits limits, TimeProvider clock, CancellationToken cancellation) =>
                     Answers.Ok(
-                        new CaseLimitsView(await limits.All(clock.Now(), cancellation), Rights.AskPolicy(by) is null)
+                        new CaseLimitsView(await limits.All(clock.Now(), cancellation), Rights.AuthorizePolicy(by) is null)
                     )
             )
             .Shows(Shown.Office);
-        api.MapLazyPost("/case-limits", async (SetCaseLimit asked, Acting by, CaseLimits limits) =>
-            Answers.Done(await limits.Set(by, asked))
+        api.MapLazyPost("/case-limits", async (SetCaseLimit request, Acting by, CaseLimits limits) =>
+            Answers.Done(await limits.Set(by, request))
         );
     }
 

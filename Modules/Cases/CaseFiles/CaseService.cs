@@ -125,9 +125,9 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
     }
 
     /// <summary>One of the engine's own steps.</summary>
-    public Task<Refusal?> Take(CaseCaller by, string id, TakeCaseStep asked) =>
-        Act(by, id, asked.RequestId, $"{asked.Step}", async file =>
-            file.Take(asked) ?? await store[file.Row.Kind].After(asked.Step, file)
+    public Task<Refusal?> Take(CaseCaller by, string id, TakeCaseStep request) =>
+        Act(by, id, request.RequestId, $"{request.Step}", async file =>
+            file.Take(request) ?? await store[file.Row.Kind].After(request.Step, file)
         );
 
     /// <summary>A command on one case. It is decided again where somebody else was first.</summary>

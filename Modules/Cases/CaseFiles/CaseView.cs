@@ -42,7 +42,7 @@ public sealed record CaseSummary(
     {
         var (row, me) = (file.Row, file.Me);
         var isMine = me is null
-            ? row.IsRunning && !file.IsPaused && file.AskHandle() is null
+            ? row.IsRunning && !file.IsPaused && file.AuthorizeHandle() is null
             : (me.IsAwaited && row.IsRunning)
                 || (me.Role == PartyRole.Owner && (file.IsPaused || row.State == CaseState.Answered));
         return new CaseSummary(
@@ -111,7 +111,7 @@ public sealed record CaseView(
             file.RaiseBy,
             file.Row.Reopened,
             file.Row.Raised,
-            [.. Enum.GetValues<CaseStep>().Where(step => file.Ask(step) is null)],
+            [.. Enum.GetValues<CaseStep>().Where(step => file.Authorize(step) is null)],
             file.Audiences,
             file.Terms.Outcomes,
             ReadersOf(file),

@@ -25,28 +25,28 @@ public sealed class BoxRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         var box = api.MapGroup(Unobserved.Page).AllowAnonymous().DisableRateLimiting();
-        box.MapLazyPost("/units", static async (UnitSearch asked, DeskFinder finder) =>
-                Answers.Ok(await finder.Search(asked.Word))
+        box.MapLazyPost("/units", static async (UnitSearch request, DeskFinder finder) =>
+                Answers.Ok(await finder.Search(request.Word))
             )
             .AddEndpointFilter(Limited(SearchesPerTry));
 
-        box.MapLazyPost("/readers", static async (CheckDisclosure asked, DisclosureBox reports) =>
-                Answers.Done(await reports.CheckReaders(asked))
+        box.MapLazyPost("/readers", static async (CheckDisclosure request, DisclosureBox reports) =>
+                Answers.Done(await reports.CheckReaders(request))
             )
             .AddEndpointFilter(Limited(SearchesPerTry));
 
         var coded = box.MapGroup("").AddEndpointFilter(Limited(1));
-        coded.MapLazyPost("/send", static async (FileDisclosure asked, DisclosureBox reports) =>
+        coded.MapLazyPost("/send", static async (FileDisclosure request, DisclosureBox reports) =>
             Answers.Done(
-                Receipt.TryRead(asked.Receipt, out var receipt) ? await reports.File(receipt, asked) : Rulebook.Invalid
+                Receipt.TryRead(request.Receipt, out var receipt) ? await reports.File(receipt, request) : Rulebook.Invalid
             )
         );
-        coded.MapLazyPost("/open", static async (OpenBox asked, DisclosureBox reports) =>
-            Answers.Found(Receipt.TryRead(asked.Receipt, out var receipt) ? await reports.Open(receipt) : null)
+        coded.MapLazyPost("/open", static async (OpenBox request, DisclosureBox reports) =>
+            Answers.Found(Receipt.TryRead(request.Receipt, out var receipt) ? await reports.Open(receipt) : null)
         );
-        coded.MapLazyPost("/add", static async (AddToBox asked, DisclosureBox reports) =>
+        coded.MapLazyPost("/add", static async (AddToBox request, DisclosureBox reports) =>
             Answers.Done(
-                Receipt.TryRead(asked.Receipt, out var receipt) ? await reports.Add(receipt, asked) : Rulebook.NotFound
+                Receipt.TryRead(request.Receipt, out var receipt) ? await reports.Add(receipt, request) : Rulebook.NotFound
             )
         );
         coded.MapLazyPost("/picture", AddPicture);

@@ -63,40 +63,40 @@ public sealed class DisclosureBox(
     private const string Filing = "filing";
 
     /// <summary>Whether anybody could read a report about this, as far as it has been filled in. It stores nothing.</summary>
-    public async Task<Refusal?> CheckReaders(CheckDisclosure asked)
+    public async Task<Refusal?> CheckReaders(CheckDisclosure request)
     {
-        if (Texts.Each(() => asked.Names) is not { Length: <= DisclosureRules.MaxNames } names)
+        if (Texts.Each(() => request.Names) is not { Length: <= DisclosureRules.MaxNames } names)
         {
             return DisclosureRefusals.Whom;
         }
 
-        if (Texts.Optional(() => asked.Text) is not { } text)
+        if (Texts.Optional(() => request.Text) is not { } text)
         {
             return DisclosureRefusals.Text;
         }
 
-        var unit = asked.Unit is { } chosen ? await finder.Unit(chosen) : null;
+        var unit = request.Unit is { } chosen ? await finder.Unit(chosen) : null;
         return await finder.First(new Accused(unit?.Id, "", names) { Said = text }) is null
             ? DisclosureRefusals.NoReader
             : null;
     }
 
-    public async Task<Refusal?> File(string receipt, FileDisclosure asked)
+    public async Task<Refusal?> File(string receipt, FileDisclosure request)
     {
-        var names = Texts.Each(() => asked.Names);
+        var names = Texts.Each(() => request.Names);
         var (unitName, reporter, contact) = (
-            Texts.Optional(() => asked.UnitName),
-            Texts.Optional(() => asked.Reporter),
-            Texts.Optional(() => asked.Contact)
+            Texts.Optional(() => request.UnitName),
+            Texts.Optional(() => request.Reporter),
+            Texts.Optional(() => request.Contact)
         );
-        if (Texts.Required(() => asked.Text) is not { } text)
+        if (Texts.Required(() => request.Text) is not { } text)
         {
             return DisclosureRefusals.Text;
         }
 
         // A name that several units have does not say which one is meant.
         var unit =
-            asked.Unit is { } chosen ? await finder.Unit(chosen)
+            request.Unit is { } chosen ? await finder.Unit(chosen)
             : await finder.Called(unitName ?? "") is [var only] ? only
             : null;
         if (
@@ -190,9 +190,9 @@ public sealed class DisclosureBox(
         return new OwnDisclosure(file.State, it.Day, due, seating.Holders is [], file.Pictures.Count, [.. file.Texts]);
     }
 
-    public Task<Refusal?> Add(string receipt, AddToBox asked) => Change(receipt, (_, it, day) =>
+    public Task<Refusal?> Add(string receipt, AddToBox input) => Change(receipt, (_, it, day) =>
         {
-            var (request, text) = (asked.RequestId, Texts.Required(() => asked.Text));
+            var (request, text) = (input.RequestId, Texts.Required(() => input.Text));
             var refusal =
                 request is null || !RequestId.IsValid(request) ? Rulebook.Invalid
                 : text is null ? DisclosureRefusals.Text

@@ -37,25 +37,25 @@ public sealed class DisclosurePolicies(CommandRunner commands, HubDatabase datab
     /// <summary>The last version, which may not apply yet.</summary>
     public Task<DisclosurePolicy> Latest() => On(DateOnly.MaxValue);
 
-    public Task<Refusal?> Set(Actor by, SetDisclosurePolicy asked) =>
-        commands.Run(by.Member, asked.RequestId, $"disclosure-policy {asked.Version}", async now => Rights.AskPolicy(by)
+    public Task<Refusal?> Set(Actor by, SetDisclosurePolicy request) =>
+        commands.Run(by.Member, request.RequestId, $"disclosure-policy {request.Version}", async now => Rights.AuthorizePolicy(by)
                 is { } refusal
                 ? refusal
-            : Texts.Required(() => asked.Reason) is not { } reason
-            || Texts.Required(() => asked.Source) is not { } source
+            : Texts.Required(() => request.Reason) is not { } reason
+            || Texts.Required(() => request.Source) is not { } source
                 ? Rulebook.PolicyReason
-            : asked.Hours < 1
-            || DayHours % asked.Hours != 0
-            || asked.Years is < 1 or > MaxYears
-            || asked.Since <= calendar.DateOf(now)
+            : request.Hours < 1
+            || DayHours % request.Hours != 0
+            || request.Years is < 1 or > MaxYears
+            || request.Since <= calendar.DateOf(now)
                 ? DisclosureRefusals.Policy
-            : asked.Version != (await Latest()).Version ? DisclosureRefusals.Changed
+            : request.Version != (await Latest()).Version ? DisclosureRefusals.Changed
             : new Changes()
-                .Audit(DisclosureActions.Policy, "disclosure-policy", $"version {asked.Version + 1}")
+                .Audit(DisclosureActions.Policy, "disclosure-policy", $"version {request.Version + 1}")
                 .Must(
                     $"""
                     insert into disclosure_policy (version, hours, years, reason, source, since)
-                    values ({asked.Version + 1}, {asked.Hours}, {asked.Years}, {reason}, {source}, {asked.Since})
+                    values ({request.Version + 1}, {request.Hours}, {request.Years}, {reason}, {source}, {request.Since})
                     """
                 ));
 }

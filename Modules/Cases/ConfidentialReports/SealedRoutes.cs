@@ -38,28 +38,28 @@ public sealed class SealedRoutes : IRoutes
                 Answers.Ok(await reports.List(By(context)))
             )
             .Shows(Shown.Office);
-        open.MapLazyPost("/open", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
-            Answers.Either(await reports.Open(By(context), asked.Id ?? ""))
+        open.MapLazyPost("/open", static async (RequestSealed request, HttpContext context, DisclosureDesk reports) =>
+            Answers.Either(await reports.Open(By(context), request.Id ?? ""))
         );
-        open.MapLazyPost("/picture", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
-            Answers.Either(await reports.Picture(By(context), asked.Id ?? "", asked.About))
+        open.MapLazyPost("/picture", static async (RequestSealed request, HttpContext context, DisclosureDesk reports) =>
+            Answers.Either(await reports.Picture(By(context), request.Id ?? "", request.About))
         );
-        open.MapLazyPost("/look", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
-            Answers.Either(await reports.Look(By(context), asked.Id ?? "", asked.About))
+        open.MapLazyPost("/look", static async (RequestSealed request, HttpContext context, DisclosureDesk reports) =>
+            Answers.Either(await reports.Look(By(context), request.Id ?? "", request.About))
         );
-        open.MapLazyPost("/step", static async (SealedStep asked, HttpContext context, DisclosureDesk reports) =>
+        open.MapLazyPost("/step", static async (SealedStep request, HttpContext context, DisclosureDesk reports) =>
             Answers.Done(
-                asked.Step is null ? Rulebook.Invalid : await reports.Do(By(context), asked.Id ?? "", asked.Step)
+                request.Step is null ? Rulebook.Invalid : await reports.Do(By(context), request.Id ?? "", request.Step)
             )
         );
-        open.MapLazyPost("/take-over", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
-            Answers.Done(await reports.TakeOver(By(context), asked.Id ?? ""))
+        open.MapLazyPost("/take-over", static async (RequestSealed request, HttpContext context, DisclosureDesk reports) =>
+            Answers.Done(await reports.TakeOver(By(context), request.Id ?? ""))
         );
         open.MapLazyPost(
             "/hand-over",
-            static async (HandOverSealed asked, HttpContext context, DisclosureDesk reports) =>
+            static async (HandOverSealed request, HttpContext context, DisclosureDesk reports) =>
             {
-                await reports.HandOver(By(context), asked.Member);
+                await reports.HandOver(By(context), request.Member);
                 return Answers.Done(null);
             }
         );
@@ -71,18 +71,18 @@ public sealed class SealedRoutes : IRoutes
                 DisclosurePolicies policies,
                 DisclosureRounds rounds
             ) =>
-                Rights.AskOperator(by) is { } refusal
+                Rights.AuthorizeOperator(by) is { } refusal
                     ? refusal
                     : new DisclosurePolicyView(
                         await policies.Latest(),
-                        Rights.AskPolicy(by) is null,
+                        Rights.AuthorizePolicy(by) is null,
                         await rounds.Quarters()
                     )
         );
         api.MapLazyPost(
             "/disclosure-policy",
-            static async (SetDisclosurePolicy asked, Acting by, DisclosurePolicies policies) =>
-                Answers.Done(await policies.Set(by, asked))
+            static async (SetDisclosurePolicy request, Acting by, DisclosurePolicies policies) =>
+                Answers.Done(await policies.Set(by, request))
         );
         api.MapAdmin()
             .MapLazyGet("/disclosures", static async (DisclosureRounds rounds) => Answers.Ok(await rounds.Quarters()));
@@ -125,14 +125,14 @@ public sealed class SealedRoutes : IRoutes
     }
 
     private static async Task<Answer<Unlocked>> Unlock(
-        Passphrase asked,
+        Passphrase request,
         HttpContext context,
         ReaderKeys keys,
         DisclosureDesk reports
     )
     {
         var session = context.User.Session();
-        if (await keys.Unlock(context.User.Member(), session, asked.Text ?? "") is not { } unlocked)
+        if (await keys.Unlock(context.User.Member(), session, request.Text ?? "") is not { } unlocked)
         {
             return DisclosureRefusals.Passphrase;
         }
@@ -144,7 +144,7 @@ public sealed class SealedRoutes : IRoutes
     }
 
     private static async Task<Answer<Unlocked>> SetPassphrase(
-        Passphrase asked,
+        Passphrase request,
         HttpContext context,
         ReaderKeys keys,
         PasswordPolicy policy,
@@ -154,14 +154,14 @@ public sealed class SealedRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var (member, text) = (context.User.Member(), asked.Text ?? "");
+        var (member, text) = (context.User.Member(), request.Text ?? "");
         // The password has a cheaper hash, and passes through other hands and other systems.
         return
             text.EnumerateRunes().Count() < MinPassphrase
             || policy.Advise(text, await members.Profile(member, cancellation)) is not null
             || passwords.Check((await accounts.Load(member, cancellation))?.Hash ?? "", text).Right
             ? DisclosureRefusals.Weak
-            : Answers.Either(await keys.Set(member, context.User.Session(), text, asked.Proof, asked.Anew == true));
+            : Answers.Either(await keys.Set(member, context.User.Session(), text, request.Proof, request.Anew == true));
     }
 }
 
@@ -179,7 +179,7 @@ public sealed record Passphrase(string? Text, [Optional] string? Proof, [Optiona
 
 /// <summary>Names a report. It is in the body, so that no address holds it.</summary>
 /// <param name="About">A picture's id, or a name that stands in the report.</param>
-public sealed record AskSealed(string? Id, [Optional] string? About);
+public sealed record RequestSealed(string? Id, [Optional] string? About);
 
 /// <summary>A step in a report.</summary>
 public sealed record SealedStep(string? Id, DeskStep? Step);

@@ -233,7 +233,7 @@ public abstract record ConsultationCommand([property: Id(0), JsonIgnore] Actor B
 
 /// <summary>A new question with its first message.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-ask")]
-public sealed record Ask(
+public sealed record OpenConsultation(
     Actor By,
     [property: Id(0)] ConsultationTopic? Topic,
     [property: Id(1)] [Text(ConsultationLimits.SubjectCodePoints)] string? Subject,

@@ -16,11 +16,11 @@ public interface IConsultationGrain : IGrainWithStringKey
 {
     /// <summary>Opens it. Idempotent by id: the same question again answers the same.</summary>
     [Alias("open")]
-    Task<ConsultationAnswer> Open(Ask ask);
+    Task<ConsultationAnswer> Open(OpenConsultation ask);
 
     /// <summary>Opens it at the desk above that of <paramref name="below"/>, which has had no reply in time.</summary>
     [Alias("open-above")]
-    Task<ConsultationAnswer> OpenAbove(Ask ask, Consultation below);
+    Task<ConsultationAnswer> OpenAbove(OpenConsultation ask, Consultation below);
 
     [Alias("submit")]
     Task<ConsultationAnswer> Submit(ConsultationCommand command);
@@ -49,11 +49,11 @@ internal sealed class ConsultationGrain(
     public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
         await Turn.Load(cancellationToken);
 
-    public Task<ConsultationAnswer> Open(Ask ask) => Start(ask, below: null);
+    public Task<ConsultationAnswer> Open(OpenConsultation ask) => Start(ask, below: null);
 
-    public Task<ConsultationAnswer> OpenAbove(Ask ask, Consultation below) => Start(ask, below);
+    public Task<ConsultationAnswer> OpenAbove(OpenConsultation ask, Consultation below) => Start(ask, below);
 
-    private async Task<ConsultationAnswer> Start(Ask ask, Consultation? below)
+    private async Task<ConsultationAnswer> Start(OpenConsultation ask, Consultation? below)
     {
         var subject = PlainText.Clean(ask.Subject);
         var refusal =
@@ -61,7 +61,7 @@ internal sealed class ConsultationGrain(
                 ? Rulebook.Invalid
             : PlainText.CodePoints(subject) is 0 or > ConsultationLimits.SubjectCodePoints
                 ? ConsultationRefusals.Subject
-            : ConsultationRules.AskText(ask.ClientId, ask.Text, ask.Picture, ask.File)
+            : ConsultationRules.ValidateText(ask.ClientId, ask.Text, ask.Picture, ask.File)
                 ?? (Turn.State is null ? await Found(ask.By, topic, subject, below) : null);
         if (refusal is not null)
         {
@@ -228,7 +228,7 @@ internal sealed class ConsultationGrain(
         {
             above = RoomId.New(RoomKind.Consultation);
             var text = choice.Text ?? (await consultations.Entries(Id, 1, 1))[0].Text;
-            var ask = new Ask(
+            var ask = new OpenConsultation(
                 choice.By,
                 it.Topic,
                 choice.Subject ?? it.Subject,

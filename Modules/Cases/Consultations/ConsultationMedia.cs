@@ -16,7 +16,7 @@ public sealed class ConsultationMedia(
 
     public bool Owns(MediaPlace place) => place.Consultation is not null;
 
-    public async Task<Refusal?> AskUploadAsync(MediaPlace place, string member, CancellationToken cancellation)
+    public async Task<Refusal?> AuthorizeUploadAsync(MediaPlace place, string member, CancellationToken cancellation)
     {
         if (!Shape.Id(place.Id) || !RoomId.IsConsultation(place.Id))
         {
@@ -40,7 +40,7 @@ public sealed class ConsultationMedia(
     /// <summary>
     /// Null: the picture is the member's own, uploaded for this consultation, and of the size it claims.
     /// </summary>
-    public async Task<Refusal?> AskConsultAsync(
+    public async Task<Refusal?> ValidateConsultAsync(
         string consultation,
         string member,
         PictureRef picture,
@@ -55,7 +55,7 @@ public sealed class ConsultationMedia(
             : PostRefusals.Picture;
 
     /// <summary>Null: the file is the member's own, uploaded for this consultation, and named and sized as it claims.</summary>
-    public async Task<Refusal?> AskFileAsync(
+    public async Task<Refusal?> ValidateFileAsync(
         string consultation,
         string member,
         FileRef file,

@@ -82,7 +82,7 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
     public async Task<long> LateBelow(Actor officer, DateTimeOffset now, CancellationToken cancellation = default) =>
         (
             await DeskScope.Read(
-                DeskScope.PathsOf(officer, static (actor, path) => Rights.AskDesk(actor, path.Split('/')[^2])),
+                DeskScope.PathsOf(officer, static (actor, path) => Rights.AuthorizeDesk(actor, path.Split('/')[^2])),
                 path =>
                     database.Query<long>(
                         $"""
@@ -200,7 +200,7 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
     /// </summary>
     public async Task<Consultation?> Open(Actor reader, string id, CancellationToken cancellation) =>
         await Find(id, cancellation) is { } it
-        && (it.Member == reader.Member || Rights.AskDesk(reader, it.Node) is null)
+        && (it.Member == reader.Member || Rights.AuthorizeDesk(reader, it.Node) is null)
             ? (await ReadBy(reader.Member, [it], cancellation)).FirstOrDefault()
             : null;
 
@@ -288,7 +288,7 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
 
     /// <summary>Nodes whose members' questions the officer answers.</summary>
     public static string[] DesksOf(Actor officer) =>
-        [.. officer.Offices.Select(static o => o.Node).Distinct().Where(node => Rights.AskDesk(officer, node) is null)];
+        [.. officer.Offices.Select(static o => o.Node).Distinct().Where(node => Rights.AuthorizeDesk(officer, node) is null)];
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
         (await OfDesk(DesksOf(officer), officer.Member, closed: false, cancellation))

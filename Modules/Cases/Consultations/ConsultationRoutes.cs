@@ -39,8 +39,8 @@ public sealed class ConsultationRoutes : IRoutes
             )
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
-        api.MapLazyPost("/consultations/{id}/hand-over", ([AsParameters] ConsultationCall on, HandOver asked) =>
-                on.Do(asked with { By = on.By })
+        api.MapLazyPost("/consultations/{id}/hand-over", ([AsParameters] ConsultationCall on, HandOver request) =>
+                on.Do(request with { By = on.By })
             )
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
@@ -50,18 +50,18 @@ public sealed class ConsultationRoutes : IRoutes
         api.MapLazyPost("/consultations/{id}/reopen", ([AsParameters] ConsultationCall on) => on.Do(new Reopen(on.By)))
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
-        api.MapLazyPost("/consultations/{id}/rating", ([AsParameters] ConsultationCall on, Rate asked) =>
-                on.Do(asked with { By = on.By })
+        api.MapLazyPost("/consultations/{id}/rating", ([AsParameters] ConsultationCall on, Rate request) =>
+                on.Do(request with { By = on.By })
             )
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
-        api.MapLazyPost("/consultations/{id}/read", ([AsParameters] ConsultationCall on, MarkRead asked) =>
-                on.Do(asked with { By = on.By })
+        api.MapLazyPost("/consultations/{id}/read", ([AsParameters] ConsultationCall on, MarkRead request) =>
+                on.Do(request with { By = on.By })
             )
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
-        api.MapLazyPost("/consultations/{id}/choice", ([AsParameters] ConsultationCall on, ChooseAfterWait asked) =>
-                on.Do(asked with { By = on.By })
+        api.MapLazyPost("/consultations/{id}/choice", ([AsParameters] ConsultationCall on, ChooseAfterWait request) =>
+                on.Do(request with { By = on.By })
             )
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
@@ -72,8 +72,8 @@ public sealed class ConsultationRoutes : IRoutes
             .GuardsPrivateTexts();
         api.MapLazyPost(
             "/consultations/{id}/readers",
-            async (string id, ShareConsultation asked, Acting by, ConsultationSharing sharing) =>
-                Answers.Done(await sharing.Share(by, id, asked))
+            async (string id, ShareConsultation request, Acting by, ConsultationSharing sharing) =>
+                Answers.Done(await sharing.Share(by, id, request))
         );
         api.MapLazyGet("/nodes/{id}/consultations", Figures);
 
@@ -85,11 +85,11 @@ public sealed class ConsultationRoutes : IRoutes
                         : await duty.Read(by, cancellation)
             )
             .Shows(Shown.Office);
-        api.MapLazyPost("/desk-duty/hours", async (SetDeskHours asked, Acting by, DeskDuty duty) =>
-            Answers.Done(await duty.SetHours(by, asked))
+        api.MapLazyPost("/desk-duty/hours", async (SetDeskHours request, Acting by, DeskDuty duty) =>
+            Answers.Done(await duty.SetHours(by, request))
         );
-        api.MapLazyPost("/nodes/{id}/desk-rota", async (string id, SetDeskRota asked, Acting by, DeskDuty duty) =>
-            Answers.Done(await duty.SetRota(by, id, asked))
+        api.MapLazyPost("/nodes/{id}/desk-rota", async (string id, SetDeskRota request, Acting by, DeskDuty duty) =>
+            Answers.Done(await duty.SetRota(by, id, request))
         );
     }
 
@@ -184,38 +184,38 @@ public sealed class ConsultationRoutes : IRoutes
     }
 
     private static async Task<Answer<Consultation>> Open(
-        Ask asked,
+        OpenConsultation request,
         Acting by,
         ConsultationMedia uploads,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
-        if (!Shape.Id(asked.Id) || asked.Topic is null)
+        if (!Shape.Id(request.Id) || request.Topic is null)
         {
             return Rulebook.Invalid;
         }
 
-        var refusal = await AskPicture(asked.Picture, asked.Id, by, uploads, cancellation)
-            ?? await AskFile(asked.File, asked.Id, by, uploads, cancellation);
+        var refusal = await ValidatePicture(request.Picture, request.Id, by, uploads, cancellation)
+            ?? await ValidateFile(request.File, request.Id, by, uploads, cancellation);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var answer = await grains.GetGrain<IConsultationGrain>(asked.Id).Open(asked with { By = by });
+        var answer = await grains.GetGrain<IConsultationGrain>(request.Id).Open(request with { By = by });
         SentContent.Note(answer.Repeat);
         return answer.Refusal is { } refused ? refused : Answers.Created(answer.Consultation!.For(by.Actor.Member));
     }
 
     private static async Task<Answer<ConsultationAckView>> Say(
         [AsParameters] ConsultationCall on,
-        Say asked,
+        Say request,
         ConsultationMedia uploads
     ) =>
-        await AskPicture(asked.Picture, on.Id, on.By, uploads, on.Cancellation)
-        ?? await AskFile(asked.File, on.Id, on.By, uploads, on.Cancellation)
-        ?? await on.Do(asked with { By = on.By });
+        await ValidatePicture(request.Picture, on.Id, on.By, uploads, on.Cancellation)
+        ?? await ValidateFile(request.File, on.Id, on.By, uploads, on.Cancellation)
+        ?? await on.Do(request with { By = on.By });
 
     private static async Task<Answer<ConsultationFigures>> Figures(
         string id,
@@ -227,11 +227,11 @@ public sealed class ConsultationRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
-        : Rights.AskDesk(place.Actor, id) is not null ? RightRefusals.OfficerOnly
+        : Rights.AuthorizeDesk(place.Actor, id) is not null ? RightRefusals.OfficerOnly
         : await consultations.Figures(id, Days, clock.Now(), options.Value.FirstReplyLimit, cancellation);
 
     // A picture that is not the caller's own for this very consultation looks like one that does not exist.
-    private static async Task<Refusal?> AskPicture(
+    private static async Task<Refusal?> ValidatePicture(
         PictureRef? picture,
         string id,
         Acting by,
@@ -240,9 +240,9 @@ public sealed class ConsultationRoutes : IRoutes
     ) =>
         picture is null ? null
         : !Shape.Picture(picture.Media, picture.Width, picture.Height) ? Rulebook.Invalid
-        : await uploads.AskConsultAsync(id, by.Actor.Member, picture, cancellation);
+        : await uploads.ValidateConsultAsync(id, by.Actor.Member, picture, cancellation);
 
-    private static async Task<Refusal?> AskFile(
+    private static async Task<Refusal?> ValidateFile(
         FileRef? file,
         string id,
         Acting by,
@@ -251,7 +251,7 @@ public sealed class ConsultationRoutes : IRoutes
     ) =>
         file is null ? null
         : !Shape.Id(file.Media) ? Rulebook.Invalid
-        : await uploads.AskFileAsync(id, by.Actor.Member, file, cancellation);
+        : await uploads.ValidateFileAsync(id, by.Actor.Member, file, cancellation);
 
     internal static long Limit(IOptions<ConsultationOptions> options) =>
         (long)options.Value.FirstReplyLimit.TotalSeconds;

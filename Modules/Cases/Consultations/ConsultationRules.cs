@@ -60,7 +60,7 @@ internal sealed class ConsultationRules(
     }
 
     /// <summary>The first entries of a question that was just founded.</summary>
-    public long Begin(Ask ask)
+    public long Begin(OpenConsultation ask)
     {
         thread.Write(ConsultationEntryKind.Opened, now, ask.By);
         var said = Write(ask.By, ask.ClientId!, ask.Text, ask.Picture, ask.File);
@@ -69,7 +69,7 @@ internal sealed class ConsultationRules(
     }
 
     /// <summary>Null: may be said as far as its form goes.</summary>
-    public static Refusal? AskText(string? clientId, string? text, PictureRef? picture, FileRef? file)
+    public static Refusal? ValidateText(string? clientId, string? text, PictureRef? picture, FileRef? file)
     {
         var clean = PlainText.Clean(text, lines: true);
         return !RequestId.IsValid(clientId) ? PostRefusals.ClientId
@@ -86,7 +86,7 @@ internal sealed class ConsultationRules(
             return (null, taken);
         }
 
-        var refusal = AskText(say.ClientId, say.Text, say.Picture, say.File)
+        var refusal = ValidateText(say.ClientId, say.Text, say.Picture, say.File)
             ?? (
                 IsClosed ? ConsultationRefusals.Closed
                 : !mine && Holder is { } officer && officer != by ? ConsultationRefusals.Hand

@@ -6,8 +6,8 @@ public sealed record ShareConsultation(string? RequestId, string? Officer);
 /// <summary>Lets officers into a consultation that began without them.</summary>
 public sealed class ConsultationSharing(CommandRunner commands, ConsultationQueries consultations) : IFeature
 {
-    public Task<Refusal?> Share(Actor by, string id, ShareConsultation asked) =>
-        commands.Run(by.Member, asked.RequestId, $"share {id} {asked.Officer}", async now =>
+    public Task<Refusal?> Share(Actor by, string id, ShareConsultation request) =>
+        commands.Run(by.Member, request.RequestId, $"share {id} {request.Officer}", async now =>
         {
             if (await consultations.Open(by, id, default) is not { } it)
             {
@@ -20,17 +20,17 @@ public sealed class ConsultationSharing(CommandRunner commands, ConsultationQuer
             }
 
             var desk = await consultations.Officers(it.Node, now);
-            if (asked.Officer == by.Member || !desk.Any(officer => officer.Member == asked.Officer))
+            if (request.Officer == by.Member || !desk.Any(officer => officer.Member == request.Officer))
             {
                 return ConsultationRefusals.Reader;
             }
 
             return new Changes()
-                .Audit(ConsultationActions.Share, id, asked.Officer!)
+                .Audit(ConsultationActions.Share, id, request.Officer!)
                 .TellDesk(it.Node)
                 .Must(
                     $"""
-                    insert into thread_reader (thread, member, at) values ({id}, {asked.Officer}, {now})
+                    insert into thread_reader (thread, member, at) values ({id}, {request.Officer}, {now})
                     on conflict (thread, member) do update set at = excluded.at
                     """
                 );

@@ -104,50 +104,50 @@ public sealed class DeskDuty(
 
         return new DeskDutyView(
             await Hours(now, cancellation),
-            Rights.AskPolicy(by) is null,
+            Rights.AuthorizePolicy(by) is null,
             await Versions(cancellation),
             [.. desks]
         );
     }
 
-    public Task<Refusal?> SetHours(Actor by, SetDeskHours asked) =>
-        commands.Run(by.Member, asked.RequestId, "desk hours", now =>
+    public Task<Refusal?> SetHours(Actor by, SetDeskHours request) =>
+        commands.Run(by.Member, request.RequestId, "desk hours", now =>
         {
-            var (today, source) = (days.Calendar.DateOf(now), Texts.Required(() => asked.Source));
+            var (today, source) = (days.Calendar.DateOf(now), Texts.Required(() => request.Source));
             var isComplete =
-                asked is { Opens: >= 0, Closes: <= 24 }
-                && asked.Opens < asked.Closes
-                && asked.Starts > today
-                && asked.Starts <= today.AddYears(2)
+                request is { Opens: >= 0, Closes: <= 24 }
+                && request.Opens < request.Closes
+                && request.Starts > today
+                && request.Starts <= today.AddYears(2)
                 && source is not null;
             return Task.FromResult(
-                Rights.AskPolicy(by)
+                Rights.AuthorizePolicy(by)
                     ?? (isComplete ? null : ConsultationRefusals.DeskHours)
                     ?? new Changes()
                         .Audit(
                             DeskDutyActions.Hours,
                             by.Offices.First(static it => Rights.IsRoot(it.Path)).Node,
-                            $"{asked.Opens}-{asked.Closes}"
+                            $"{request.Opens}-{request.Closes}"
                         )
                         .Must(
                             $"""
                             insert into desk_hours (version, opens, closes, starts, source, set_by, set_at)
-                            select coalesce(max(version), 0) + 1, {asked.Opens}, {asked.Closes}, {asked.Starts},
+                            select coalesce(max(version), 0) + 1, {request.Opens}, {request.Closes}, {request.Starts},
                                 {source}, {by.Member}, {now} from desk_hours
                             """
                         )
             );
         });
 
-    public Task<Refusal?> SetRota(Actor by, string node, SetDeskRota asked) =>
-        commands.Run(by.Member, asked.RequestId, $"desk rota {node}", async now =>
+    public Task<Refusal?> SetRota(Actor by, string node, SetDeskRota request) =>
+        commands.Run(by.Member, request.RequestId, $"desk rota {node}", async now =>
         {
             var stored = await database.First<string>($"select officers from desk_rota where node = {node}");
             var eligible = (await consultations.Officers(node, now)).Select(static it => it.Member).ToArray();
             var round = (await Round(node, now, default)).Intersect(eligible);
-            var clash = Edits.Merge(asked, asked with { Officers = [.. round] }, out var edit);
+            var clash = Edits.Merge(request, request with { Officers = [.. round] }, out var edit);
             var officers = (edit.Officers ?? []).Distinct().ToArray();
-            return Rights.AskDesk(by, node)
+            return Rights.AuthorizeDesk(by, node)
                 ?? (
                     !Rights.LeadsDesk(by, node) ? ConsultationRefusals.DeskRota
                     : officers.Except(eligible).Any() ? ConsultationRefusals.DeskRotaOfficers

@@ -73,7 +73,7 @@ public sealed class MediationQueries(
                 !file.Party(MediationKind.First)!.IsUnnamed
             );
         return new MediationView(
-            [.. Enum.GetValues<MediationStep>().Where(step => MediationService.Ask(file, step) is null)],
+            [.. Enum.GetValues<MediationStep>().Where(step => MediationService.Validate(file, step) is null)],
             [
                 .. MediationKind.Sides.Select(side => new MediationSide(
                     side,
@@ -97,7 +97,7 @@ public sealed class MediationQueries(
         CancellationToken cancellation = default
     ) =>
         await cases.Open(CaseCaller.Of(by), id, cancellation) is { Row.Kind: CaseKind.Mediation } file
-        && MediationService.Ask(file, MediationStep.Invite) is null
+        && MediationService.Validate(file, MediationStep.Invite) is null
         && MediationKind.Sides.Contains(side)
             ? (file.Row.Node, await Namesakes(file, side!))
             : null;

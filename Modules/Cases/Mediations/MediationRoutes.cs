@@ -19,8 +19,8 @@ public sealed class MediationRoutes : IRoutes
                     Answers.Ok(await mediations.Choices(by, cancellation))
             )
             .Shows(Shown.Office);
-        api.MapLazyPost("/mediations", async (RaiseMediation asked, Acting by, MediationService mediations) =>
-            CaseRoutes.Filed(await mediations.Raise(by, asked))
+        api.MapLazyPost("/mediations", async (RaiseMediation request, Acting by, MediationService mediations) =>
+            CaseRoutes.Filed(await mediations.Raise(by, request))
         );
         api.MapLazyGet(
             "/mediations/{id}",
@@ -30,21 +30,21 @@ public sealed class MediationRoutes : IRoutes
         api.MapLazyGet("/mediations/{id}/namesakes", Namesakes).Shows(Shown.Request, CaseActions.Look);
         api.MapLazyPost(
             "/mediations/{id}/steps",
-            async (string id, TakeMediationStep asked, Acting by, MediationService mediations) =>
-                Answers.Done(await mediations.Take(CaseCaller.Of(by), id, asked, CaseCodes.SecretOf(asked.Code)))
+            async (string id, TakeMediationStep request, Acting by, MediationService mediations) =>
+                Answers.Done(await mediations.Take(CaseCaller.Of(by), id, request, CaseCodes.SecretOf(request.Code)))
         );
 
         api.MapLazyPost(
                 "/case-code/mediation",
-                (CaseCode asked, HttpContext context, CaseCodes codes, MediationQueries mediations) =>
-                    codes.Read(context, asked.Code, (id, by) => mediations.Open(by, id, context.RequestAborted))
+                (CaseCode request, HttpContext context, CaseCodes codes, MediationQueries mediations) =>
+                    codes.Read(context, request.Code, (id, by) => mediations.Open(by, id, context.RequestAborted))
             )
             .AllowAnonymous();
         api.MapLazyPost(
                 "/case-code/mediation/steps",
-                (MediationStepByCode asked, HttpContext context, CaseCodes codes, MediationService mediations) =>
-                    codes.Act(context, asked.Code, async (id, by) =>
-                        asked.Step is null ? Rulebook.Invalid : await mediations.Take(by, id, asked.Step)
+                (MediationStepByCode request, HttpContext context, CaseCodes codes, MediationService mediations) =>
+                    codes.Act(context, request.Code, async (id, by) =>
+                        request.Step is null ? Rulebook.Invalid : await mediations.Take(by, id, request.Step)
                     )
             )
             .AllowAnonymous();

@@ -20,38 +20,38 @@ public sealed class MediationService(
     /// <summary>
     /// What is written here is for the mediator. The other side learns of the case when the mediator invites it.
     /// </summary>
-    public Task<CommandOutcome> Raise(Actor by, RaiseMediation asked) =>
-        commands.RunFor(by.Member, asked.RequestId, "mediation", async now =>
+    public Task<CommandOutcome> Raise(Actor by, RaiseMediation request) =>
+        commands.RunFor(by.Member, request.RequestId, "mediation", async now =>
         {
-            if (asked.Own is null && !MediationQueries.IsLiaison(by))
+            if (request.Own is null && !MediationQueries.IsLiaison(by))
             {
                 return RightRefusals.OfficerOnly;
             }
 
             var (first, second) = (
-                asked.Own == MediationKind.First ? by.Name : Texts.Required(() => asked.First),
-                asked.Own == MediationKind.Second ? by.Name : Texts.Required(() => asked.Second)
+                request.Own == MediationKind.First ? by.Name : Texts.Required(() => request.First),
+                request.Own == MediationKind.Second ? by.Name : Texts.Required(() => request.Second)
             );
             if (
                 first is null
                 || second is null
-                || (asked.Own is not null && !MediationKind.Sides.Contains(asked.Own))
-                || !MediationQueries.Bodies(by).Contains(asked.Node)
-                || asked.AroseOn > calendar.DateOf(now)
-                || asked.AroseOn?.Year < 1950
+                || (request.Own is not null && !MediationKind.Sides.Contains(request.Own))
+                || !MediationQueries.Bodies(by).Contains(request.Node)
+                || request.AroseOn > calendar.DateOf(now)
+                || request.AroseOn?.Year < 1950
             )
             {
                 return MediationRefusals.Sides;
             }
 
             // An employer who raises it knows the name.
-            var isUnnamed = asked.AroseOn is not null && asked.Own != MediationKind.Second;
+            var isUnnamed = request.AroseOn is not null && request.Own != MediationKind.Second;
             var filing = new NewCase(
                 CaseKind.Mediation,
-                asked.Node!,
+                request.Node!,
                 await limits.Of(CaseLimit.Mediation, now),
-                asked.Subject ?? "",
-                asked.Text ?? "",
+                request.Subject ?? "",
+                request.Text ?? "",
                 Side(MediationKind.First, first) with
                 {
                     IsUnnamed = isUnnamed,
@@ -59,12 +59,12 @@ public sealed class MediationService(
                 Side(MediationKind.Second, second)
             )
             {
-                Readers = asked.Own ?? Readers.Desk,
+                Readers = request.Own ?? Readers.Desk,
                 Names = $"{first}\n{second}",
                 Officer = by.Member,
             };
-            return Texts.Required(() => asked.Text) is null ? CaseRefusals.Text
-                : isUnnamed && Folded.Names(asked.Subject ?? "", first) ? MediationRefusals.Names
+            return Texts.Required(() => request.Text) is null ? CaseRefusals.Text
+                : isUnnamed && Folded.Names(request.Subject ?? "", first) ? MediationRefusals.Names
                 : await cases.File(CaseCaller.Of(by), filing, now, file =>
                 {
                     if (file.Me is null && !file.AtDesk)
@@ -72,26 +72,26 @@ public sealed class MediationService(
                         file.Join(new CaseParty("liaison", PartyRole.Follower, by.Name) { Member = by.Member });
                     }
 
-                    return asked.AroseOn is null
+                    return request.AroseOn is null
                         ? new Changes()
                         : new Changes().Must(
-                            $"insert into mediation_labour (file, arose_on) values ({file.Id}, {asked.AroseOn})"
+                            $"insert into mediation_labour (file, arose_on) values ({file.Id}, {request.AroseOn})"
                         );
                 });
 
             CaseParty Side(string side, string name) =>
-                side == asked.Own ? CaseParty.Of(by) with { Side = side } : new CaseParty(side, PartyRole.Party, name);
+                side == request.Own ? CaseParty.Of(by) with { Side = side } : new CaseParty(side, PartyRole.Party, name);
         });
 
     /// <param name="secret">What is stored of <see cref="TakeMediationStep.Code"/>.</param>
-    public Task<Refusal?> Take(CaseCaller by, string id, TakeMediationStep asked, string? secret = null) =>
-        cases.Act(by, id, asked.RequestId, $"mediation {asked.Step}", async file =>
+    public Task<Refusal?> Take(CaseCaller by, string id, TakeMediationStep request, string? secret = null) =>
+        cases.Act(by, id, request.RequestId, $"mediation {request.Step}", async file =>
         {
             if (
                 (
                     file.Row.Kind != CaseKind.Mediation
                         ? Rulebook.NotFound
-                        : Ask(file, asked.Step) ?? (file.Me is null ? file.Handle() : null)
+                        : Validate(file, request.Step) ?? (file.Me is null ? file.Handle() : null)
                 ) is
                 { } refusal
             )
@@ -99,28 +99,28 @@ public sealed class MediationService(
                 return refusal;
             }
 
-            var own = asked.Step switch
+            var own = request.Step switch
             {
-                MediationStep.Invite => await Invite(file, asked, secret),
-                MediationStep.Visit => Visit(file, asked),
+                MediationStep.Invite => await Invite(file, request, secret),
+                MediationStep.Visit => Visit(file, request),
                 MediationStep.Name => Name(file),
                 MediationStep.Extend => Extend(file),
-                MediationStep.Propose => Propose(file, asked),
-                MediationStep.Accept => await Accept(file, asked.Version),
-                MediationStep.End => End(file, asked),
+                MediationStep.Propose => Propose(file, request),
+                MediationStep.Accept => await Accept(file, request.Version),
+                MediationStep.End => End(file, request),
                 _ => new Changes(),
             };
             return own.Refusal ?? MediationKind.Finish(file) ?? own;
         });
 
     /// <summary>Null: the caller may take the step now.</summary>
-    internal static Refusal? Ask(CaseFile file, MediationStep step)
+    internal static Refusal? Validate(CaseFile file, MediationStep step)
     {
         var me = file.Me is { Role: <= PartyRole.Party } side ? side : null;
         var who = step switch
         {
-            MediationStep.Invite or MediationStep.Visit => file.AskHandle(),
-            MediationStep.Propose or MediationStep.End => me is null ? file.AskHandle() : null,
+            MediationStep.Invite or MediationStep.Visit => file.AuthorizeHandle(),
+            MediationStep.Propose or MediationStep.End => me is null ? file.AuthorizeHandle() : null,
             _ => me is null ? MediationRefusals.SideOnly : null,
         };
         return who
@@ -143,15 +143,15 @@ public sealed class MediationService(
     internal static bool WantsMoreTime(CaseFile file, string side) => file.Noted(MoreTime).Any(it => it.Side == side);
 
     /// <summary>A code can be replaced. An account cannot, so nobody can take a member's place.</summary>
-    private async Task<Changes> Invite(CaseFile file, TakeMediationStep asked, string? secret)
+    private async Task<Changes> Invite(CaseFile file, TakeMediationStep request, string? secret)
     {
         if (
-            !MediationKind.Sides.Contains(asked.Side)
-            || file.Party(asked.Side!) is not { Member: null } side
-            || (asked.Member is null) == (secret is null)
+            !MediationKind.Sides.Contains(request.Side)
+            || file.Party(request.Side!) is not { Member: null } side
+            || (request.Member is null) == (secret is null)
             || (
                 secret is null
-                    ? (await mediations.Namesakes(file, side.Side)).All(it => it.Member != asked.Member)
+                    ? (await mediations.Namesakes(file, side.Side)).All(it => it.Member != request.Member)
                     : await mediations.IsTaken(secret)
             )
         )
@@ -159,7 +159,7 @@ public sealed class MediationService(
             return MediationRefusals.Invite;
         }
 
-        var invited = side with { Member = asked.Member, Secret = secret };
+        var invited = side with { Member = request.Member, Secret = secret };
         if (side.DueAt is null)
         {
             file.Assign(invited, ToJoin);
@@ -174,20 +174,20 @@ public sealed class MediationService(
     }
 
     /// <summary>What was said in a visit to one side is read by that side alone.</summary>
-    private Changes Visit(CaseFile file, TakeMediationStep asked)
+    private Changes Visit(CaseFile file, TakeMediationStep request)
     {
         if (
-            Texts.Required(() => asked.Text) is not { } text
-            || asked.Day is not { } day
+            Texts.Required(() => request.Text) is not { } text
+            || request.Day is not { } day
             || day > calendar.DateOf(file.Now)
             || file.Noted("visit").Length >= MaxVisits
-            || !(asked.Side == Readers.All || MediationKind.Sides.Contains(asked.Side))
+            || !(request.Side == Readers.All || MediationKind.Sides.Contains(request.Side))
         )
         {
             return MediationRefusals.Visit;
         }
 
-        file.Note("visit", asked.Side!, $"{day.Text()}\n{text}");
+        file.Note("visit", request.Side!, $"{day.Text()}\n{text}");
         return new Changes();
     }
 
@@ -210,12 +210,12 @@ public sealed class MediationService(
         return new Changes();
     }
 
-    private Changes Propose(CaseFile file, TakeMediationStep asked)
+    private Changes Propose(CaseFile file, TakeMediationStep request)
     {
         var today = calendar.DateOf(file.Now);
         AgreedDate[] dates =
         [
-            .. (asked.Dates ?? [])
+            .. (request.Dates ?? [])
                 .Select(static it => new AgreedDate(it?.Day ?? default, Texts.Required(() => it!.What) ?? ""))
                 .OrderBy(static it => it.Day),
         ];
@@ -223,7 +223,7 @@ public sealed class MediationService(
             dates.Length > MaxDates || dates.Any(it => it.What is "" || it.Day < today || it.Day > today.AddYears(5))
                 ? MediationRefusals.Dates
             : dates.Any(it => MediationKind.Names(file, it.What)) ? MediationRefusals.Names
-            : Accord.Propose(file, () => asked.Text)
+            : Accord.Propose(file, () => request.Text)
         ) ?? new Changes();
         foreach (var (nth, (day, what)) in dates.Index().Where(_ => changes.Refusal is null))
         {
@@ -257,9 +257,9 @@ public sealed class MediationService(
     }
 
     /// <summary>A side owes no reason. The mediator does.</summary>
-    private static Changes End(CaseFile file, TakeMediationStep asked)
+    private static Changes End(CaseFile file, TakeMediationStep request)
     {
-        if (Texts.Read(() => asked.Text, required: file.Me is null) is not { } text)
+        if (Texts.Read(() => request.Text, required: file.Me is null) is not { } text)
         {
             return CaseRefusals.Text;
         }

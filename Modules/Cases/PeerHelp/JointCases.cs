@@ -35,27 +35,27 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
     /// <summary>So that one that both have forgotten does not stay among their open cases for ever.</summary>
     private static readonly Limit Longest = Limit.Months(12);
 
-    public Task<CommandOutcome> Ask(Actor by, AskPeer asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"ask peer {asked.Member}", async now => PeerCards.PostOf(by)
+    public Task<CommandOutcome> Request(Actor by, RequestPeerHelp request) =>
+        commands.RunFor(by.Member, request.RequestId, $"ask peer {request.Member}", async now => PeerCards.PostOf(by)
                 is not { } post
                 ? PeerRefusals.SecretaryOnly
-            : asked.Member is null ? Rulebook.NotFound
+            : request.Member is null ? Rulebook.NotFound
             : await cards.NameOf(by.Member) is null ? PeerRefusals.CardFirst
-            : asked.Member == by.Member || await cards.NameOf(asked.Member) is not { } name ? Rulebook.NotFound
+            : request.Member == by.Member || await cards.NameOf(request.Member) is not { } name ? Rulebook.NotFound
             : await cases.File(
                 CaseCaller.Of(by),
                 new NewCase(
                     CaseKind.Joint,
                     post.Node,
                     ToAnswer,
-                    asked.Subject ?? "",
-                    asked.Text ?? "",
+                    request.Subject ?? "",
+                    request.Text ?? "",
                     CaseParty.Of(by)
                 ),
                 now,
                 file =>
                 {
-                    file.Assign(new CaseParty(Asked, PartyRole.Party, name) { Member = asked.Member }, ToAnswer);
+                    file.Assign(new CaseParty(Asked, PartyRole.Party, name) { Member = request.Member }, ToAnswer);
                     return new Changes();
                 }
             ));
@@ -65,16 +65,16 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
             ? new JointView([.. Enum.GetValues<JointStep>().Where(step => May(file, step))], Accord.Of(file))
             : null;
 
-    public Task<Refusal?> Take(Actor by, string id, TakeJointStep asked) =>
-        cases.Act(CaseCaller.Of(by), id, asked.RequestId, $"joint {asked.Step}", file => Task.FromResult(
+    public Task<Refusal?> Take(Actor by, string id, TakeJointStep request) =>
+        cases.Act(CaseCaller.Of(by), id, request.RequestId, $"joint {request.Step}", file => Task.FromResult(
                 file.Row.Kind != CaseKind.Joint ? Rulebook.NotFound
-                : !May(file, asked.Step) ? CaseRefusals.MovedOn
-                : Take(file, asked)
+                : !May(file, request.Step) ? CaseRefusals.MovedOn
+                : Take(file, request)
             ));
 
-    private Changes Take(CaseFile file, TakeJointStep asked)
+    private Changes Take(CaseFile file, TakeJointStep request)
     {
-        switch (asked.Step)
+        switch (request.Step)
         {
             case JointStep.Yes:
                 file.Join(file.Me! with { Role = PartyRole.Owner, DueAt = null });
@@ -86,9 +86,9 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
                 file.Close(CaseEnding.Ended);
                 return new Changes();
             case JointStep.Propose:
-                return Accord.Propose(file, () => asked.Text) ?? new Changes();
+                return Accord.Propose(file, () => request.Text) ?? new Changes();
             case JointStep.Accept:
-                return Accord.Accept(file, asked.Version)
+                return Accord.Accept(file, request.Version)
                     ?? new Changes().Must($"insert into peer_outcome (file, helpful) values ({file.Id}, 0)");
             default:
                 file.Note(Helpful, Readers.All);

@@ -30,7 +30,7 @@ public sealed record Peer(string Member, string Name, string NodeName, PeerCard 
 /// <param name="Joint">Joint cases with an outcome in the whole hub; absent below 5, like <paramref name="Helpful"/>.</param>
 public sealed record PeersView(PeerCard? Card, PeerLevel Level, Peer[] Items, string? Next, long? Joint, long? Helpful);
 
-public sealed record AskPeer(
+public sealed record RequestPeerHelp(
     string? RequestId,
     string? Member,
     [Text(CaseFile.MaxName)] string? Subject,

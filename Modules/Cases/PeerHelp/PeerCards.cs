@@ -24,10 +24,10 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
             )
             .MinBy(static it => it.Path.Length);
 
-    public Task<Refusal?> Set(Actor by, SetPeerCard asked) =>
-        commands.Run(by.Member, asked.RequestId, "peer card", now => Task.FromResult<Changes>(
+    public Task<Refusal?> Set(Actor by, SetPeerCard request) =>
+        commands.Run(by.Member, request.RequestId, "peer card", now => Task.FromResult<Changes>(
                 PostOf(by) is not { } post ? PeerRefusals.SecretaryOnly
-                : asked.Card is not { } card ? new Changes().May($"delete from peer_card where member = {by.Member}")
+                : request.Card is not { } card ? new Changes().May($"delete from peer_card where member = {by.Member}")
                 : !Enum.IsDefined(card.Level)
                 || (
                     Texts.Required(() => card.Industry),

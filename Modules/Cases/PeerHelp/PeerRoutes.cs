@@ -13,11 +13,11 @@ public sealed class PeerRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/peers", List).Shows(Shown.Office, PeerActions.Look);
-        api.MapLazyPost("/peers/card", async (SetPeerCard asked, Acting by, PeerCards cards) =>
-            Answers.Done(await cards.Set(by, asked))
+        api.MapLazyPost("/peers/card", async (SetPeerCard request, Acting by, PeerCards cards) =>
+            Answers.Done(await cards.Set(by, request))
         );
-        api.MapLazyPost("/joint-cases", async (AskPeer asked, Acting by, JointCases joint) =>
-            CaseRoutes.Filed(await joint.Ask(by, asked))
+        api.MapLazyPost("/joint-cases", async (RequestPeerHelp request, Acting by, JointCases joint) =>
+            CaseRoutes.Filed(await joint.Request(by, request))
         );
         api.MapLazyGet(
             "/joint-cases/{id}",
@@ -26,8 +26,8 @@ public sealed class PeerRoutes : IRoutes
         );
         api.MapLazyPost(
             "/joint-cases/{id}/steps",
-            async (string id, TakeJointStep asked, Acting by, JointCases joint) =>
-                Answers.Done(await joint.Take(by, id, asked))
+            async (string id, TakeJointStep request, Acting by, JointCases joint) =>
+                Answers.Done(await joint.Take(by, id, request))
         );
     }
 

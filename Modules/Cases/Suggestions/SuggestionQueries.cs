@@ -43,15 +43,15 @@ public sealed class SuggestionQueries(
     private static Sql Stands => $"(c.ending is null or c.ending not in ({CaseEnding.Withdrawn}, {CaseEnding.Merged}))";
 
     /// <summary>Null where a chat message is not the member's own, is hidden, or they have left the chat.</summary>
-    public async Task<SuggestionDraft?> Draft(Actor by, MakeSuggestion asked, CancellationToken cancellation = default)
+    public async Task<SuggestionDraft?> Draft(Actor by, MakeSuggestion request, CancellationToken cancellation = default)
     {
-        if (await TextOf(by, asked) is not { } text)
+        if (await TextOf(by, request) is not { } text)
         {
             return null;
         }
 
         var owners = new List<SuggestionOwner>();
-        foreach (var (member, name, node) in await Owners(by, asked.Chat, text))
+        foreach (var (member, name, node) in await Owners(by, request.Chat, text))
         {
             if (await cases.Preview(by, Filing(by, text, member, node), cancellation) is { } readership)
             {
@@ -59,11 +59,11 @@ public sealed class SuggestionQueries(
             }
         }
 
-        var existing = await Existing(asked);
+        var existing = await Existing(request);
         return new SuggestionDraft(
             text,
             [.. owners],
-            await Similar(by, asked.Chat, text, existing, cancellation),
+            await Similar(by, request.Chat, text, existing, cancellation),
             existing
         );
     }
@@ -92,7 +92,7 @@ public sealed class SuggestionQueries(
 
         var pairs = PairSet.Of(own.Text);
         var earlier =
-            !file.Row.IsRunning || file.AskHandle() is not null
+            !file.Row.IsRunning || file.AuthorizeHandle() is not null
                 ? []
                 : await Read(
                     $"c.node = {file.Row.Node} and c.filer <> '' and c.deadline is not null and c.filed_at <= {file.Row.FiledAt} and c.id <> {id} and not {CaseDesk.Involves(by)}",
@@ -109,7 +109,7 @@ public sealed class SuggestionQueries(
             ]
         )
         {
-            MayUnmerge = own.MergedInto is not null && file.AskHandle() is null,
+            MayUnmerge = own.MergedInto is not null && file.AuthorizeHandle() is null,
         };
     }
 
@@ -124,16 +124,16 @@ public sealed class SuggestionQueries(
             ? $"{string.Concat(line.EnumerateRunes().Take(MaxSubject))}…"
             : line;
 
-    internal async Task<string?> TextOf(Actor by, MakeSuggestion asked) =>
-        asked.Chat is null ? PlainText.Clean(asked.Text, lines: true)
-        : await sources.Message(by.Member, asked.Chat, asked.Seq) is not { } message || message.Author != by.Member
+    internal async Task<string?> TextOf(Actor by, MakeSuggestion request) =>
+        request.Chat is null ? PlainText.Clean(request.Text, lines: true)
+        : await sources.Message(by.Member, request.Chat, request.Seq) is not { } message || message.Author != by.Member
             ? null
         : message.Text is { Length: > 0 } said ? said
-        : PlainText.Clean(asked.Text, lines: true);
+        : PlainText.Clean(request.Text, lines: true);
 
-    internal Task<string?> Existing(MakeSuggestion asked) =>
+    internal Task<string?> Existing(MakeSuggestion request) =>
         database.First<string>(
-            $"select file from case_suggestion where chat = {asked.Chat ?? ""} and seq = {asked.Seq ?? 0}"
+            $"select file from case_suggestion where chat = {request.Chat ?? ""} and seq = {request.Seq ?? 0}"
         );
 
     /// <summary>

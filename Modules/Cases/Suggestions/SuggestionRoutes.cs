@@ -15,15 +15,15 @@ public sealed class SuggestionRoutes : IRoutes
         api.MapLazyPost(
                 "/suggestions/draft",
                 async (
-                    MakeSuggestion asked,
+                    MakeSuggestion request,
                     Acting by,
                     SuggestionQueries suggestions,
                     CancellationToken cancellation
-                ) => Answers.Found(await suggestions.Draft(by, asked, cancellation))
+                ) => Answers.Found(await suggestions.Draft(by, request, cancellation))
             )
             .Shows(Shown.Request);
-        api.MapLazyPost("/suggestions", async (MakeSuggestion asked, Acting by, SuggestionService suggestions) =>
-            CaseRoutes.Filed(await suggestions.Make(by, asked))
+        api.MapLazyPost("/suggestions", async (MakeSuggestion request, Acting by, SuggestionService suggestions) =>
+            CaseRoutes.Filed(await suggestions.Make(by, request))
         );
         api.MapLazyGet(
                 "/suggestions/{id}",
@@ -33,18 +33,18 @@ public sealed class SuggestionRoutes : IRoutes
             .Shows(Shown.Request);
         api.MapLazyPost(
             "/suggestions/{id}/follow",
-            async (string id, FollowSuggestion asked, Acting by, SuggestionService suggestions) =>
-                Answers.Done(await suggestions.Follow(by, id, asked))
+            async (string id, FollowSuggestion request, Acting by, SuggestionService suggestions) =>
+                Answers.Done(await suggestions.Follow(by, id, request))
         );
         api.MapLazyPost(
             "/suggestions/{id}/merge",
-            async (string id, MergeSuggestion asked, Acting by, SuggestionService suggestions) =>
-                Answers.Done(await suggestions.Merge(by, id, asked))
+            async (string id, MergeSuggestion request, Acting by, SuggestionService suggestions) =>
+                Answers.Done(await suggestions.Merge(by, id, request))
         );
         api.MapLazyPost(
             "/suggestions/{id}/unmerge",
-            async (string id, TakeStepBack asked, Acting by, SuggestionService suggestions) =>
-                Answers.Done(await suggestions.Unmerge(by, id, asked))
+            async (string id, TakeStepBack request, Acting by, SuggestionService suggestions) =>
+                Answers.Done(await suggestions.Unmerge(by, id, request))
         );
     }
 }

@@ -11,34 +11,34 @@ public sealed class SuggestionService(
     SuggestionQueries suggestions
 ) : IFeature, INodeEnds
 {
-    public Task<CommandOutcome> Make(Actor by, MakeSuggestion asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"suggest {asked.Chat} {asked.Seq}", async now =>
+    public Task<CommandOutcome> Make(Actor by, MakeSuggestion request) =>
+        commands.RunFor(by.Member, request.RequestId, $"suggest {request.Chat} {request.Seq}", async now =>
         {
-            if (await suggestions.TextOf(by, asked) is not { } text)
+            if (await suggestions.TextOf(by, request) is not { } text)
             {
                 return Rulebook.NotFound;
             }
 
-            var (owner, _, node) = Array.Find(await suggestions.Owners(by, asked.Chat, text), it =>
-                it.Member == asked.Owner
+            var (owner, _, node) = Array.Find(await suggestions.Owners(by, request.Chat, text), it =>
+                it.Member == request.Owner
             );
-            return await suggestions.Existing(asked) is not null ? SuggestionRefusals.Exists
+            return await suggestions.Existing(request) is not null ? SuggestionRefusals.Exists
                 : PlainText.CodePoints(text) is 0 or > CaseFile.MaxText ? CaseRefusals.Text
                 : owner is null ? SuggestionRefusals.Owner
                 : await cases.File(CaseCaller.Of(by), SuggestionQueries.Filing(by, text, owner, node), now, file =>
                     new Changes().Must(
                         $"""
                         insert into case_suggestion (file, member, at, text, chat, seq, node)
-                        values ({file.Id}, {by.Member}, {now}, {text}, {asked.Chat},
-                            {(asked.Chat is null ? null : asked.Seq)}, {node}) on conflict do nothing
+                        values ({file.Id}, {by.Member}, {now}, {text}, {request.Chat},
+                            {(request.Chat is null ? null : request.Seq)}, {node}) on conflict do nothing
                         """
                     )
                 );
         });
 
     /// <summary>The member gets the answer to a similar suggestion instead of making another one.</summary>
-    public Task<Refusal?> Follow(Actor by, string id, FollowSuggestion asked) =>
-        commands.Run(by.Member, asked.RequestId, $"follow {id} {asked.Follows}", now =>
+    public Task<Refusal?> Follow(Actor by, string id, FollowSuggestion request) =>
+        commands.Run(by.Member, request.RequestId, $"follow {id} {request.Follows}", now =>
             cases.Change(CaseCaller.Hub, id, now, async file =>
             {
                 var follows = file.Row.Kind == CaseKind.Suggestion && file.Party(by.Member)?.Role == PartyRole.Follower;
@@ -49,13 +49,13 @@ public sealed class SuggestionService(
 
                 // Its authors and its desk read it anyway, and an officer must not get rid of a case by becoming a party to it.
                 if (
-                    follows != asked.Follows
+                    follows != request.Follows
                     && !file.Parties.Any(it => it.Member == by.Member && it.Role == PartyRole.Owner)
                     && file.Officers.All(it => it.Member != by.Member)
                 )
                 {
                     file.Join(
-                        asked.Follows
+                        request.Follows
                             ? new CaseParty(by.Member, PartyRole.Follower, by.Name) { Member = by.Member }
                             : CaseParty.Barred(by.Member)
                     );
@@ -66,27 +66,27 @@ public sealed class SuggestionService(
         );
 
     /// <summary>Only into an earlier one, so that nobody gains time by merging.</summary>
-    public Task<Refusal?> Merge(Actor by, string id, MergeSuggestion asked) =>
-        cases.Act(CaseCaller.Of(by), id, asked.RequestId, $"merge {asked.Into}", async later => later.Row.Kind
+    public Task<Refusal?> Merge(Actor by, string id, MergeSuggestion request) =>
+        cases.Act(CaseCaller.Of(by), id, request.RequestId, $"merge {request.Into}", async later => later.Row.Kind
             != CaseKind.Suggestion
                 ? Rulebook.NotFound
             : later.Handle() is { } refusal ? refusal
-            : (await suggestions.Open(by, id))?.MayMergeInto.Any(it => it.Id == asked.Into) != true
+            : (await suggestions.Open(by, id))?.MayMergeInto.Any(it => it.Id == request.Into) != true
                 ? SuggestionRefusals.Merge
-            : await cases.Change(CaseCaller.Of(by), asked.Into!, later.Now, earlier =>
+            : await cases.Change(CaseCaller.Of(by), request.Into!, later.Now, earlier =>
                 Task.FromResult(earlier.Row.IsRunning ? Merge(later, earlier) : SuggestionRefusals.Merge)
             ));
 
     /// <summary>The later one runs on by itself, and those who came with it leave the earlier one.</summary>
-    public Task<Refusal?> Unmerge(Actor by, string id, TakeStepBack asked) =>
-        cases.Act(CaseCaller.Of(by), id, asked.RequestId, "unmerge", async later => later.Row.Kind
+    public Task<Refusal?> Unmerge(Actor by, string id, TakeStepBack request) =>
+        cases.Act(CaseCaller.Of(by), id, request.RequestId, "unmerge", async later => later.Row.Kind
             != CaseKind.Suggestion
                 ? Rulebook.NotFound
-            : later.AskHandle() is { } refusal ? refusal
+            : later.AuthorizeHandle() is { } refusal ? refusal
             : await database.First<string>($"select merged_into from case_suggestion where file = {id}") is not { } into
                 ? AmendmentRefusals.Nothing
             // As released: a case's text, which may be longer than other reasons for taking a step back.
-            : PlainText.Clean(asked.Reason, lines: true) is var reason
+            : PlainText.Clean(request.Reason, lines: true) is var reason
             && PlainText.CodePoints(reason) is 0 or > CaseFile.MaxText
                 ? CaseRefusals.Text
             : await cases.Change(CaseCaller.Of(by), into, later.Now, async earlier =>

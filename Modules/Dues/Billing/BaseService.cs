@@ -33,8 +33,8 @@ public sealed class BaseService(
 {
     private const int Attempts = 5;
 
-    public Task<Refusal?> Enter(Actor by, string member, EnterBase asked) =>
-        commands.Run(by.Member, asked.RequestId, $"base {member}", async now =>
+    public Task<Refusal?> Enter(Actor by, string member, EnterBase request) =>
+        commands.Run(by.Member, request.RequestId, $"base {member}", async now =>
         {
             var rights = await directory.RightsOf(by);
             if (
@@ -45,13 +45,13 @@ public sealed class BaseService(
                 return rights.Denied;
             }
 
-            var entered = asked is { Income: { } kind, Since: { } since }
+            var entered = request is { Income: { } kind, Since: { } since }
                 ? new DuesBase(
                     member,
                     since.FirstOfMonth(),
                     kind,
-                    Pricing.IsFlat(kind) ? 0 : asked.Fen ?? -1,
-                    asked.Currency ?? Money.Currency,
+                    Pricing.IsFlat(kind) ? 0 : request.Fen ?? -1,
+                    request.Currency ?? Money.Currency,
                     by.Name,
                     now
                 )

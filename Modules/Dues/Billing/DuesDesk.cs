@@ -118,7 +118,7 @@ public sealed class DuesDesk(
             rights.Leads(id)
             || rights.Serves(id)
             || (
-                Rights.AskOperator(rights.By) is null && node.Parent is null && Rights.IsOfficerOf(rights.By, node.Path)
+                Rights.AuthorizeOperator(rights.By) is null && node.Parent is null && Rights.IsOfficerOf(rights.By, node.Path)
             )
         )
             ? node

@@ -26,8 +26,8 @@ public sealed class DuesGrants(
         nameof(DuesRequestKind.Abroad),
     ];
 
-    public Task<Refusal?> End(Actor by, string id, EndDuesGrant asked) =>
-        commands.Run(by.Member, asked.RequestId, $"end {id} {asked.From:O}", async now =>
+    public Task<Refusal?> End(Actor by, string id, EndDuesGrant request) =>
+        commands.Run(by.Member, request.RequestId, $"end {id} {request.From:O}", async now =>
         {
             var rights = await directory.RightsOf(by);
             var member = await database.First<string>(
@@ -46,12 +46,12 @@ public sealed class DuesGrants(
                 return barred;
             }
 
-            if (Texts.Required(() => asked.Reason) is not { } reason)
+            if (Texts.Required(() => request.Reason) is not { } reason)
             {
                 return DuesRefusals.Note;
             }
 
-            var from = asked.From?.FirstOfMonth() ?? grant.Since;
+            var from = request.From?.FirstOfMonth() ?? grant.Since;
             if (grant.State != DuesRequestState.Granted || from > grant.Until)
             {
                 return DuesRefusals.GrantOver;

@@ -25,14 +25,14 @@ public sealed class DuesPolicies(CommandRunner commands, BooksDirectory director
     public async Task<DuesPoliciesView> Read(Actor by)
     {
         var map = await directory.Map();
-        return new DuesPoliciesView(map.Policies, map.Rates, await AskMaySet(by) is null);
+        return new DuesPoliciesView(map.Policies, map.Rates, await AuthorizeSet(by) is null);
     }
 
-    public async Task<Refusal?> Set(Actor by, SetDuesPolicy asked) =>
-        await AskMaySet(by)
-        ?? await commands.Run(by.Member, asked.RequestId, $"dues policy {asked.Policy?.Version}", async now =>
+    public async Task<Refusal?> Set(Actor by, SetDuesPolicy request) =>
+        await AuthorizeSet(by)
+        ?? await commands.Run(by.Member, request.RequestId, $"dues policy {request.Policy?.Version}", async now =>
         {
-            var policy = asked.Policy is { } it
+            var policy = request.Policy is { } it
                 ? it with
                 {
                     Since = it.Since.FirstOfMonth(),
@@ -62,14 +62,14 @@ public sealed class DuesPolicies(CommandRunner commands, BooksDirectory director
                     .Audit(DuesActions.Policy, "", $"{policy.Version}");
         });
 
-    public async Task<Refusal?> SetRate(Actor by, SetExchangeRate asked) =>
-        await AskMaySet(by)
-        ?? await commands.Run(by.Member, asked.RequestId, $"rate {asked.Month:O} {asked.Millionths}", async now =>
+    public async Task<Refusal?> SetRate(Actor by, SetExchangeRate request) =>
+        await AuthorizeSet(by)
+        ?? await commands.Run(by.Member, request.RequestId, $"rate {request.Month:O} {request.Millionths}", async now =>
         {
             var stored = (await directory.Map()).Rates.FirstOrDefault(it =>
-                it.Currency == asked.Currency && it.Month == asked.Month?.FirstOfMonth()
+                it.Currency == request.Currency && it.Month == request.Month?.FirstOfMonth()
             );
-            if (Edits.Merge(asked, asked with { Millionths = stored?.Millionths }, out var edit) is { } clash)
+            if (Edits.Merge(request, request with { Millionths = stored?.Millionths }, out var edit) is { } clash)
             {
                 return clash;
             }
@@ -81,22 +81,22 @@ public sealed class DuesPolicies(CommandRunner commands, BooksDirectory director
                         Millionths: > 0 and <= 1_000_000_000,
                         Currency: not Money.Currency
                     }
-                || !Pricing.IsCurrency(asked.Currency)
+                || !Pricing.IsCurrency(request.Currency)
                 || month > calendar.DateOf(now).EndOfMonth(1)
                 ? DuesRefusals.Rate
                 : new Changes()
                     .Must(
                         $"""
                         insert into dues_rate (currency, month, millionths, at)
-                            values ({asked.Currency}, {month.FirstOfMonth()}, {edit.Millionths}, {now})
+                            values ({request.Currency}, {month.FirstOfMonth()}, {edit.Millionths}, {now})
                         on conflict (currency, month) do update set millionths = excluded.millionths
                         where dues_rate.millionths = {stored?.Millionths ?? 0}
                         """
                     )
                     .Must(Billing.Again(month.FirstOfMonth()))
-                    .Audit(DuesActions.Policy, "", asked.Currency!);
+                    .Audit(DuesActions.Policy, "", request.Currency!);
         });
 
-    private async Task<Refusal?> AskMaySet(Actor by) =>
-        await directory.RightsOf(by) is { Locked: true } rights ? rights.Denied : Rights.AskPolicy(by);
+    private async Task<Refusal?> AuthorizeSet(Actor by) =>
+        await directory.RightsOf(by) is { Locked: true } rights ? rights.Denied : Rights.AuthorizePolicy(by);
 }

@@ -90,7 +90,7 @@ public sealed record DuesRequest(
 
 /// <summary>A member's request.</summary>
 /// <param name="Quarters">Relief: 0 to waive, or 1 to 3 quarters of the normal dues.</param>
-public sealed record AskDues(
+public sealed record RequestDues(
     string? RequestId,
     DuesRequestKind? Kind,
     DateOnly? Since = null,
@@ -123,11 +123,11 @@ public sealed class DuesRequests(
     private const int MaxReliefMonths = 12;
     private const int MaxAbroadMonths = 60;
 
-    public Task<Refusal?> Ask(Actor by, AskDues asked) =>
-        commands.Run(by.Member, asked.RequestId, $"dues {asked.Kind}", async now =>
+    public Task<Refusal?> Request(Actor by, RequestDues input) =>
+        commands.Run(by.Member, input.RequestId, $"dues {input.Kind}", async now =>
         {
             if (
-                asked.Kind is not { } kind
+                input.Kind is not { } kind
                 || kind is DuesRequestKind.Case or DuesRequestKind.Identity or DuesRequestKind.OwnBase
             )
             {
@@ -154,7 +154,7 @@ public sealed class DuesRequests(
 
             var (refusal, request) = await Complete(
                 account,
-                asked,
+                input,
                 new DuesRequest(
                     Ids.New("d-"),
                     by.Member,
@@ -164,7 +164,7 @@ public sealed class DuesRequests(
                     account.ThisMonth,
                     null,
                     0,
-                    PlainText.Clean(asked.Note),
+                    PlainText.Clean(input.Note),
                     "",
                     now
                 )
@@ -200,32 +200,32 @@ public sealed class DuesRequests(
                 .Then(await directory.TellDesks(account.Map, request.Desk));
         });
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideDues asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{id} {asked.Grant}", async now =>
-            await Decide(await directory.RightsOf(by), id, asked, now)
+    public Task<Refusal?> Decide(Actor by, string id, DecideDues request) =>
+        commands.Run(by.Member, request.RequestId, $"{id} {request.Grant}", async now =>
+            await Decide(await directory.RightsOf(by), id, request, now)
         );
 
     /// <summary>All of them in one commit, or none.</summary>
-    public Task<Refusal?> Confirm(Actor by, ConfirmIdentities asked) =>
-        commands.Run(by.Member, asked.RequestId, $"identities {DuesCollections.Digest(asked.Ids)}", async now =>
+    public Task<Refusal?> Confirm(Actor by, ConfirmIdentities request) =>
+        commands.Run(by.Member, request.RequestId, $"identities {DuesCollections.Digest(request.Ids)}", async now =>
         {
-            if (!DuesCollections.AreDifferentPeople(asked.Ids))
+            if (!DuesCollections.AreDifferentPeople(request.Ids))
             {
                 return CollectionRefusals.People;
             }
 
             var (rights, changes) = (await directory.RightsOf(by), new Changes());
             var people = await database.First<int>(
-                $"select count(distinct member) from dues_request where id in {asked.Ids!} and kind = 'Identity'"
+                $"select count(distinct member) from dues_request where id in {request.Ids!} and kind = 'Identity'"
             );
-            if (people < asked.Ids!.Length)
+            if (people < request.Ids!.Length)
             {
                 return rights.Denied;
             }
 
-            foreach (var id in asked.Ids)
+            foreach (var id in request.Ids)
             {
-                var decided = await Decide(rights, id, new DecideDues(asked.RequestId, true), now);
+                var decided = await Decide(rights, id, new DecideDues(request.RequestId, true), now);
                 if (decided.Refusal is not null)
                 {
                     return decided;
@@ -237,14 +237,14 @@ public sealed class DuesRequests(
             return changes;
         });
 
-    private async Task<Changes> Decide(FundRights rights, string id, DecideDues asked, DateTimeOffset now)
+    private async Task<Changes> Decide(FundRights rights, string id, DecideDues input, DateTimeOffset now)
     {
         var by = rights.By;
         if (
             await accounts.Load(await database.First<string>($"select member from dues_request where id = {id}"), now)
                 is not { } account
             || account.Requests.Find(it => it.Id == id) is not { } request
-            || (request.Kind == DuesRequestKind.Base && asked.Grant == true && !rights.Serves(account.Payer.Node))
+            || (request.Kind == DuesRequestKind.Base && input.Grant == true && !rights.Serves(account.Payer.Node))
         )
         {
             return rights.Denied;
@@ -255,10 +255,10 @@ public sealed class DuesRequests(
             return barred;
         }
 
-        var needsAnswer = asked.Grant == false || request.Kind is DuesRequestKind.Case or DuesRequestKind.Dispute;
-        var answer = Texts.Read(() => asked.Answer, required: needsAnswer);
+        var needsAnswer = input.Grant == false || request.Kind is DuesRequestKind.Case or DuesRequestKind.Dispute;
+        var answer = Texts.Read(() => input.Answer, required: needsAnswer);
         var refusal =
-            asked.Grant is null ? Rulebook.Invalid
+            input.Grant is null ? Rulebook.Invalid
             : request.DecidedAt is not null ? FundsRefusals.State
             : answer is null ? DuesRefusals.Note
             : null;
@@ -268,7 +268,7 @@ public sealed class DuesRequests(
         }
 
         var next =
-            asked.Grant == true && NextCommittee(account, request) is { } committee
+            input.Grant == true && NextCommittee(account, request) is { } committee
                 ? Route(
                     request with
                     {
@@ -280,13 +280,13 @@ public sealed class DuesRequests(
                 )
                 : request with
                 {
-                    State = asked.Grant == true ? DuesRequestState.Granted : DuesRequestState.Refused,
+                    State = input.Grant == true ? DuesRequestState.Granted : DuesRequestState.Refused,
                     DecidedAt = now,
                 };
         account.Requests[account.Requests.IndexOf(request)] = next;
         var notice =
             request.Kind == DuesRequestKind.Identity
-                ? new FlowNotice(Flow.Identity, asked.Grant == true, "", "/me")
+                ? new FlowNotice(Flow.Identity, input.Grant == true, "", "/me")
                 : new FlowNotice(Flow.DuesRequest, FlowEvent.Answered, "", "/me/dues");
         return new Changes()
             .Must(
@@ -413,10 +413,10 @@ public sealed class DuesRequests(
             );
     }
 
-    private async Task<(Refusal?, DuesRequest)> Complete(DuesAccount account, AskDues asked, DuesRequest it)
+    private async Task<(Refusal?, DuesRequest)> Complete(DuesAccount account, RequestDues request, DuesRequest it)
     {
         var (since, policy) = (
-            asked.Since?.FirstOfMonth() ?? account.ThisMonth,
+            request.Since?.FirstOfMonth() ?? account.ThisMonth,
             account.Map.PolicyOf(account.ThisMonth)
         );
         switch (it.Kind)
@@ -425,9 +425,9 @@ public sealed class DuesRequests(
                 it = it with
                 {
                     Since = since,
-                    Income = asked.Income,
-                    Fen = asked.Income is { } kind && Pricing.IsFlat(kind) ? 0 : asked.Fen,
-                    Currency = asked.Currency ?? Money.Currency,
+                    Income = request.Income,
+                    Fen = request.Income is { } kind && Pricing.IsFlat(kind) ? 0 : request.Fen,
+                    Currency = request.Currency ?? Money.Currency,
                 };
                 return (
                     it.Income is not null && Pricing.IsValid(it.ToBase("", it.At), policy, account.Today)
@@ -436,19 +436,19 @@ public sealed class DuesRequests(
                     it
                 );
             case DuesRequestKind.OwnCash:
-                var (unpayable, bill) = DuesService.Bill(account, since, asked.Fen, 0, "");
+                var (unpayable, bill) = DuesService.Bill(account, since, request.Fen, 0, "");
                 return unpayable is not null
                     ? (unpayable, it)
-                    : (null, it with { Since = bill.Lines[0].Month, Until = since, Fen = asked.Fen, Note = "" });
+                    : (null, it with { Since = bill.Lines[0].Month, Until = since, Fen = request.Fen, Note = "" });
             case DuesRequestKind.Abroad when !policy.AbroadRests:
                 return (DuesRefusals.Abroad, it);
             case DuesRequestKind.Relief or DuesRequestKind.Abroad:
                 var relief = it.Kind == DuesRequestKind.Relief;
                 return
-                    asked.Months is not { } months
+                    request.Months is not { } months
                     || months < 1
                     || months > (relief ? MaxReliefMonths : MaxAbroadMonths)
-                    || (relief && asked.Quarters is not (>= 0 and <= 3))
+                    || (relief && request.Quarters is not (>= 0 and <= 3))
                     || since < account.ThisMonth.AddYears(-1)
                     || since > account.ThisMonth.AddYears(1)
                     ? (DuesRefusals.Period, it)
@@ -458,14 +458,14 @@ public sealed class DuesRequests(
                         {
                             Since = since,
                             Until = since.AddMonths(months - 1),
-                            Quarters = relief ? asked.Quarters!.Value : 0,
+                            Quarters = relief ? request.Quarters!.Value : 0,
                         }
                     );
             case DuesRequestKind.Late:
                 return account.Overdue.Any(month => account.StateOf(month) == DuesState.NeedsConsent)
                     ? (null, it with { Since = account.Overdue.First().Month, Until = account.Overdue.Last().Month })
                     : (DuesRefusals.Nothing, it);
-            case DuesRequestKind.Dispute when asked.Receipt == DuesMonth.BeforeHub:
+            case DuesRequestKind.Dispute when request.Receipt == DuesMonth.BeforeHub:
                 return account.PaidUntil is not { } until
                     ? (CollectionRefusals.UntilNone, it)
                     : (
@@ -482,7 +482,7 @@ public sealed class DuesRequests(
                         }
                     );
             case DuesRequestKind.Dispute:
-                return await receipts.Find(asked.Receipt) is not { } receipt || receipt.Member != it.Member
+                return await receipts.Find(request.Receipt) is not { } receipt || receipt.Member != it.Member
                     ? (Rulebook.NotFound, it)
                     : (
                         receipt.DisputeUntil >= it.At ? null : DuesRefusals.Dispute,

@@ -19,8 +19,8 @@ public sealed class DuesRoutes : IRoutes
                 Answers.Ok(await dues.Price(by, month))
             )
             .Shows(Shown.Office);
-        api.MapLazyPost("/me/dues/orders", async (PayDues asked, Acting by, DuesService dues, HttpContext context) =>
-            Answers.Either(await dues.Pay(by, asked, AddressOf(context), context.Request.Headers.Origin.ToString()))
+        api.MapLazyPost("/me/dues/orders", async (PayDues request, Acting by, DuesService dues, HttpContext context) =>
+            Answers.Either(await dues.Pay(by, request, AddressOf(context), context.Request.Headers.Origin.ToString()))
         );
         api.MapLazyPost("/me/dues/check", async (Acting by, Orders orders, DuesService dues) =>
             {
@@ -32,21 +32,21 @@ public sealed class DuesRoutes : IRoutes
                 Answers.Found(await dues.Receipt(by, id))
             )
             .AlwaysOn();
-        api.MapLazyPost("/me/dues/requests", async (AskDues asked, Acting by, DuesRequests requests) =>
-            Answers.Done(await requests.Ask(by, asked))
+        api.MapLazyPost("/me/dues/requests", async (RequestDues request, Acting by, DuesRequests requests) =>
+            Answers.Done(await requests.Request(by, request))
         );
-        api.MapLazyPost("/me/dues/link", async (MakePayLink asked, Acting by, DuesService dues) =>
-            Answers.Either(await dues.MakeLink(by, asked))
+        api.MapLazyPost("/me/dues/link", async (MakePayLink request, Acting by, DuesService dues) =>
+            Answers.Either(await dues.MakeLink(by, request))
         );
 
         // The token travels in the body, so that no log of addresses holds it.
-        api.MapLazyPost("/dues/link", async (UsePayLink asked, DuesService dues) =>
-                Answers.Either(await dues.OpenLink(asked))
+        api.MapLazyPost("/dues/link", async (UsePayLink request, DuesService dues) =>
+                Answers.Either(await dues.OpenLink(request))
             )
             .AllowAnonymous();
-        api.MapLazyPost("/dues/link/orders", async (UsePayLink asked, DuesService dues, HttpContext context) =>
+        api.MapLazyPost("/dues/link/orders", async (UsePayLink request, DuesService dues, HttpContext context) =>
                 Answers.Either(
-                    await dues.PayByLink(asked, AddressOf(context), context.Request.Headers.Origin.ToString())
+                    await dues.PayByLink(request, AddressOf(context), context.Request.Headers.Origin.ToString())
                 )
             )
             .AllowAnonymous();
@@ -67,28 +67,28 @@ public sealed class DuesRoutes : IRoutes
         api.MapLazyPost("/books/{id}/gifts", async (string id, Acting by, DuesService dues) =>
             Answers.Either(await dues.LookAtGifts(by, id))
         );
-        api.MapLazyPost("/members/{id}/dues/cash", async (string id, TakeCash asked, Acting by, DuesService dues) =>
-            Answers.Done(await dues.TakeCash(by, id, asked))
+        api.MapLazyPost("/members/{id}/dues/cash", async (string id, TakeCash request, Acting by, DuesService dues) =>
+            Answers.Done(await dues.TakeCash(by, id, request))
         );
-        api.MapLazyPost("/members/{id}/dues/base", async (string id, EnterBase asked, Acting by, BaseService bases) =>
-            Answers.Done(await bases.Enter(by, id, asked))
+        api.MapLazyPost("/members/{id}/dues/base", async (string id, EnterBase request, Acting by, BaseService bases) =>
+            Answers.Done(await bases.Enter(by, id, request))
         );
-        api.MapLazyPost("/dues/requests/{id}", async (string id, DecideDues asked, Acting by, DuesRequests requests) =>
-                Answers.Done(await requests.Decide(by, id, asked))
+        api.MapLazyPost("/dues/requests/{id}", async (string id, DecideDues request, Acting by, DuesRequests requests) =>
+                Answers.Done(await requests.Decide(by, id, request))
             )
             .AlwaysOn();
         api.MapLazyPost(
             "/dues/requests/{id}/end",
-            async (string id, EndDuesGrant asked, Acting by, DuesGrants grants) =>
-                Answers.Done(await grants.End(by, id, asked))
+            async (string id, EndDuesGrant request, Acting by, DuesGrants grants) =>
+                Answers.Done(await grants.End(by, id, request))
         );
         api.MapLazyGet("/identity-checks", async (Acting by, IdentityChecks checks, CancellationToken cancellation) =>
                 Answers.Ok(await checks.For(by, cancellation))
             )
             .Shows(Shown.Request)
             .AlwaysOn();
-        api.MapLazyPost("/identity-checks", async (ConfirmIdentities asked, Acting by, DuesRequests requests) =>
-                Answers.Done(await requests.Confirm(by, asked))
+        api.MapLazyPost("/identity-checks", async (ConfirmIdentities request, Acting by, DuesRequests requests) =>
+                Answers.Done(await requests.Confirm(by, request))
             )
             .AlwaysOn();
         api.MapLazyPost("/dues/refunds/{id}/retry", async (string id, Acting by, Refunds refunds) =>
@@ -98,11 +98,11 @@ public sealed class DuesRoutes : IRoutes
         api.MapLazyGet("/dues/policies", async (Acting by, DuesPolicies policies) =>
             Answers.Ok(await policies.Read(by))
         );
-        api.MapLazyPost("/dues/policies", async (SetDuesPolicy asked, Acting by, DuesPolicies policies) =>
-            Answers.Done(await policies.Set(by, asked))
+        api.MapLazyPost("/dues/policies", async (SetDuesPolicy request, Acting by, DuesPolicies policies) =>
+            Answers.Done(await policies.Set(by, request))
         );
-        api.MapLazyPost("/dues/rates", async (SetExchangeRate asked, Acting by, DuesPolicies policies) =>
-            Answers.Done(await policies.SetRate(by, asked))
+        api.MapLazyPost("/dues/rates", async (SetExchangeRate request, Acting by, DuesPolicies policies) =>
+            Answers.Done(await policies.SetRate(by, request))
         );
     }
 

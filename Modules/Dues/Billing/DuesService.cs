@@ -170,19 +170,19 @@ public sealed class DuesService(
     }
 
     /// <param name="origin">Where the member is signed in, which is where they have to come back to.</param>
-    public async Task<(Refusal?, Checkout?)> Pay(Actor by, PayDues asked, string payerAddress, string origin = "") =>
-        asked.Host is not null && !HostsOf(by).Contains(asked.Host) ? (Rulebook.NotFound, null)
+    public async Task<(Refusal?, Checkout?)> Pay(Actor by, PayDues request, string payerAddress, string origin = "") =>
+        request.Host is not null && !HostsOf(by).Contains(request.Host) ? (Rulebook.NotFound, null)
         : await IsLocked(by) ? (DuesRefusals.Locked, null)
         : await checkouts.Place(
             by.Member,
-            asked.Channel,
-            asked.Host,
-            it => Bill(it, asked.UpTo, asked.Fen, asked.Extra, asked.Note),
-            new PayerVisit(origin, DuesAccounts.Path, payerAddress, asked.Device, asked.WeChatCode)
+            request.Channel,
+            request.Host,
+            it => Bill(it, request.UpTo, request.Fen, request.Extra, request.Note),
+            new PayerVisit(origin, DuesAccounts.Path, payerAddress, request.Device, request.WeChatCode)
         );
 
     /// <summary>A new link replaces the old one. Any payment of a month ends it.</summary>
-    public async Task<(Refusal?, PayLink?)> MakeLink(Actor by, MakePayLink asked)
+    public async Task<(Refusal?, PayLink?)> MakeLink(Actor by, MakePayLink request)
     {
         if (await IsLocked(by))
         {
@@ -190,14 +190,14 @@ public sealed class DuesService(
         }
 
         var link = new PayLink(Ids.New(""), clock.Now().AddHours(24));
-        return (await accounts.Load(by.Member, clock.Now()))!.BillUpTo(asked.UpTo).Total() == 0
+        return (await accounts.Load(by.Member, clock.Now()))!.BillUpTo(request.UpTo).Total() == 0
             ? (DuesRefusals.Nothing, null)
             : (
                 await commands.Run(
                     new Changes().Must(
                         $"""
                         insert into dues_link (member, sha256, last_month, expires_at)
-                        values ({by.Member}, {Hash(link.Token)}, {asked.UpTo}, {link.ExpiresAt})
+                        values ({by.Member}, {Hash(link.Token)}, {request.UpTo}, {link.ExpiresAt})
                         on conflict (member) do update set sha256 = excluded.sha256, last_month = excluded.last_month,
                             expires_at = excluded.expires_at
                         """
@@ -208,10 +208,10 @@ public sealed class DuesService(
             );
     }
 
-    public async Task<(Refusal?, PayLinkView?)> OpenLink(UsePayLink asked)
+    public async Task<(Refusal?, PayLinkView?)> OpenLink(UsePayLink request)
     {
         if (
-            await LinkOf(asked) is not { } link
+            await LinkOf(request) is not { } link
             || await accounts.Load(link.Member, clock.Now()) is not { Home: { } home } account
             || account.BillUpTo(link.LastMonth).Total() is not (> 0 and var fen)
         )
@@ -225,14 +225,14 @@ public sealed class DuesService(
         return (null, new PayLinkView(surname, fen, payee.Channels, payee.Simulated));
     }
 
-    public async Task<(Refusal?, Checkout?)> PayByLink(UsePayLink asked, string payerAddress, string origin) =>
-        await LinkOf(asked) is { } link
+    public async Task<(Refusal?, Checkout?)> PayByLink(UsePayLink request, string payerAddress, string origin) =>
+        await LinkOf(request) is { } link
             ? await checkouts.Place(
                 link.Member,
-                asked.Channel,
+                request.Channel,
                 null,
-                it => Bill(it, link.LastMonth, asked.Fen, 0, ""),
-                new PayerVisit(origin, "/pay", payerAddress, asked.Device, asked.WeChatCode)
+                it => Bill(it, link.LastMonth, request.Fen, 0, ""),
+                new PayerVisit(origin, "/pay", payerAddress, request.Device, request.WeChatCode)
             )
             : (DuesRefusals.Link, null);
 
@@ -312,8 +312,8 @@ public sealed class DuesService(
             );
     }
 
-    public Task<Refusal?> TakeCash(Actor by, string member, TakeCash asked) =>
-        commands.Run(by.Member, asked.RequestId, $"cash {member} {asked.UpTo:O}", async now =>
+    public Task<Refusal?> TakeCash(Actor by, string member, TakeCash request) =>
+        commands.Run(by.Member, request.RequestId, $"cash {member} {request.UpTo:O}", async now =>
         {
             var rights = await directory.RightsOf(by);
             if (await Served(rights, member, now) is not var (account, _, node))
@@ -326,7 +326,7 @@ public sealed class DuesService(
                 return CardRefusals.DuesOwnCash;
             }
 
-            var (id, (refusal, bill)) = (Orders.NewId(), Bill(account, asked.UpTo, asked.Fen, asked.Extra, asked.Note));
+            var (id, (refusal, bill)) = (Orders.NewId(), Bill(account, request.UpTo, request.Fen, request.Extra, request.Note));
             return refusal
                 ?? (
                     await receipts.Issue(
@@ -383,9 +383,9 @@ public sealed class DuesService(
 
     private Task<bool> IsLocked(Actor member) => IdentityLock.IsOn(database, member.Member);
 
-    private Task<StoredLink?> LinkOf(UsePayLink asked) =>
+    private Task<StoredLink?> LinkOf(UsePayLink request) =>
         database.First<StoredLink>(
-            $"select member, last_month from dues_link where sha256 = {Hash(asked.Token)} and expires_at > {clock.Now()}"
+            $"select member, last_month from dues_link where sha256 = {Hash(request.Token)} and expires_at > {clock.Now()}"
         );
 
     /// <summary>

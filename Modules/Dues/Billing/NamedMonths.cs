@@ -34,10 +34,10 @@ internal readonly record struct NamedMonths(string Words, int? Year, int First, 
     /// <param name="last">The last month of the same payment.</param>
     public bool Hold(DateOnly month, DateOnly last)
     {
-        var asked = IsEnd ? last : month;
-        var after = asked.Month - First;
+        var requested = IsEnd ? last : month;
+        var after = requested.Month - First;
         return Year is { } year
-            ? after + ((asked.Year - year) * YearMonths) is >= 0 and var since && since < Count
+            ? after + ((requested.Year - year) * YearMonths) is >= 0 and var since && since < Count
             : (after + YearMonths) % YearMonths < Count;
     }
 

@@ -148,7 +148,7 @@ public sealed class Orders(
     /// <summary>Asks the provider, records what it says and returns the order's state.</summary>
     internal async Task<(OrderState State, ProviderError? Error)> Query(Order order, bool close)
     {
-        var (trade, error) = await Ask(order, close);
+        var (trade, error) = await QueryTrade(order, close);
         // 支付宝 cannot close what it does not know yet, so its link can still be paid until the order expires.
         var staysPayable = trade?.State == TradeState.Unknown && order.Channel == PayChannel.Alipay;
         // Nobody can pay an order whose page was never handed out, so it needs no answer to be closed.
@@ -169,7 +169,7 @@ public sealed class Orders(
     internal Task<Refusal?> Abandon(Order order) =>
         Settle(new Trade(order.Id, TradeState.Closed), recheckAt: clock.Now().AddMinutes(1));
 
-    private Task<(Trade? Trade, ProviderError? Error)> Ask(Order order, bool close) =>
+    private Task<(Trade? Trade, ProviderError? Error)> QueryTrade(Order order, bool close) =>
         merchants.Call(order.Books, order.Channel, Purpose.Query, async provider =>
         {
             await (close ? provider.Close(order.Id) : Task.CompletedTask);
@@ -191,7 +191,7 @@ public sealed class Orders(
     /// <summary>Closes an order that has turned up at the provider since Hub closed it, or finds its payment.</summary>
     private async Task Recheck(Order order)
     {
-        var (trade, _) = await Ask(order, close: true);
+        var (trade, _) = await QueryTrade(order, close: true);
         var isRecorded = trade?.Order == order.Id && await Settle(trade) is null;
         var now = clock.Now();
         // After a day without an answer, the statement has to find the money.

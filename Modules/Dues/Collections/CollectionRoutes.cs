@@ -17,19 +17,19 @@ public sealed class CollectionRoutes : IRoutes
     {
         api.MapLazyPost(
                 "/nodes/{id}/dues/sheet",
-                async (string id, OpenDuesSheet asked, Acting by, DuesSheets sheets) =>
-                    Answers.Either(await sheets.Open(by, id, asked))
+                async (string id, OpenDuesSheet request, Acting by, DuesSheets sheets) =>
+                    Answers.Either(await sheets.Open(by, id, request))
             )
             .Shows(Shown.Dues);
         api.MapLazyPost(
             "/nodes/{id}/dues/collections",
-            async (string id, CollectDues asked, Acting by, DuesCollections dues) =>
-                Answers.Done(await dues.Collect(by, id, asked))
+            async (string id, CollectDues request, Acting by, DuesCollections dues) =>
+                Answers.Done(await dues.Collect(by, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/dues/paid-until",
-            async (string id, EnterPaidUntil asked, Acting by, PaidUntilService dues) =>
-                Answers.Done(await dues.Enter(by, id, asked))
+            async (string id, EnterPaidUntil request, Acting by, PaidUntilService dues) =>
+                Answers.Done(await dues.Enter(by, id, request))
         );
         api.MapLazyPost("/nodes/{id}/dues/transfers", Import).Shows(Shown.Dues).TakesTable();
         api.MapLazyGet("/nodes/{id}/dues/register.xlsx", Register)

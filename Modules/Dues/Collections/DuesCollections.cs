@@ -47,23 +47,23 @@ public sealed class DuesCollections(
     HubCalendar calendar
 ) : IFeature
 {
-    public Task<Refusal?> Collect(Actor by, string node, CollectDues asked) =>
-        commands.Run(by.Member, asked.RequestId, $"collect {node} {asked.Way} {Digest(asked.Lines)}", async now =>
+    public Task<Refusal?> Collect(Actor by, string node, CollectDues request) =>
+        commands.Run(by.Member, request.RequestId, $"collect {node} {request.Way} {Digest(request.Lines)}", async now =>
         {
             var (refusal, scope) = SheetScope.Of(await directory.RightsOf(by), node);
-            var day = asked.Day ?? calendar.DateOf(now);
+            var day = request.Day ?? calendar.DateOf(now);
             refusal ??=
-                asked.Way is not (DuesWay.Cash or DuesWay.Transfer) ? CollectionRefusals.Way
-                : !AreDifferentPeople(asked.Lines?.Select(static it => it?.Member)) ? CollectionRefusals.People
-                : asked.Lines!.Any(static it => it.UpTo is null || it.Fen is null) ? DuesRefusals.Amount
+                request.Way is not (DuesWay.Cash or DuesWay.Transfer) ? CollectionRefusals.Way
+                : !AreDifferentPeople(request.Lines?.Select(static it => it?.Member)) ? CollectionRefusals.People
+                : request.Lines!.Any(static it => it.UpTo is null || it.Fen is null) ? DuesRefusals.Amount
                 : !IsRecent(day, calendar.DateOf(now)) ? CollectionRefusals.Day
                 : null;
-            refusal ??= asked.IsAnother == false ? await AskBooked(scope!, asked.Lines!, day) : null;
+            refusal ??= request.IsAnother == false ? await ValidateBooked(scope!, request.Lines!, day) : null;
             return refusal
                 ?? await Book(
                     scope!,
-                    asked.Way!.Value,
-                    [.. asked.Lines!.Select(it => new Taking(it.Member!, it.UpTo!.Value, it.Fen!.Value, day))],
+                    request.Way!.Value,
+                    [.. request.Lines!.Select(it => new Taking(it.Member!, it.UpTo!.Value, it.Fen!.Value, day))],
                     now
                 );
         });
@@ -113,7 +113,7 @@ public sealed class DuesCollections(
             {
                 var request = OwnRequest(account, branch, owed.Lines[0].Month, owed.UpTo);
                 booked.Then(
-                    await Ask(account, request with { Fen = it.Fen, Way = way, ReceivedOn = it.Day, Line = it.Line })
+                    await CollectNow(account, request with { Fen = it.Fen, Way = way, ReceivedOn = it.Day, Line = it.Line })
                 );
                 continue;
             }
@@ -154,7 +154,7 @@ public sealed class DuesCollections(
             account.Now
         );
 
-    internal async Task<Changes> Ask(DuesAccount account, DuesRequest own)
+    internal async Task<Changes> CollectNow(DuesAccount account, DuesRequest own)
     {
         var request = DuesRequests.Route(own, await directory.Officers(account.Map, own.Desk));
         return new Changes()
@@ -162,7 +162,7 @@ public sealed class DuesCollections(
             .Then(await directory.TellDesks(account.Map, request.Desk));
     }
 
-    private async Task<Refusal?> AskBooked(SheetScope scope, CollectedLine[] lines, DateOnly day)
+    private async Task<Refusal?> ValidateBooked(SheetScope scope, CollectedLine[] lines, DateOnly day)
     {
         var booked = await database.Query<(string Member, long Fen, string Name, string Node)>(
             $"""

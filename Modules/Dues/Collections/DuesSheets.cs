@@ -86,8 +86,8 @@ public sealed class DuesSheets(
     private const int YearMonths = 12;
     private const int FirstYear = 2000;
 
-    public Task<(Refusal?, DuesSheet?)> Open(Actor by, string node, OpenDuesSheet asked) =>
-        Read(by, node, asked.Month, DuesActions.Sheet);
+    public Task<(Refusal?, DuesSheet?)> Open(Actor by, string node, OpenDuesSheet request) =>
+        Read(by, node, request.Month, DuesActions.Sheet);
 
     /// <summary>January to December, for the 党费收缴登记表. A month stands with the branch that it was owed to, also one that has ended.</summary>
     public async Task<(Refusal?, DuesSheet?)> Register(Actor by, string node, int? year)
@@ -121,7 +121,7 @@ public sealed class DuesSheets(
         );
     }
 
-    private async Task<(Refusal?, DuesSheet?)> Read(Actor by, string node, DateOnly? asked, string action)
+    private async Task<(Refusal?, DuesSheet?)> Read(Actor by, string node, DateOnly? requested, string action)
     {
         var (refusal, scope) = SheetScope.Of(await directory.RightsOf(by), node);
         if (scope is null)
@@ -130,7 +130,7 @@ public sealed class DuesSheets(
         }
 
         var now = clock.Now();
-        var month = (asked ?? calendar.DateOf(now)).FirstOfMonth();
+        var month = (requested ?? calendar.DateOf(now)).FirstOfMonth();
         if (month.Year < FirstYear || month.Year > calendar.DateOf(now).Year + 1)
         {
             return (Rulebook.Invalid, null);

@@ -19,26 +19,26 @@ public sealed class PaidUntilService(
     private const string Topic = "paidUntil";
     private const int FirstYear = 2000;
 
-    public Task<Refusal?> Enter(Actor by, string node, EnterPaidUntil asked) =>
+    public Task<Refusal?> Enter(Actor by, string node, EnterPaidUntil request) =>
         commands.Run(
             by.Member,
-            asked.RequestId,
-            $"paid-until {asked.Month:O} {DuesCollections.Digest(asked.Members)}",
+            request.RequestId,
+            $"paid-until {request.Month:O} {DuesCollections.Digest(request.Members)}",
             async now =>
             {
                 var (refusal, scope) = SheetScope.Of(await directory.RightsOf(by), node);
-                if (scope is null || !DuesCollections.AreDifferentPeople(asked.Members))
+                if (scope is null || !DuesCollections.AreDifferentPeople(request.Members))
                 {
                     return refusal ?? CollectionRefusals.People;
                 }
 
-                var loaded = await accounts.Load(asked.Members!, now, default);
-                if (loaded.Count < asked.Members!.Length || !loaded.TrueForAll(it => scope.Has(it.Payer.Node)))
+                var loaded = await accounts.Load(request.Members!, now, default);
+                if (loaded.Count < request.Members!.Length || !loaded.TrueForAll(it => scope.Has(it.Payer.Node)))
                 {
                     return Rulebook.NotFound;
                 }
 
-                var month = asked.Month?.FirstOfMonth();
+                var month = request.Month?.FirstOfMonth();
                 if (loaded.Find(it => Obstacle(it, month) is not null) is { } wrong)
                 {
                     return Obstacle(wrong, month)!.About(wrong.Payer.Name);
@@ -95,7 +95,7 @@ public sealed class PaidUntilService(
             if (isOwn && month is { } last && account.WouldSettle(last).ToList() is [var first, ..])
             {
                 var request = DuesCollections.OwnRequest(account, account.Home!.Id, first, last);
-                changes.Then(await collections.Ask(account, request with { Receipt = DuesMonth.BeforeHub }));
+                changes.Then(await collections.CollectNow(account, request with { Receipt = DuesMonth.BeforeHub }));
             }
             else if (account.EnterPaidUntil(month))
             {

@@ -62,11 +62,11 @@ internal sealed class TransferLines(TableReading reading, string books)
                 sheet.Where(static it => it.Direction is null or 1).Sum(static it => it.Fen ?? 0),
                 incoming.Where(it => it.Row.Sheet == sheet.Key).Sum(static it => it.Fen)
             );
-            AskUnstated([.. sheet]);
+            DoubtUnstated([.. sheet]);
         }
 
-        incoming.ForEach(AskPurpose);
-        AskReturned(incoming, all.Where(static it => it.Direction == -1 || IsRefund(it.Row)));
+        incoming.ForEach(DoubtPurpose);
+        DoubtReturned(incoming, all.Where(static it => it.Direction == -1 || IsRefund(it.Row)));
         return incoming;
     }
 
@@ -98,7 +98,7 @@ internal sealed class TransferLines(TableReading reading, string books)
     }
 
     /// <summary>A list of payments needs no directions, and a sign is one. But where other lines have a word for theirs, none is not income.</summary>
-    private void AskUnstated(List<Movement> sheet)
+    private void DoubtUnstated(List<Movement> sheet)
     {
         if (
             sheet[0].Row.Sheet.Has(Direction)
@@ -191,7 +191,7 @@ internal sealed class TransferLines(TableReading reading, string books)
         return stated ?? (saysOut ? -1 : others.Min());
     }
 
-    private void AskPurpose(TransferLine line)
+    private void DoubtPurpose(TransferLine line)
     {
         var row = line.Row;
         (string Text, bool IsByPayer)[] cells =
@@ -247,7 +247,7 @@ internal sealed class TransferLines(TableReading reading, string books)
     }
 
     /// <summary>Money that goes back takes the latest payment of its payer, one of the same amount if there is one.</summary>
-    private void AskReturned(List<TransferLine> incoming, IEnumerable<Movement> outgoing)
+    private void DoubtReturned(List<TransferLine> incoming, IEnumerable<Movement> outgoing)
     {
         var (byParty, byAmount) = (
             incoming.ToLookup(static it => TableNames.Key(it.Party)),

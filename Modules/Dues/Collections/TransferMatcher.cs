@@ -155,8 +155,8 @@ internal sealed class TransferMatcher(
         }
 
         // Saying whose it is answers what was asked before. That this person has such a receipt, or owes other months, may be news.
-        var isTwice = AskTwice(line, account.Payer.Id, line.Fen);
-        var isForOtherMonths = AskMonths(line, Covered(account, line.Fen));
+        var isTwice = DoubtTwice(line, account.Payer.Id, line.Fen);
+        var isForOtherMonths = DoubtMonths(line, Covered(account, line.Fen));
         if (answered is not null && (!(isTwice || isForOtherMonths) || answered == sure))
         {
             reading.Confirm(line.Row);
@@ -166,7 +166,7 @@ internal sealed class TransferMatcher(
     }
 
     /// <summary>True where it would pay a month that it does not name, and nobody has said that it shall.</summary>
-    private bool AskMonths(TransferLine line, DuesBill? bill)
+    private bool DoubtMonths(TransferLine line, DuesBill? bill)
     {
         NamedMonths[] named = [.. line.SaysMonths.SelectMany(NamedMonths.In)];
         if (
@@ -197,7 +197,7 @@ internal sealed class TransferMatcher(
     }
 
     /// <summary>True where the payment may have a receipt already, and nobody has said that it is another.</summary>
-    private bool AskTwice(TransferLine line, string member, long fen)
+    private bool DoubtTwice(TransferLine line, string member, long fen)
     {
         if (line.NearKeys.Any(it => known.HolderOf(it) == member))
         {
@@ -250,12 +250,12 @@ internal sealed class TransferMatcher(
             || (first.Key != first.EarlierKey && second.Key != second.EarlierKey)
         );
 
-    private TransferMatch Split(TransferLine line, TransferMatch match, List<ShareChoice> asked)
+    private TransferMatch Split(TransferLine line, TransferMatch match, List<ShareChoice> requested)
     {
         if (
-            asked.Exists(it => it.Fen <= 0 || it.Fen > line.Fen || !_byId.ContainsKey(it.Member))
-            || asked.Sum(static it => it.Fen) != line.Fen
-            || !DuesCollections.AreDifferentPeople(asked.Select(static it => it.Member))
+            requested.Exists(it => it.Fen <= 0 || it.Fen > line.Fen || !_byId.ContainsKey(it.Member))
+            || requested.Sum(static it => it.Fen) != line.Fen
+            || !DuesCollections.AreDifferentPeople(requested.Select(static it => it.Member))
         )
         {
             reading.Problems.Add(
@@ -274,14 +274,14 @@ internal sealed class TransferMatcher(
 
         TransferShare[] shares =
         [
-            .. asked.Select(it => new TransferShare(it.Member, it.Fen, Covered(_byId[it.Member], it.Fen))),
+            .. requested.Select(it => new TransferShare(it.Member, it.Fen, Covered(_byId[it.Member], it.Fen))),
         ];
         if (shares.Any(static it => it.Covers is null))
         {
             return match with { State = MatchState.NoFit, Shares = shares };
         }
 
-        if (asked.Exists(it => AskTwice(line, it.Member, it.Fen) || AskTwice(line, it.Member, line.Fen)))
+        if (requested.Exists(it => DoubtTwice(line, it.Member, it.Fen) || DoubtTwice(line, it.Member, line.Fen)))
         {
             return match with { Shares = shares };
         }

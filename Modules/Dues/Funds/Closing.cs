@@ -58,15 +58,15 @@ public sealed class Closing(
 {
     private const int MaxMonthsBack = 24;
 
-    public Task<Refusal?> Open(Actor by, string node, OpenBooks asked) =>
-        commands.Run(by.Member, asked.RequestId, $"books {node}", async now =>
+    public Task<Refusal?> Open(Actor by, string node, OpenBooks request) =>
+        commands.Run(by.Member, request.RequestId, $"books {node}", async now =>
         {
             var rights = await directory.RightsOf(by);
-            var (map, month, balances) = (rights.Map, calendar.DateOf(now).FirstOfMonth(), asked.Balances ?? []);
+            var (map, month, balances) = (rights.Map, calendar.DateOf(now).FirstOfMonth(), request.Balances ?? []);
             return !rights.Serves(node) ? rights.Denied
                 : map.Find(node) is not { MayKeepBooks: true, DissolvedAt: null } committee ? FundsRefusals.Level
                 : committee.FirstMonth is not null ? FundsRefusals.Twice
-                : asked.FirstMonth?.FirstOfMonth() is not { } first
+                : request.FirstMonth?.FirstOfMonth() is not { } first
                 || first < month.AddMonths(-MaxMonthsBack)
                 || first > month.AddYears(1)
                     ? FundsRefusals.FirstMonth
@@ -80,8 +80,8 @@ public sealed class Closing(
                     .Audit(FundActions.Open, "");
         });
 
-    public Task<Refusal?> Close(Actor by, string node, CloseBooksMonth asked) =>
-        commands.Run(by.Member, asked.RequestId, $"close {node} {asked.Month:O}", async now =>
+    public Task<Refusal?> Close(Actor by, string node, CloseBooksMonth request) =>
+        commands.Run(by.Member, request.RequestId, $"close {node} {request.Month:O}", async now =>
         {
             var rights = await directory.RightsOf(by);
             if (!rights.Serves(node) || rights.Map.Find(node)?.FirstMonth is null)
@@ -90,7 +90,7 @@ public sealed class Closing(
             }
 
             var books = await BooksState.ReadOwn(database, rights.Map, node);
-            return asked is not { Month: { } day, Cash: { } cash } ? Rulebook.Invalid
+            return request is not { Month: { } day, Cash: { } cash } ? Rulebook.Invalid
                 : day >= books.FirstMonth && day < books.OpenMonth ? new Changes()
                 : day.FirstOfMonth() != books.OpenMonth ? FundsRefusals.Month
                 : await Obstacle(books, now) is { } obstacle ? obstacle

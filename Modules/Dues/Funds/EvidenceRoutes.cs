@@ -56,7 +56,7 @@ public sealed class EvidenceRoutes : IRoutes
             size.MaxRequestBodySize = PictureUpload.MaxBody;
         }
 
-        using var turn = await allowance.AskAsync(
+        using var turn = await allowance.ReserveAsync(
             by.Actor.Member,
             context.Request.ContentLength ?? MediaStore.MaxBytes,
             ownLimit: false,

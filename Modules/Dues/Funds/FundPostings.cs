@@ -123,7 +123,7 @@ public sealed class FundPostings(
                     );
             case FundKind.Reverse:
                 var wrong = await queries.Entry(it.Subject);
-                return FundReversals.Ask(wrong, it.Node) is { } refusal ? refusal
+                return FundReversals.Validate(wrong, it.Node) is { } refusal ? refusal
                     : wrong!.Kind is not (FundKind.Income or FundKind.Spend)
                         ? await reversals.Post(books, it, wrong, now)
                     : new Changes()

@@ -140,7 +140,7 @@ public sealed class FundQueries(
         var operated = rights
             .By.Offices.Select(it => rights.Map.Find(it.Node))
             .OfType<BooksNode>()
-            .Where(it => it.Parent is null && Rights.AskOperator(rights.By) is null);
+            .Where(it => it.Parent is null && Rights.AuthorizeOperator(rights.By) is null);
         // Books without a finance officer of their own are kept from above.
         var kept = rights
             .Map.BooksKeptBy([.. rights.Desks.SelectMany(rights.ServedBelow)])
@@ -272,7 +272,7 @@ public sealed class FundQueries(
                 )
             ).ToPage(page);
 
-    public async Task<FundReportView?> Report(Actor by, string id, int? asked)
+    public async Task<FundReportView?> Report(Actor by, string id, int? requested)
     {
         var rights = await directory.RightsOf(by);
         if (
@@ -298,7 +298,7 @@ public sealed class FundQueries(
             books is not null && rights.Oversees(id)
                 ? [.. Enumerable.Range(books.FirstMonth.Year, Math.Max(1, Today.Year - books.FirstMonth.Year + 1))]
                 : closed;
-        var year = years.Contains(asked ?? 0) ? asked!.Value : closed.LastOrDefault(years.LastOrDefault(Today.Year));
+        var year = years.Contains(requested ?? 0) ? requested!.Value : closed.LastOrDefault(years.LastOrDefault(Today.Year));
         var reports = new List<FundReport>();
         // A branch's secretary gets the committee's figures only once the year is closed, like any member.
         foreach (

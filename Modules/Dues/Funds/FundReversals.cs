@@ -25,7 +25,7 @@ public sealed class FundReversals(HubDatabase database, FundQueries queries, Ord
             };
 
     /// <summary>Whether officers of this organisation may reverse the entry.</summary>
-    internal static Refusal? Ask(FundEntry? wrong, string node) =>
+    internal static Refusal? Validate(FundEntry? wrong, string node) =>
         wrong is null || (wrong.Node != node && wrong.Target != node) ? Rulebook.NotFound
         : IsFinal(wrong) ? FundsRefusals.Final
         : wrong.State == FundState.Reversed ? FundsRefusals.Twice

@@ -27,8 +27,8 @@ public sealed class FundRoutes : IRoutes
             )
             .Shows(Shown.Office);
         api.MapLazyPost("/nodes/{id}/funds/entries", Make).Creates();
-        api.MapLazyPost("/funds/entries/{id}", async (string id, SignFundEntry asked, Acting by, FundService funds) =>
-            Answers.Done(await funds.Sign(by, id, asked))
+        api.MapLazyPost("/funds/entries/{id}", async (string id, SignFundEntry request, Acting by, FundService funds) =>
+            Answers.Done(await funds.Sign(by, id, request))
         );
         api.MapLazyGet("/nodes/{id}/funds/report", async (string id, int? year, Acting by, FundQueries funds) =>
             Answers.Found(await funds.Report(by, id, year))
@@ -37,8 +37,8 @@ public sealed class FundRoutes : IRoutes
             .Shows(Shown.Office, FundActions.Export)
             .Produces<Stream>(contentType: Workbook.ContentType);
 
-        api.MapLazyPost("/books/{id}", async (string id, OpenBooks asked, Acting by, Closing closing) =>
-            Answers.Done(await closing.Open(by, id, asked))
+        api.MapLazyPost("/books/{id}", async (string id, OpenBooks request, Acting by, Closing closing) =>
+            Answers.Done(await closing.Open(by, id, request))
         );
         api.MapLazyGet(
             "/books/{id}/vouchers",
@@ -51,8 +51,8 @@ public sealed class FundRoutes : IRoutes
         api.MapLazyPost("/books/{id}/statements", async (string id, Acting by, Statements statements) =>
             Answers.Done(await statements.Fetch(by, id))
         );
-        api.MapLazyPost("/books/{id}/close", async (string id, CloseBooksMonth asked, Acting by, Closing closing) =>
-            Answers.Done(await closing.Close(by, id, asked))
+        api.MapLazyPost("/books/{id}/close", async (string id, CloseBooksMonth request, Acting by, Closing closing) =>
+            Answers.Done(await closing.Close(by, id, request))
         );
         api.MapLazyGet("/books/{id}/closed", async (string id, DateOnly? month, Acting by, Closing closing) =>
                 await closing.File(by, id, month ?? default) is { } bytes
@@ -102,9 +102,9 @@ public sealed class FundRoutes : IRoutes
         );
     }
 
-    private static async Task<Answer<MadeEntryView>> Make(string id, MakeFundEntry asked, Acting by, FundService funds)
+    private static async Task<Answer<MadeEntryView>> Make(string id, MakeFundEntry request, Acting by, FundService funds)
     {
-        var (refusal, entry) = await funds.Make(by, id, asked);
+        var (refusal, entry) = await funds.Make(by, id, request);
         return refusal ?? Answers.Created(new MadeEntryView(entry));
     }
 

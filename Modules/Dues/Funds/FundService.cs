@@ -21,26 +21,26 @@ public sealed class FundService(
 ) : IFeature
 {
     /// <summary>Answers the entry's id.</summary>
-    public Task<CommandOutcome> Make(Actor by, string node, MakeFundEntry asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"funds {node} {asked.Kind} {asked.Fen}", async now =>
+    public Task<CommandOutcome> Make(Actor by, string node, MakeFundEntry request) =>
+        commands.RunFor(by.Member, request.RequestId, $"funds {node} {request.Kind} {request.Fen}", async now =>
         {
             var rights = await directory.RightsOf(by);
             var (finance, leads) = (rights.Serves(node), rights.Leads(node));
-            var wrong = asked.Kind == FundKind.Reverse ? await queries.Entry(asked.Subject) : null;
-            var isPresentation = (wrong?.Kind ?? asked.Kind) == FundKind.Present;
+            var wrong = request.Kind == FundKind.Reverse ? await queries.Entry(request.Subject) : null;
+            var isPresentation = (wrong?.Kind ?? request.Kind) == FundKind.Present;
             var mayMake =
                 isPresentation ? leads
-                : OpeningBalances.IsCorrection(asked.Kind, asked.Account)
+                : OpeningBalances.IsCorrection(request.Kind, request.Account)
                     ? finance && rights.Serves(rights.Map.Committee(node)?.Id)
-                : finance || (leads && asked.Kind is null or FundKind.Spend or FundKind.Ask or FundKind.Allocate);
+                : finance || (leads && request.Kind is null or FundKind.Spend or FundKind.Ask or FundKind.Allocate);
             if (!mayMake)
             {
                 return rights.Denied;
             }
 
-            if (asked.Kind is not { } kind || await BooksState.Read(database, rights.Map, node) is not { } books)
+            if (request.Kind is not { } kind || await BooksState.Read(database, rights.Map, node) is not { } books)
             {
-                return asked.Kind is null ? Rulebook.Invalid : FundsRefusals.NoBooks;
+                return request.Kind is null ? Rulebook.Invalid : FundsRefusals.NoBooks;
             }
 
             var needs =
@@ -52,16 +52,16 @@ public sealed class FundService(
                 : FundSigner.Secretary;
             var (refusal, it) = await Complete(
                 books,
-                asked,
+                request,
                 new FundEntry(
                     Ids.New("e-"),
                     kind,
                     FundState.Pending,
                     rights.Map.Branch(node)!.Id,
-                    asked.Source ?? FundSource.Dues,
+                    request.Source ?? FundSource.Dues,
                     0,
-                    PlainText.Clean(asked.Memo),
-                    PlainText.Clean(asked.Document),
+                    PlainText.Clean(request.Memo),
+                    PlainText.Clean(request.Document),
                     by.Member,
                     by.Name,
                     now,
@@ -72,8 +72,8 @@ public sealed class FundService(
                 kind is FundKind.Income or FundKind.Reverse
                 || (needs != FundSigner.Nobody && kind is not (FundKind.Return or FundKind.Remit or FundKind.Handover));
             refusal ??=
-                Texts.Read(() => asked.Memo, required: needsMemo) is null
-                || Texts.Optional(() => asked.Document) is null
+                Texts.Read(() => request.Memo, required: needsMemo) is null
+                || Texts.Optional(() => request.Document) is null
                     ? DuesRefusals.Note
                 : UsesClosedAccount(rights.Map, it) ? FundsRefusals.AccountClosed
                 : it.Once is not null
@@ -108,8 +108,8 @@ public sealed class FundService(
                     .Answer(it.Id);
         });
 
-    public Task<Refusal?> Sign(Actor by, string id, SignFundEntry asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{id} {asked.From} {asked.Agree}", async now =>
+    public Task<Refusal?> Sign(Actor by, string id, SignFundEntry request) =>
+        commands.Run(by.Member, request.RequestId, $"{id} {request.From} {request.Agree}", async now =>
         {
             var rights = await directory.RightsOf(by);
             if (
@@ -124,10 +124,10 @@ public sealed class FundService(
 
             var barred = it.Check(rights);
             var mine = barred is null;
-            Changes signed = (it.State, asked.Agree) switch
+            Changes signed = (it.State, request.Agree) switch
             {
                 (_, null) => Rulebook.Invalid,
-                _ when asked.From != it.State => FundsRefusals.State,
+                _ when request.From != it.State => FundsRefusals.State,
                 (FundState.Pending, false) when mine || it.MadeBy == by.Member => new Changes().Must(
                     $"update fund_entry set state = 'Refused', once = null, signed_name = {by.Name} where id = {id} and state = 'Pending'"
                 ),
@@ -139,7 +139,7 @@ public sealed class FundService(
                     .Must($"update fund_entry set signed_name = {by.Name} where id = {id}")
                     .Then(await postings.Post(books, it, now)),
                 (FundState.InTransit, true) => await postings.Arrive(it, now),
-                (FundState.InTransit, false) when asked.Reason is not null => Texts.Required(() => asked.Reason)
+                (FundState.InTransit, false) when request.Reason is not null => Texts.Required(() => request.Reason)
                     is { } reason
                     ? await reversals.Refuse(books, it, by, reason, now)
                     : DuesRefusals.Note,
@@ -147,7 +147,7 @@ public sealed class FundService(
             };
             var notice = new FlowNotice(
                 Flow.FundEntry,
-                asked.Agree == true,
+                request.Agree == true,
                 rights.Map.NameOf(it.Node),
                 $"/org/funds?node={it.Node}"
             );
@@ -161,7 +161,7 @@ public sealed class FundService(
         });
 
     /// <summary>Art. 19 lists what dues may pay for.</summary>
-    private static Refusal? AskPurpose(FundEntry it) =>
+    private static Refusal? ValidatePurpose(FundEntry it) =>
         it.Account is not (>= FundAccount.Training and < FundAccount.Remitted) ? Rulebook.Invalid
         : it is { Source: FundSource.Dues, Account: >= FundAccount.Activities } ? FundsRefusals.Purpose
         : null;
@@ -180,7 +180,7 @@ public sealed class FundService(
             : [];
 
     /// <summary>Takes from the request what the kind needs, and works out the amounts that nobody types.</summary>
-    private async Task<(Refusal?, FundEntry)> Complete(BooksState books, MakeFundEntry asked, FundEntry it)
+    private async Task<(Refusal?, FundEntry)> Complete(BooksState books, MakeFundEntry request, FundEntry it)
     {
         var (map, balances, today, isCommittee) = (
             books.Map,
@@ -188,15 +188,15 @@ public sealed class FundService(
             calendar.DateOf(it.At),
             it.Node == books.Id
         );
-        var typed = it with { Fen = asked.Fen, Account = asked.Account };
-        var amount = asked.Fen is > 0 and <= Money.Max ? null : DuesRefusals.Amount;
+        var typed = it with { Fen = request.Fen, Account = request.Account };
+        var amount = request.Fen is > 0 and <= Money.Max ? null : DuesRefusals.Amount;
         var below =
-            map.Branch(asked.Target) is { } target
+            map.Branch(request.Target) is { } target
             && map.Above(target.Id)?.Id == it.Node
             && map.Books(target.Id) is not null
                 ? target.Id
                 : null;
-        var year = asked.Year ?? today.Year - 1;
+        var year = request.Year ?? today.Year - 1;
         var yearly = it with
         {
             Source = FundSource.Dues,
@@ -206,8 +206,8 @@ public sealed class FundService(
         var correction = it with
         {
             Source = FundSource.Dues,
-            Subject = asked.Subject,
-            Once = $"{it.Kind}/{asked.Subject}",
+            Subject = request.Subject,
+            Once = $"{it.Kind}/{request.Subject}",
             Guarded = true,
         };
         switch (it.Kind)
@@ -217,7 +217,7 @@ public sealed class FundService(
                 return (
                     amount
                         ?? (
-                            asked.Account
+                            request.Account
                                 is not (FundAccount.FromAbove or (>= FundAccount.Interest and < FundAccount.Training))
                                 ? Rulebook.Invalid
                             : !isCommittee && it.Source == FundSource.Dues ? FundsRefusals.Level
@@ -226,15 +226,15 @@ public sealed class FundService(
                     typed
                 );
             case FundKind.Spend:
-                return (amount ?? AskPurpose(typed)) is { } invalid
+                return (amount ?? ValidatePurpose(typed)) is { } invalid
                     ? (invalid, it)
-                    : await evidence.Attach(map, asked, typed with { Subject = asked.Subject });
+                    : await evidence.Attach(map, request, typed with { Subject = request.Subject });
             case FundKind.Ask:
                 var above = map.Above(it.Node)?.Id;
                 return (
                     amount
-                        ?? AskPurpose(typed)
-                        ?? (above is null || (asked.Target ?? above) != above ? FundsRefusals.Level : null),
+                        ?? ValidatePurpose(typed)
+                        ?? (above is null || (request.Target ?? above) != above ? FundsRefusals.Level : null),
                     typed with
                     {
                         Target = above,
@@ -242,12 +242,12 @@ public sealed class FundService(
                 );
             case FundKind.Allocate when below is not null:
                 return (
-                    amount ?? AskPurpose(typed),
+                    amount ?? ValidatePurpose(typed),
                     typed with
                     {
                         Target = below,
-                        Subject = asked.Subject,
-                        Once = asked.Subject is null ? null : correction.Once,
+                        Subject = request.Subject,
+                        Once = request.Subject is null ? null : correction.Once,
                     }
                 );
             case FundKind.Return or FundKind.Remit or FundKind.Present when year < 2000 || year >= today.Year:
@@ -257,11 +257,11 @@ public sealed class FundService(
                 var returned = await database.First<string>(
                     $"select id from fund_entry where target = {below} and kind = 'Return' and year = {year} and state not in ('Refused', 'Reversed')"
                 );
-                return asked.Percent is not (> 0 and <= 100) ? (FundsRefusals.Year, it)
+                return request.Percent is not (> 0 and <= 100) ? (FundsRefusals.Year, it)
                     : returned is not null ? (FundsRefusals.Twice, it)
                     : paidIn > 0 && (await queries.Payers([below], year)).Any < DuesBatches.MinPayers
                         ? (FundsRefusals.Few, it)
-                    : IfAny(yearly with { Target = below, Fen = Money.Share(paidIn, asked.Percent.Value, 100) });
+                    : IfAny(yearly with { Target = below, Fen = Money.Share(paidIn, request.Percent.Value, 100) });
             case FundKind.Remit
                 when isCommittee && (map.Above(it.Node) is not null || map.Find(it.Node)!.Parent is null):
                 return IfAny(
@@ -279,9 +279,9 @@ public sealed class FundService(
                     amount,
                     it with
                     {
-                        Fen = asked.Fen,
+                        Fen = request.Fen,
                         Source = FundSource.PreTax,
-                        Year = asked.Year ?? today.Year,
+                        Year = request.Year ?? today.Year,
                     }
                 );
             case FundKind.Deposit:
@@ -293,15 +293,15 @@ public sealed class FundService(
                         Guarded = true,
                     }
                 );
-            case FundKind.Settle when isCommittee && map.Books(asked.Target) is not null:
+            case FundKind.Settle when isCommittee && map.Books(request.Target) is not null:
                 return IfAny(
                     it with
                     {
                         Fen = books
                             .Debts()
-                            .FirstOrDefault(debt => (debt.Node, debt.Source) == (asked.Target, it.Source))
+                            .FirstOrDefault(debt => (debt.Node, debt.Source) == (request.Target, it.Source))
                             ?.Fen,
-                        Target = asked.Target,
+                        Target = request.Target,
                         Guarded = true,
                     }
                 );
@@ -324,8 +324,8 @@ public sealed class FundService(
                     }
                 );
             case FundKind.Reverse:
-                var wrong = await queries.Entry(asked.Subject);
-                return FundReversals.Ask(wrong, it.Node) is { } refusal
+                var wrong = await queries.Entry(request.Subject);
+                return FundReversals.Validate(wrong, it.Node) is { } refusal
                     ? (refusal, it)
                     : (
                         null,
@@ -337,7 +337,7 @@ public sealed class FundService(
                             Guarded = wrong.Guarded,
                         }
                     );
-            case FundKind.Void when await CollectionAt(map, it.Node, asked.Subject) is [var last, ..] all:
+            case FundKind.Void when await CollectionAt(map, it.Node, request.Subject) is [var last, ..] all:
                 return (
                     null,
                     correction with
@@ -347,29 +347,29 @@ public sealed class FundService(
                     }
                 );
             case FundKind.Void:
-                return await receipts.Find(asked.Subject) is { } receipt && map.Branch(receipt.Node)?.Id == it.Node
+                return await receipts.Find(request.Subject) is { } receipt && map.Branch(receipt.Node)?.Id == it.Node
                     ? (null, correction with { Fen = receipt.Fen, Document = $"{receipt.Year}-{receipt.Number:D6}" })
                     : (Rulebook.NotFound, it);
             case FundKind.Refund or FundKind.Keep:
                 // The money is either sent back or kept, so the two share a key.
-                return await orders.Find(asked.Subject) is { } order && map.Branch(order.Books)?.Id == it.Node
+                return await orders.Find(request.Subject) is { } order && map.Branch(order.Books)?.Id == it.Node
                     ? (null, correction with { Fen = order.Paid, Once = $"{OrderState.Unmatched}/{order.Id}" })
                     : (Rulebook.NotFound, it);
             case FundKind.Repay:
-                return await refunds.Find(asked.Subject) is { } refund && map.Branch(refund.Books)?.Id == it.Node
+                return await refunds.Find(request.Subject) is { } refund && map.Branch(refund.Books)?.Id == it.Node
                     ? (null, correction with { Fen = refund.Fen })
                     : (Rulebook.NotFound, it);
-            case FundKind.Adjust when asked.Account == FundAccount.Surplus:
-                return OpeningBalances.Complete(books, it, asked.Fen);
+            case FundKind.Adjust when request.Account == FundAccount.Surplus:
+                return OpeningBalances.Complete(books, it, request.Fen);
             case FundKind.Adjust:
-                return await queries.OpenLine(map, it.Node, asked.Subject) is not { } line
+                return await queries.OpenLine(map, it.Node, request.Subject) is not { } line
                     ? (Rulebook.NotFound, it)
                     : (
-                        asked.Account is FundAccount.Bank or FundAccount.Fees ? null : Rulebook.Invalid,
+                        request.Account is FundAccount.Bank or FundAccount.Fees ? null : Rulebook.Invalid,
                         correction with
                         {
                             Fen = line.Booked - line.Fen,
-                            Account = asked.Account,
+                            Account = request.Account,
                         }
                     );
             default:

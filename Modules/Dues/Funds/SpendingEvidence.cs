@@ -47,19 +47,19 @@ public sealed class SpendingEvidence(
             : null;
 
     /// <summary>Adds the evidence to an entry, or says what is missing.</summary>
-    internal async Task<(Refusal?, FundEntry)> Attach(BooksMap map, MakeFundEntry asked, FundEntry it)
+    internal async Task<(Refusal?, FundEntry)> Attach(BooksMap map, MakeFundEntry request, FundEntry it)
     {
-        var decided = asked.Minutes is null ? asked.DecidedOn : await HeldOn(map, it.Node, asked.Minutes);
+        var decided = request.Minutes is null ? request.DecidedOn : await HeldOn(map, it.Node, request.Minutes);
         var uploaded =
-            await media.FindAsync(asked.Attachment ?? "") is { Purpose: MediaPurpose.Invoice } upload
+            await media.FindAsync(request.Attachment ?? "") is { Purpose: MediaPurpose.Invoice } upload
             && upload.Owner == it.MadeBy;
         return (
             uploaded && decided <= calendar.DateOf(it.At) ? null : FundsRefusals.Decision,
             it with
             {
                 DecidedOn = decided,
-                Minutes = asked.Minutes,
-                Attachment = asked.Attachment,
+                Minutes = request.Minutes,
+                Attachment = request.Attachment,
             }
         );
     }

@@ -32,7 +32,7 @@ public sealed record Constituency(NodeRow Node, Actor By)
         By.TrustedOffices.Any(office => office.Node == Node.Id && !Rights.IsPostOfWork(office.Role));
 
     /// <summary>The root's level above is outside the hub, so the root's own officers record what it decides.</summary>
-    public bool IsAbove => Rights.AskAppoint(By, Role.Secretary, Node.Kind, Node.Path) is null;
+    public bool IsAbove => Rights.AuthorizeAppoint(By, Role.Secretary, Node.Kind, Node.Path) is null;
 
     /// <summary>The level above can step in, because a new branch has no committee yet.</summary>
     public bool Organises => IsOnCommittee || IsAbove;

@@ -99,7 +99,7 @@ public sealed class ElectionQueries(
             return null;
         }
 
-        var approves = ElectionRules.AskAbove(unit, election) is null;
+        var approves = ElectionRules.ValidateAbove(unit, election) is null;
         var outgoing =
             approves && election.Stage == ElectionStage.Elected
                 ? await offices.Committee(election.Node, clock.Now())
@@ -110,7 +110,7 @@ public sealed class ElectionQueries(
             unit.IsMember,
             unit.Organises,
             approves,
-            MayCancel: ElectionRules.AskCancel(unit, election) is null,
+            MayCancel: ElectionRules.ValidateCancel(unit, election) is null,
             IsRoot: unit.Node.Parent is null,
             PhonesAllowed: await phones.Allows(election.Node, calendar.DateOf(clock.Now())),
             Own: await Suggested($"s.election = {id} and s.member = {by.Member}"),
@@ -166,7 +166,7 @@ public sealed class ElectionQueries(
         {
             if (
                 await constituencies.Find(officer, election.Node) is { } unit
-                && ElectionRules.AskAbove(unit, election) is null
+                && ElectionRules.ValidateAbove(unit, election) is null
             )
             {
                 var kind = election.Stage == ElectionStage.Proposed ? MatterKind.Candidates : MatterKind.Elected;

@@ -27,8 +27,8 @@ public sealed class ElectionRoutes : IRoutes
         );
         api.MapLazyPost(
                 "/nodes/{id}/elections",
-                async (string id, CallElection asked, Acting by, ElectionService elections) =>
-                    StartedView.Of(await elections.Call(by, id, asked))
+                async (string id, CallElection request, Acting by, ElectionService elections) =>
+                    StartedView.Of(await elections.Call(by, id, request))
             )
             .Creates();
         api.MapLazyGet("/elections/{id}", async (string id, Acting by, ElectionQueries queries) =>
@@ -43,46 +43,46 @@ public sealed class ElectionRoutes : IRoutes
             .Shows(Shown.Roster);
         api.MapLazyPost(
             "/elections/{id}/suggest",
-            async (string id, SuggestNames asked, Acting by, ElectionService elections) =>
-                Answers.Done(await elections.Suggest(by, id, asked))
+            async (string id, SuggestNames request, Acting by, ElectionService elections) =>
+                Answers.Done(await elections.Suggest(by, id, request))
         );
         api.MapLazyPost(
             "/elections/{id}/candidates",
-            async (string id, ProposeCandidates asked, Acting by, ElectionService elections) =>
-                Answers.Done(await elections.Propose(by, id, asked))
+            async (string id, ProposeCandidates request, Acting by, ElectionService elections) =>
+                Answers.Done(await elections.Propose(by, id, request))
         );
         api.MapLazyPost(
             "/elections/{id}/consent",
-            async (string id, ConsentToCandidates asked, Acting by, ElectionService elections) =>
-                Answers.Done(await elections.Consent(by, id, asked))
+            async (string id, ConsentToCandidates request, Acting by, ElectionService elections) =>
+                Answers.Done(await elections.Consent(by, id, request))
         );
         api.MapLazyPost(
             "/elections/{id}/method",
-            async (string id, ProposeMethod asked, Acting by, ElectionService elections) =>
-                Answers.Done(await elections.SetMethod(by, id, asked))
+            async (string id, ProposeMethod request, Acting by, ElectionService elections) =>
+                Answers.Done(await elections.SetMethod(by, id, request))
         );
         api.MapLazyPost(
             "/elections/{id}/portfolios",
-            async (string id, SharePortfolios asked, Acting by, ElectionService elections) =>
-                Answers.Done(await elections.Share(by, id, asked))
+            async (string id, SharePortfolios request, Acting by, ElectionService elections) =>
+                Answers.Done(await elections.Share(by, id, request))
         );
         api.MapLazyPost(
             "/elections/{id}/confirm",
-            async (string id, ConfirmElection asked, Acting by, ElectionService elections) =>
-                Answers.Done(await elections.Confirm(by, id, asked))
+            async (string id, ConfirmElection request, Acting by, ElectionService elections) =>
+                Answers.Done(await elections.Confirm(by, id, request))
         );
         api.MapLazyPost(
             "/elections/{id}/cancel",
-            async (string id, GiveReason asked, Acting by, ElectionService elections) =>
-                Answers.Done(await elections.Cancel(by, id, asked))
+            async (string id, GiveReason request, Acting by, ElectionService elections) =>
+                Answers.Done(await elections.Cancel(by, id, request))
         );
         api.MapLazyPost("/stroke-order", Sort).AlwaysOn();
         api.MapLazyGet("/approvals", Waiting).AlwaysOn();
     }
 
     /// <summary>Shows the order in which these names would stand on a ballot.</summary>
-    private static Answer<BallotName[]> Sort(SortNames asked) =>
-        asked.Names is { Length: <= ElectionRules.MaxCandidates } names && names.All(static name => name is not null)
+    private static Answer<BallotName[]> Sort(SortNames request) =>
+        request.Names is { Length: <= ElectionRules.MaxCandidates } names && names.All(static name => name is not null)
             ? StrokeOrder.Sort(
                 [.. names.Select(static (name, place) => new BallotName(name, place, !StrokeOrder.Knows(name)))],
                 static it => it.Name

@@ -54,17 +54,17 @@ public static class ElectionRules
             static race => race.Seats > 0
         );
 
-    public static Refusal? AskCall(Constituency unit, CallElection asked, int fullMembers) =>
-        asked switch
+    public static Refusal? ValidateCall(Constituency unit, CallElection request, int fullMembers) =>
+        request switch
         {
             _ when !unit.Organises => ElectionRefusals.Committee,
             { Years: < OfficeService.MinYears or > OfficeService.MaxYears } => OfficeRefusals.Term,
             { Deputies: < 0 or > 2 } => ElectionRefusals.Deputies,
-            _ when fullMembers < MembersForCommittee => asked.Seats == 0 ? null : ElectionRefusals.Direct,
-            _ => asked.Seats < MinSeats || asked.Seats > MaxSeats(unit) ? ElectionRefusals.Seats : null,
+            _ when fullMembers < MembersForCommittee => request.Seats == 0 ? null : ElectionRefusals.Direct,
+            _ => request.Seats < MinSeats || request.Seats > MaxSeats(unit) ? ElectionRefusals.Seats : null,
         };
 
-    public static Refusal? AskCandidates(Race[] races)
+    public static Refusal? ValidateCandidates(Race[] races)
     {
         var open = Array.FindAll(races, static race => race.Vacant > 0);
         if (
@@ -93,12 +93,12 @@ public static class ElectionRules
     }
 
     public static bool MayStand(Constituency unit, Actor person) =>
-        (unit with { By = person }).IsOnRoster && Rights.Ask(person.Category, person.Relation, Right.Stand) is null;
+        (unit with { By = person }).IsOnRoster && Rights.Authorize(person.Category, person.Relation, Right.Stand) is null;
 
     /// <summary>
     /// Nobody approves their own election. The root's officers only record a decision that was made outside the hub.
     /// </summary>
-    public static Refusal? AskAbove(Constituency unit, Election election) =>
+    public static Refusal? ValidateAbove(Constituency unit, Election election) =>
         unit switch
         {
             { IsAbove: false } => RightRefusals.SuperiorOnly,
@@ -107,12 +107,12 @@ public static class ElectionRules
         };
 
     /// <summary>Once a ballot has been counted, a committee can't call off an election that it is losing.</summary>
-    public static Refusal? AskCancel(Constituency unit, Election election) =>
+    public static Refusal? ValidateCancel(Constituency unit, Election election) =>
         election switch
         {
             _ when !unit.Organises => ElectionRefusals.Committee,
             { Stage: ElectionStage.Confirmed or ElectionStage.Cancelled } => ElectionRefusals.Stage,
-            _ => election.Races[0].Ballots > 0 ? AskAbove(unit, election) : null,
+            _ => election.Races[0].Ballots > 0 ? ValidateAbove(unit, election) : null,
         };
 
     /// <summary>

@@ -25,15 +25,15 @@ public sealed class ElectionService(
 
     private delegate Task<Changes> Decision(Election election, Constituency unit, DateTimeOffset now);
 
-    public Task<CommandOutcome> Call(Actor by, string node, CallElection asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"elect {node}", async now =>
+    public Task<CommandOutcome> Call(Actor by, string node, CallElection request) =>
+        commands.RunFor(by.Member, request.RequestId, $"elect {node}", async now =>
         {
             if (await constituencies.Find(by, node) is not { Sees: true } unit)
             {
                 return Rulebook.NotFound;
             }
 
-            if (ElectionRules.AskCall(unit, asked, await queries.FullMembers(unit.Node)) is { } refusal)
+            if (ElectionRules.ValidateCall(unit, request, await queries.FullMembers(unit.Node)) is { } refusal)
             {
                 return refusal;
             }
@@ -44,8 +44,8 @@ public sealed class ElectionService(
                 ElectionStage.Nominating,
                 now,
                 0,
-                asked.Years,
-                ElectionRules.Races(asked.Seats, asked.Deputies)
+                request.Years,
+                ElectionRules.Races(request.Seats, request.Deputies)
             );
             return await store.Running(election.Node) is not null
                 ? ElectionRefusals.Running
@@ -57,16 +57,16 @@ public sealed class ElectionService(
                     .Answer(election.Id);
         });
 
-    public Task<Refusal?> Suggest(Actor by, string id, SuggestNames asked) =>
+    public Task<Refusal?> Suggest(Actor by, string id, SuggestNames request) =>
         Step(
             by,
             id,
-            asked.RequestId,
+            request.RequestId,
             "suggest",
             ElectionStage.Nominating,
             static (unit, _) => unit.IsMember ? null : RightRefusals.NotMember,
             async (election, unit, _) =>
-                await People(asked.Members, ElectionRules.MaxCandidates, person => ElectionRules.MayStand(unit, person))
+                await People(request.Members, ElectionRules.MaxCandidates, person => ElectionRules.MayStand(unit, person))
                     is not { } names
                     ? ElectionRefusals.Eligible
                     : new Changes()
@@ -77,8 +77,8 @@ public sealed class ElectionService(
                         .TellPage(election.Node, ElectionNotices.Changed, id)
         );
 
-    public Task<Refusal?> Propose(Actor by, string id, ProposeCandidates asked) =>
-        Step(by, id, asked.RequestId, "propose", ElectionStage.Nominating, AskOrganiser, async (election, unit, now) =>
+    public Task<Refusal?> Propose(Actor by, string id, ProposeCandidates request) =>
+        Step(by, id, request.RequestId, "propose", ElectionStage.Nominating, ValidateOrganiser, async (election, unit, now) =>
         {
             var races = new List<Race>();
             foreach (var race in election.Races)
@@ -89,7 +89,7 @@ public sealed class ElectionService(
                     continue;
                 }
 
-                var ids = asked.Candidates?.Where(it => it?.Role == race.Role).Select(static it => it.Member).ToArray();
+                var ids = request.Candidates?.Where(it => it?.Role == race.Role).Select(static it => it.Member).ToArray();
                 if (
                     await People(ids, ElectionRules.MaxCandidates, person => ElectionRules.MayStand(unit, person))
                     is not { } people
@@ -108,28 +108,28 @@ public sealed class ElectionService(
             }
 
             var next = election.Enter(ElectionStage.Proposed, now) with { Races = [.. races], Note = "" };
-            return ElectionRules.AskCandidates(next.Races)
+            return ElectionRules.ValidateCandidates(next.Races)
                 ?? Save(next, ElectionActions.Propose)
                     .May(ElectionNotices.Withdraw(id))
                     .Then(await store.TellAbove(next, unit.Node.Path, now));
         });
 
-    public Task<Refusal?> Consent(Actor by, string id, ConsentToCandidates asked) =>
+    public Task<Refusal?> Consent(Actor by, string id, ConsentToCandidates request) =>
         Step(
             by,
             id,
-            asked.RequestId,
-            $"consent {asked.Consents}",
+            request.RequestId,
+            $"consent {request.Consents}",
             ElectionStage.Proposed,
-            Approver(asked.Version),
+            Approver(request.Version),
             async (election, unit, now) =>
             {
-                if (Texts.Read(() => asked.Note, required: !asked.Consents || unit.Node.Parent is null) is not { } note)
+                if (Texts.Read(() => request.Note, required: !request.Consents || unit.Node.Parent is null) is not { } note)
                 {
                     return ElectionRefusals.Reason;
                 }
 
-                var (stage, action, news) = asked.Consents
+                var (stage, action, news) = request.Consents
                     ? (ElectionStage.Voting, ElectionActions.Consent, ElectionNews.Consented)
                     : (ElectionStage.Nominating, ElectionActions.Return, ElectionNews.Returned);
                 var races = Array.ConvertAll(election.Races, race =>
@@ -139,7 +139,7 @@ public sealed class ElectionService(
                         {
                             Candidates =
                             [
-                                .. race.Candidates.OrderBy(it => Array.IndexOf(asked.Order ?? [], it.Member)),
+                                .. race.Candidates.OrderBy(it => Array.IndexOf(request.Order ?? [], it.Member)),
                             ],
                         }
                 );
@@ -150,11 +150,11 @@ public sealed class ElectionService(
             }
         );
 
-    public Task<Refusal?> SetMethod(Actor by, string id, ProposeMethod asked) =>
-        Step(by, id, asked.RequestId, "method", ElectionStage.Voting, AskOrganiser, async (election, unit, now) =>
+    public Task<Refusal?> SetMethod(Actor by, string id, ProposeMethod request) =>
+        Step(by, id, request.RequestId, "method", ElectionStage.Voting, ValidateOrganiser, async (election, unit, now) =>
             Edits.Merge(
-                asked,
-                asked with
+                request,
+                request with
                 {
                     OnPhones = election.Method?.OnPhones ?? false,
                     Scrutineers = election.Method?.Scrutineers.Select(static it => it.Member).ToArray(),
@@ -169,7 +169,7 @@ public sealed class ElectionService(
                 _ when edit.OnPhones && !await phones.Allows(election.Node, calendar.DateOf(now)) =>
                     VoteRefusals.Phones,
                 var scrutineers => await accounts.Check(scrutineers.Select(static it => it.Member))
-                    ?? await AskNoOpenVote(id)
+                    ?? await ValidateNoOpenVote(id)
                     ?? Save(
                         election with
                         {
@@ -180,9 +180,9 @@ public sealed class ElectionService(
             }
         );
 
-    public Task<Refusal?> Share(Actor by, string id, SharePortfolios asked) =>
-        Step(by, id, asked.RequestId, "share", ElectionStage.Elected, AskOrganiser, (election, _, _) => Task.FromResult(
-                Edits.Merge(asked, asked with { Portfolios = election.Portfolios }, out var edit) is { } clash ? clash
+    public Task<Refusal?> Share(Actor by, string id, SharePortfolios request) =>
+        Step(by, id, request.RequestId, "share", ElectionStage.Elected, ValidateOrganiser, (election, _, _) => Task.FromResult(
+                Edits.Merge(request, request with { Portfolios = election.Portfolios }, out var edit) is { } clash ? clash
                 : edit.Portfolios is { } shares
                 && shares.All(it => IsPortfolio(election, it))
                 && shares.DistinctBy(static it => it.Role).Count() == shares.Length
@@ -190,17 +190,17 @@ public sealed class ElectionService(
                 : ElectionRefusals.Portfolios
             ));
 
-    public Task<Refusal?> Confirm(Actor by, string id, ConfirmElection asked) =>
+    public Task<Refusal?> Confirm(Actor by, string id, ConfirmElection request) =>
         Step(
             by,
             id,
-            asked.RequestId,
+            request.RequestId,
             "confirm",
             ElectionStage.Elected,
-            Approver(asked.Version),
+            Approver(request.Version),
             async (election, unit, now) =>
             {
-                if (Texts.Read(() => asked.Note, required: unit.Node.Parent is null) is not { } note)
+                if (Texts.Read(() => request.Note, required: unit.Node.Parent is null) is not { } note)
                 {
                     return ElectionRefusals.Reason;
                 }
@@ -213,16 +213,16 @@ public sealed class ElectionService(
 
                 bool Stays(OfficeLine post) =>
                     ElectionRules.MayStay(election, post)
-                    && (asked.Keep?.Contains(new HeldPost(post.Member, post.Role)) ?? post.Reason is not null);
+                    && (request.Keep?.Contains(new HeldPost(post.Member, post.Role)) ?? post.Reason is not null);
             }
         );
 
     /// <summary>Also how the level above refuses to confirm a result.</summary>
-    public Task<Refusal?> Cancel(Actor by, string id, GiveReason asked) =>
-        Step(by, id, asked.RequestId, "cancel", null, ElectionRules.AskCancel, async (election, unit, now) =>
-            Texts.Required(() => asked.Reason) is not { } reason
+    public Task<Refusal?> Cancel(Actor by, string id, GiveReason request) =>
+        Step(by, id, request.RequestId, "cancel", null, ElectionRules.ValidateCancel, async (election, unit, now) =>
+            Texts.Required(() => request.Reason) is not { } reason
                 ? ElectionRefusals.Reason
-                : await AskNoOpenVote(id)
+                : await ValidateNoOpenVote(id)
                     ?? Save(election.Enter(ElectionStage.Cancelled, now) with { Note = reason }, ElectionActions.Cancel)
                         .Then(await End(ElectionNews.Cancelled, election, unit, now))
         );
@@ -243,15 +243,15 @@ public sealed class ElectionService(
                 var (election, unit) => await decide(election, unit, now),
             });
 
-    private static Refusal? AskOrganiser(Constituency unit, Election election) =>
+    private static Refusal? ValidateOrganiser(Constituency unit, Election election) =>
         unit.Organises ? null : ElectionRefusals.Committee;
 
     // An approval holds for what the officer has read, not for what was sent in since.
     private static Func<Constituency, Election, Refusal?> Approver(long version) =>
         (unit, election) =>
-            ElectionRules.AskAbove(unit, election) ?? (election.Version == version ? null : ElectionRefusals.Version);
+            ElectionRules.ValidateAbove(unit, election) ?? (election.Version == version ? null : ElectionRefusals.Version);
 
-    private async Task<Refusal?> AskNoOpenVote(string id) =>
+    private async Task<Refusal?> ValidateNoOpenVote(string id) =>
         (await votes.About(id)).Any(static vote => vote.State == VoteState.Open) ? VoteRefusals.Running : null;
 
     private static bool IsPortfolio(Election election, HeldPost? post) =>

@@ -16,13 +16,13 @@ public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
 
     public bool Handles(string topic) => Topics.Contains(topic);
 
-    public async Task<Proposal> Propose(Meeting meeting, VoteRequest asked) =>
+    public async Task<Proposal> Propose(Meeting meeting, VoteRequest request) =>
         await Find(meeting) switch
         {
-            var election when election is null || election.Id != asked.Subject => ElectionRefusals.NotReady,
-            { Method.OnPhones: false } when asked is { Topic: Ballot, Method: VoteMethod.Phone } =>
+            var election when election is null || election.Id != request.Subject => ElectionRefusals.NotReady,
+            { Method.OnPhones: false } when request is { Topic: Ballot, Method: VoteMethod.Phone } =>
                 ElectionRefusals.OnPaper,
-            var election => Word(election!, meeting, asked.Topic),
+            var election => Word(election!, meeting, request.Topic),
         };
 
     public async Task<Conclusion> Conclude(Meeting meeting, VoteRecord vote)

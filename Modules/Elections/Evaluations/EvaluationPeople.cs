@@ -93,7 +93,7 @@ public sealed class EvaluationPeople(HubDatabase database, HubCalendar calendar)
                 !file.Branch.HasEnded && !staying.Contains(row.Id)
             )
             {
-                JoinedOn = row.Id == by.Member || DataRights.AskRolls(by, row.Path) is null ? row.JoinedOn : null,
+                JoinedOn = row.Id == by.Member || DataRights.AuthorizeRolls(by, row.Path) is null ? row.JoinedOn : null,
                 Posts = [.. posts.Where(it => it.Member == row.Id).Select(static it => it.Role).Order()],
             };
     }

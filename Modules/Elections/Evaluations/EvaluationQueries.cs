@@ -62,12 +62,12 @@ internal sealed record EvaluationFile(Evaluation Evaluation, Constituency Branch
     /// <summary>
     /// The level above can grade too, because a secretary without a committee can't grade themselves.
     /// </summary>
-    public Refusal? AskGrader(GradeLine line) =>
-        AskHands(line) ?? (EvaluationRules.IsOpen(Evaluation, line) ? CheckReleased(line) : ElectionRefusals.Stage);
+    public Refusal? ValidateGrader(GradeLine line) =>
+        ValidateHands(line) ?? (EvaluationRules.IsOpen(Evaluation, line) ? CheckReleased(line) : ElectionRefusals.Stage);
 
     /// <summary>While a grade can still be set, it needs no new version.</summary>
-    public Refusal? AskReviser(GradeLine line) =>
-        AskHands(line)
+    public Refusal? ValidateReviser(GradeLine line) =>
+        ValidateHands(line)
         ?? (
             Evaluation.Stage < EvaluationStage.Review || EvaluationRules.IsOpen(Evaluation, line)
                 ? ElectionRefusals.Stage
@@ -84,7 +84,7 @@ internal sealed record EvaluationFile(Evaluation Evaluation, Constituency Branch
                 : Approval.Bars(officer, line.Member) ? EvaluationRefusals.Own
                 : null);
 
-    private Refusal? AskHands(GradeLine line) =>
+    private Refusal? ValidateHands(GradeLine line) =>
         Branch switch
         {
             { Organises: false } => ElectionRefusals.Committee,
@@ -166,8 +166,8 @@ public sealed class EvaluationQueries(
                         Counts = counts?[place],
                         IsOwn = line.Member == by.Member,
                         IsOffForms = offForms.Contains(line.Member) ? true : null,
-                        MayGrade = file.AskGrader(line).LeavesOpen(),
-                        MayRevise = file.AskReviser(line).LeavesOpen(),
+                        MayGrade = file.ValidateGrader(line).LeavesOpen(),
+                        MayRevise = file.ValidateReviser(line).LeavesOpen(),
                         Earlier = versions.GradesOf(line.Member),
                         EarlierCounts = branch.IsOnCommittee ? versions.CountsAt(place) : [],
                     }

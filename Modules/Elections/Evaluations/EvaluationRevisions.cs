@@ -24,20 +24,20 @@ public sealed record RecountForms(
 [PartOf(OptionalPart.Elections)]
 public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQueries queries, SecretBoxes boxes) : IFeature
 {
-    public Task<Refusal?> Revise(Actor by, string id, ReviseGrade asked) =>
-        commands.Run(by.Member, asked.RequestId, $"revise {id} {asked.Member}", async now =>
+    public Task<Refusal?> Revise(Actor by, string id, ReviseGrade request) =>
+        commands.Run(by.Member, request.RequestId, $"revise {id} {request.Member}", async now =>
         {
-            if (await queries.Open(by, id) is not { } file || file.LineOf(asked.Member) is not { } line)
+            if (await queries.Open(by, id) is not { } file || file.LineOf(request.Member) is not { } line)
             {
                 return Rulebook.NotFound;
             }
 
-            if (file.AskReviser(line) is { } refusal)
+            if (file.ValidateReviser(line) is { } refusal)
             {
                 return refusal;
             }
 
-            if (Edits.Merge(asked, asked with { Grade = line.Grade, Reason = line.Reason }, out var edit) is { } clash)
+            if (Edits.Merge(request, request with { Grade = line.Grade, Reason = line.Reason }, out var edit) is { } clash)
             {
                 return clash;
             }
@@ -57,7 +57,7 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
                 Was = line.Reason ?? "",
                 Members = [line.Member],
             };
-            return EvaluationRules.AskGrade(file.Lines, line.Member, grade)
+            return EvaluationRules.ValidateGrade(file.Lines, line.Member, grade)
                 ?? EvaluationService
                     .Save(file.Evaluation)
                     .Must(
@@ -67,8 +67,8 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
                     .Audit(EvaluationActions.Revise, line.Member, id);
         });
 
-    public Task<Refusal?> Recount(Actor by, string id, RecountForms asked) =>
-        commands.Run(by.Member, asked.RequestId, $"recount {id}", async now =>
+    public Task<Refusal?> Recount(Actor by, string id, RecountForms request) =>
+        commands.Run(by.Member, request.RequestId, $"recount {id}", async now =>
         {
             if (await queries.Open(by, id) is not { } file || await boxes.Find(id) is not { } box)
             {
@@ -80,8 +80,8 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
                 : !file.Evaluation.OnPaper ? EvaluationRefusals.NotOnPaper
                 : file.Evaluation.Stage == EvaluationStage.Rating ? ElectionRefusals.Stage
                 : by.CheckOwner()
-                    ?? EvaluationRules.AskCount(
-                        new CloseForms(null, asked.Forms, asked.Counts),
+                    ?? EvaluationRules.ValidateCount(
+                        new CloseForms(null, request.Forms, request.Counts),
                         box.Voters,
                         file.Lines.Count
                     );
@@ -90,16 +90,16 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
                 return refusal;
             }
 
-            if (Texts.Required(() => asked.Reason) is not { } reason)
+            if (Texts.Required(() => request.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }
 
-            var result = asked.Forms >= EvaluationRules.MinForms ? JsonSerializer.Serialize(asked.Counts) : null;
+            var result = request.Forms >= EvaluationRules.MinForms ? JsonSerializer.Serialize(request.Counts) : null;
             var was = JsonSerializer.Serialize(new FormCount(box.Ballots, box.Counts, file.Evaluation.Uncounted));
             return EvaluationService
                 .Save(file.Evaluation with { Uncounted = false })
-                .Must(SecretBoxes.CountedOnPaper(id, asked.Forms, result, now))
+                .Must(SecretBoxes.CountedOnPaper(id, request.Forms, result, now))
                 .Then(new DecisionRecord(RemedyKind.Count, id) { Word = was }.Store(by, reason, now))
                 .Audit(EvaluationActions.Recount, file.Evaluation.Node, id);
         });

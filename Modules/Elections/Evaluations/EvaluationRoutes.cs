@@ -19,30 +19,30 @@ public sealed class EvaluationRoutes : IRoutes
             .Shows(Shown.Evaluation);
         api.MapLazyPost(
                 "/nodes/{id}/evaluations",
-                async (string id, StartEvaluation asked, Acting by, EvaluationService evaluations) =>
-                    StartedView.Of(await evaluations.Start(by, id, asked))
+                async (string id, StartEvaluation request, Acting by, EvaluationService evaluations) =>
+                    StartedView.Of(await evaluations.Start(by, id, request))
             )
             .Creates();
         api.MapLazyGet("/evaluations/{id}", Read).Shows(Shown.Evaluation, EvaluationActions.Look);
         api.MapLazyPost(
             "/evaluations/{id}/form",
-            async (string id, RateMembers asked, Acting by, EvaluationService evaluations) =>
-                Answers.Done(await evaluations.Rate(by, id, asked))
+            async (string id, RateMembers request, Acting by, EvaluationService evaluations) =>
+                Answers.Done(await evaluations.Rate(by, id, request))
         );
         api.MapLazyPost(
             "/evaluations/{id}/close",
-            async (string id, CloseForms asked, Acting by, EvaluationService evaluations) =>
-                Answers.Done(await evaluations.Close(by, id, asked))
+            async (string id, CloseForms request, Acting by, EvaluationService evaluations) =>
+                Answers.Done(await evaluations.Close(by, id, request))
         );
         api.MapLazyPost(
             "/evaluations/{id}/cancel",
-            async (string id, Proceed asked, Acting by, EvaluationService evaluations) =>
-                Answers.Done(await evaluations.Cancel(by, id, asked))
+            async (string id, Proceed request, Acting by, EvaluationService evaluations) =>
+                Answers.Done(await evaluations.Cancel(by, id, request))
         );
         api.MapLazyPost(
             "/evaluations/{id}/grade",
-            async (string id, SetGrade asked, Acting by, EvaluationService evaluations) =>
-                Answers.Done(await evaluations.Set(by, id, asked))
+            async (string id, SetGrade request, Acting by, EvaluationService evaluations) =>
+                Answers.Done(await evaluations.Set(by, id, request))
         );
         api.MapLazyPost(
             "/evaluations/{id}/sheet",
@@ -51,23 +51,23 @@ public sealed class EvaluationRoutes : IRoutes
         );
         api.MapLazyPost(
             "/evaluations/{id}/release",
-            async (string id, Proceed asked, Acting by, EvaluationService evaluations) =>
-                Answers.Done(await evaluations.Release(by, id, asked))
+            async (string id, Proceed request, Acting by, EvaluationService evaluations) =>
+                Answers.Done(await evaluations.Release(by, id, request))
         );
         api.MapLazyPost(
             "/evaluations/{id}/revise",
-            async (string id, ReviseGrade asked, Acting by, EvaluationRevisions revisions) =>
-                Answers.Done(await revisions.Revise(by, id, asked))
+            async (string id, ReviseGrade request, Acting by, EvaluationRevisions revisions) =>
+                Answers.Done(await revisions.Revise(by, id, request))
         );
         api.MapLazyPost(
             "/evaluations/{id}/recount",
-            async (string id, RecountForms asked, Acting by, EvaluationRevisions revisions) =>
-                Answers.Done(await revisions.Recount(by, id, asked))
+            async (string id, RecountForms request, Acting by, EvaluationRevisions revisions) =>
+                Answers.Done(await revisions.Recount(by, id, request))
         );
         api.MapLazyPost(
             "/evaluations/{id}/dispute",
-            async (string id, GiveReason asked, Acting by, EvaluationService evaluations) =>
-                Answers.Done(await evaluations.Dispute(by, id, asked))
+            async (string id, GiveReason request, Acting by, EvaluationService evaluations) =>
+                Answers.Done(await evaluations.Dispute(by, id, request))
         );
     }
 

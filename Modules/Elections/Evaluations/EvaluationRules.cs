@@ -93,7 +93,7 @@ public static class EvaluationRules
         evaluation.Stage == EvaluationStage.Grading
         || line is { Dispute: not null, AnsweredAt: null } or { Exempt: true };
 
-    public static Refusal? AskGrade(IReadOnlyList<GradeLine> lines, string member, Grade grade) =>
+    public static Refusal? ValidateGrade(IReadOnlyList<GradeLine> lines, string member, Grade grade) =>
         grade == Grade.Excellent
             ? CheckShare([.. lines.Select(it => it.Member == member ? it with { Grade = grade } : it)])
             : null;
@@ -107,10 +107,10 @@ public static class EvaluationRules
     /// <summary>
     /// Checks the count of paper forms. Nobody rates themselves, so nobody has a rating from every participant.
     /// </summary>
-    public static Refusal? AskCount(CloseForms asked, int participants, int graded) =>
-        asked switch
+    public static Refusal? ValidateCount(CloseForms request, int participants, int graded) =>
+        request switch
         {
-            _ when asked.Forms is not { } forms || forms < 0 || forms > participants => EvaluationRefusals.Forms,
+            _ when request.Forms is not { } forms || forms < 0 || forms > participants => EvaluationRefusals.Forms,
             { Forms: < MinForms } => null,
             { Counts: { } rows, Forms: { } forms }
                 when rows.Length == graded && rows.All(row => AddsUp(row, Math.Min(forms, participants - 1))) => null,

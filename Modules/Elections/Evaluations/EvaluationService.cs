@@ -55,19 +55,19 @@ public sealed class EvaluationService(
 {
     public Job Job { get; } = new("evaluations", "公布民主评议结果", "Announce evaluation results");
 
-    public Task<CommandOutcome> Start(Actor by, string node, StartEvaluation asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"evaluate {node} {asked.Year}", async now =>
+    public Task<CommandOutcome> Start(Actor by, string node, StartEvaluation request) =>
+        commands.RunFor(by.Member, request.RequestId, $"evaluate {node} {request.Year}", async now =>
             await constituencies.Find(by, node) switch
             {
                 null or { Sees: false } => Rulebook.NotFound,
                 { IsOnCommittee: false } => ElectionRefusals.Committee,
                 { IsBranch: false } => ElectionRefusals.Branch,
-                var branch when !(await queries.OpenYears(branch.Node)).Contains(asked.Year) => EvaluationRefusals.Year,
-                var branch => await HandOut(branch, asked, now),
+                var branch when !(await queries.OpenYears(branch.Node)).Contains(request.Year) => EvaluationRefusals.Year,
+                var branch => await HandOut(branch, request, now),
             }
         );
 
-    public async Task<Refusal?> Rate(Actor by, string id, RateMembers asked)
+    public async Task<Refusal?> Rate(Actor by, string id, RateMembers request)
     {
         if (await queries.Open(by, id) is not var (evaluation, branch, lines))
         {
@@ -81,7 +81,7 @@ public sealed class EvaluationService(
 
         var others = lines.Select(static it => it.Member).Where(member => member != by.Member).ToHashSet();
         others.ExceptWith(await constituencies.Hidden(branch, others));
-        if (asked.Grades is not { } grades || !others.SetEquals(grades.Keys) || !grades.Values.All(Enum.IsDefined))
+        if (request.Grades is not { } grades || !others.SetEquals(grades.Keys) || !grades.Values.All(Enum.IsDefined))
         {
             return EvaluationRefusals.Form;
         }
@@ -90,7 +90,7 @@ public sealed class EvaluationService(
         [
             .. lines.Select(line => grades.TryGetValue(line.Member, out var grade) ? (int)grade : SecretBox.Skipped),
         ];
-        var refusal = await factory.GetGrain<ISecretBoxGrain>(id).Cast(by, asked.RequestId, choices);
+        var refusal = await factory.GetGrain<ISecretBoxGrain>(id).Cast(by, request.RequestId, choices);
         if (refusal is null)
         {
             factory.GetGrain<IBranchGrain>(evaluation.Node).Notice(new Notice(ElectionNotices.Changed, id)).Ignore();
@@ -99,11 +99,11 @@ public sealed class EvaluationService(
         return refusal;
     }
 
-    public Task<Refusal?> Close(Actor by, string id, CloseForms asked) =>
+    public Task<Refusal?> Close(Actor by, string id, CloseForms request) =>
         Lead(
             by,
             id,
-            asked.RequestId,
+            request.RequestId,
             EvaluationActions.Close,
             static it => it.Stage == EvaluationStage.Rating,
             async (file, now) =>
@@ -112,13 +112,13 @@ public sealed class EvaluationService(
                         file.Evaluation with
                         {
                             Stage = EvaluationStage.Grading,
-                            Uncounted = asked.Uncounted,
+                            Uncounted = request.Uncounted,
                         }
                     )
                     .May(ElectionNotices.Withdraw(id));
-                if (asked.Uncounted)
+                if (request.Uncounted)
                 {
-                    return file.Evaluation.OnPaper && asked is { Forms: null, Counts: null }
+                    return file.Evaluation.OnPaper && request is { Forms: null, Counts: null }
                         ? changes.Must(SecretBoxes.CountedOnPaper(id, 0, null, now))
                         : EvaluationRefusals.Uncounted;
                 }
@@ -132,38 +132,38 @@ public sealed class EvaluationService(
                         ?? changes;
                 }
 
-                var result = asked.Forms >= EvaluationRules.MinForms ? JsonSerializer.Serialize(asked.Counts) : null;
+                var result = request.Forms >= EvaluationRules.MinForms ? JsonSerializer.Serialize(request.Counts) : null;
                 return by.CheckOwner()
-                    ?? EvaluationRules.AskCount(asked, (await boxes.Find(id))!.Voters, file.Lines.Count)
-                    ?? changes.Must(SecretBoxes.CountedOnPaper(id, asked.Forms, result, now));
+                    ?? EvaluationRules.ValidateCount(request, (await boxes.Find(id))!.Voters, file.Lines.Count)
+                    ?? changes.Must(SecretBoxes.CountedOnPaper(id, request.Forms, result, now));
             }
         );
 
     /// <summary>
     /// On phones only before any counts are known, so that two results can never be compared. On paper until the release.
     /// </summary>
-    public Task<Refusal?> Cancel(Actor by, string id, Proceed asked) =>
+    public Task<Refusal?> Cancel(Actor by, string id, Proceed request) =>
         Lead(
             by,
             id,
-            asked.RequestId,
+            request.RequestId,
             EvaluationActions.Cancel,
             static it => it is { Stage: EvaluationStage.Rating } or { Stage: EvaluationStage.Grading, OnPaper: true },
             (file, now) => Task.FromResult(Discard(file.Evaluation, now))
         );
 
-    public Task<Refusal?> Set(Actor by, string id, SetGrade asked) =>
-        commands.Run(by.Member, asked.RequestId, $"grade {id} {asked.Member}", async now =>
+    public Task<Refusal?> Set(Actor by, string id, SetGrade request) =>
+        commands.Run(by.Member, request.RequestId, $"grade {id} {request.Member}", async now =>
         {
-            if (await queries.Open(by, id) is not { } file || file.LineOf(asked.Member) is not { } line)
+            if (await queries.Open(by, id) is not { } file || file.LineOf(request.Member) is not { } line)
             {
                 return Rulebook.NotFound;
             }
 
-            var refusal = file.AskGrader(line);
+            var refusal = file.ValidateGrader(line);
             // Whoever may not grade learns nothing of the stored grade.
-            var stored = refusal is null ? asked with { Grade = line.Grade, Reason = line.Reason } : asked;
-            if (Edits.Merge(asked, stored, out var edit) is { } clash)
+            var stored = refusal is null ? request with { Grade = line.Grade, Reason = line.Reason } : request;
+            if (Edits.Merge(request, stored, out var edit) is { } clash)
             {
                 return clash;
             }
@@ -178,14 +178,14 @@ public sealed class EvaluationService(
             }
 
             var changes = Save(file.Evaluation).Then(StoreGrade(file.Evaluation, line, grade, reason, now));
-            return refusal ?? EvaluationRules.AskGrade(file.Lines, line.Member, grade) ?? changes;
+            return refusal ?? EvaluationRules.ValidateGrade(file.Lines, line.Member, grade) ?? changes;
         });
 
-    public Task<Refusal?> Release(Actor by, string id, Proceed asked) =>
+    public Task<Refusal?> Release(Actor by, string id, Proceed request) =>
         Lead(
             by,
             id,
-            asked.RequestId,
+            request.RequestId,
             EvaluationActions.Release,
             static it => it.Stage == EvaluationStage.Grading,
             (file, now) =>
@@ -211,8 +211,8 @@ public sealed class EvaluationService(
                 )
         );
 
-    public Task<Refusal?> Dispute(Actor by, string id, GiveReason asked) =>
-        commands.Run(by.Member, asked.RequestId, $"dispute {id}", async now =>
+    public Task<Refusal?> Dispute(Actor by, string id, GiveReason request) =>
+        commands.Run(by.Member, request.RequestId, $"dispute {id}", async now =>
         {
             if (await queries.Open(by, id) is not { } file || file.LineOf(by.Member) is not { } line)
             {
@@ -227,7 +227,7 @@ public sealed class EvaluationService(
             var desks = (await offices.Committee(file.Evaluation.Node, now)).Aggregate(new Changes(), (all, post) =>
                 all.Tell(post.Member, ElectionNotices.Changed, id)
             );
-            return Texts.Required(() => asked.Reason) is not { } reason
+            return Texts.Required(() => request.Reason) is not { } reason
                 ? ElectionRefusals.Reason
                 : desks
                     .Must(
@@ -273,28 +273,28 @@ public sealed class EvaluationService(
     void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>
         changes.May($"update evaluation set abandoned = 1 where node = {node} and review_ends_at is null");
 
-    private async Task<Changes> HandOut(Constituency branch, StartEvaluation asked, DateTimeOffset now)
+    private async Task<Changes> HandOut(Constituency branch, StartEvaluation request, DateTimeOffset now)
     {
-        if (asked.HeldOn is { } day && (!asked.OnPaper || day.Year < asked.Year || day > calendar.DateOf(now)))
+        if (request.HeldOn is { } day && (!request.OnPaper || day.Year < request.Year || day > calendar.DateOf(now)))
         {
             return EvaluationRefusals.HeldOn;
         }
 
-        var (today, elsewhere) = (await people.Today(branch.Node), asked.Elsewhere ?? []);
-        var all = asked.HeldOn is null ? today : await people.At(branch.Node, people.MomentOf(asked.HeldOn, now));
+        var (today, elsewhere) = (await people.Today(branch.Node), request.Elsewhere ?? []);
+        var all = request.HeldOn is null ? today : await people.At(branch.Node, people.MomentOf(request.HeldOn, now));
         if (!elsewhere.All(member => all.Concat(today).Any(it => it.Member == member && it.Mobile)))
         {
             return EvaluationRefusals.Mobile;
         }
 
         string[] raters = [.. all.Select(static it => it.Member).Except(elsewhere)];
-        if (!asked.OnPaper && await PresentAmong(raters, branch.Node.Id) < SecretBoxes.MinVoters)
+        if (!request.OnPaper && await PresentAmong(raters, branch.Node.Id) < SecretBoxes.MinVoters)
         {
             return EvaluationRefusals.Present;
         }
 
         var done = await database.Query<string>(
-            $"select member from evaluation_grade where year = {asked.Year} and member in {raters}"
+            $"select member from evaluation_grade where year = {request.Year} and member in {raters}"
         );
         var graded = StrokeOrder.Sort(
             [
@@ -308,14 +308,14 @@ public sealed class EvaluationService(
             ? EvaluationRefusals.Nobody
             : new Changes()
                 .Must(
-                    $"insert into evaluation (id, node, year, on_paper, stage, at, held_on) values ({id}, {branch.Node.Id}, {asked.Year}, {asked.OnPaper}, {EvaluationStage.Rating}, {now}, {asked.HeldOn})"
+                    $"insert into evaluation (id, node, year, on_paper, stage, at, held_on) values ({id}, {branch.Node.Id}, {request.Year}, {request.OnPaper}, {EvaluationStage.Rating}, {now}, {request.HeldOn})"
                 )
-                .TouchDuties(branch.Node.Id, asked.Year)
+                .TouchDuties(branch.Node.Id, request.Year)
                 .Insert($"evaluation_grade (evaluation, year, place, member)", graded.Index(), it =>
-                    $"{id}, {asked.Year}, {it.Index}, {it.Item.Member}"
+                    $"{id}, {request.Year}, {it.Index}, {it.Item.Member}"
                 )
                 .Then(SecretBoxes.Open(id, graded.Length, EvaluationRules.Grades, raters))
-                .Then(ElectionNotices.Send(ElectionNews.Rate, id, branch.Node.Id, asked.OnPaper ? [] : raters, now))
+                .Then(ElectionNotices.Send(ElectionNews.Rate, id, branch.Node.Id, request.OnPaper ? [] : raters, now))
                 .Audit(EvaluationActions.Start, branch.Node.Id, id)
                 .TellPage(branch.Node.Id, ElectionNotices.Changed, id)
                 .Answer(id);

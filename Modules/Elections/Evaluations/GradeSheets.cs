@@ -51,7 +51,7 @@ public sealed class GradeSheets(CommandRunner commands, EvaluationQueries querie
             var sheet = new Dictionary<string, SheetLine>(edit.Lines ?? []);
             if (request.RestQualified)
             {
-                foreach (var line in shown.Values.Where(it => it.IsUndecided && file.AskGrader(it) is null))
+                foreach (var line in shown.Values.Where(it => it.IsUndecided && file.ValidateGrader(it) is null))
                 {
                     sheet.TryAdd(line.Member, new SheetLine(Grade.Qualified));
                 }
@@ -81,7 +81,7 @@ public sealed class GradeSheets(CommandRunner commands, EvaluationQueries querie
         }
 
         return members
-            .Select(it => shown.TryGetValue(it, out var line) ? file.AskGrader(line) : EvaluationRefusals.NotListed)
+            .Select(it => shown.TryGetValue(it, out var line) ? file.ValidateGrader(line) : EvaluationRefusals.NotListed)
             .FirstOrDefault(static it => it is not null);
     }
 

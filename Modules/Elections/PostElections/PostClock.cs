@@ -59,7 +59,7 @@ public sealed class PostClock(
         var candidates = StrokeOrder.Sort(
             [
                 .. standing.Where(it =>
-                    PostRules.AskStand(new Constituency(branch, people[it.Member]), election) is null
+                    PostRules.ValidateStand(new Constituency(branch, people[it.Member]), election) is null
                 ),
             ],
             static it => it.Name

@@ -36,15 +36,15 @@ public sealed class PostElections(
     TimeProvider clock
 ) : IFeature
 {
-    public Task<CommandOutcome> Call(Actor by, string node, CallPostElection asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"post {node} {asked.Role}", async now =>
+    public Task<CommandOutcome> Call(Actor by, string node, CallPostElection request) =>
+        commands.RunFor(by.Member, request.RequestId, $"post {node} {request.Role}", async now =>
         {
             if (await constituencies.Find(by, node) is not { Sees: true } branch)
             {
                 return Rulebook.NotFound;
             }
 
-            if (PostRules.AskCall(branch, asked) is { } refusal)
+            if (PostRules.ValidateCall(branch, request) is { } refusal)
             {
                 return refusal;
             }
@@ -57,7 +57,7 @@ public sealed class PostElections(
 
             if (
                 await database.First<long>(
-                    $"select count(*) from post_election where node = {branch.Node.Id} and role = {asked.Role} and ends_at is not null"
+                    $"select count(*) from post_election where node = {branch.Node.Id} and role = {request.Role} and ends_at is not null"
                 ) > 0
             )
             {
@@ -71,29 +71,29 @@ public sealed class PostElections(
                     $"""
                     insert into post_election (id, node, role, years, voting_days, staff_may_stand, needs_majority,
                         stage, ends_at, at)
-                    values ({id}, {branch.Node.Id}, {asked.Role}, {asked.Years}, {asked.VotingDays},
+                    values ({id}, {branch.Node.Id}, {request.Role}, {request.Years}, {request.VotingDays},
                         {policy.StaffMayStand}, {policy.PostsNeedMajority},
-                        {PostStage.Nominating}, {now.AddDays(asked.NominationDays)}, {now})
+                        {PostStage.Nominating}, {now.AddDays(request.NominationDays)}, {now})
                     """
                 )
-                .Audit(PostActions.Call, branch.Node.Id, $"{id} {asked.Role}")
+                .Audit(PostActions.Call, branch.Node.Id, $"{id} {request.Role}")
                 .Answer(id);
         });
 
-    public Task<Refusal?> Stand(Actor by, string id, NominateSelf asked) =>
-        commands.Run(by.Member, asked.RequestId, $"stand {id} {asked.Stands}", async now =>
+    public Task<Refusal?> Stand(Actor by, string id, NominateSelf request) =>
+        commands.Run(by.Member, request.RequestId, $"stand {id} {request.Stands}", async now =>
         {
             if (await queries.Open(by, id) is not var (election, branch))
             {
                 return Rulebook.NotFound;
             }
 
-            if ((AskStage(election, PostStage.Nominating, now) ?? PostRules.AskStand(branch, election)) is { } refusal)
+            if ((ValidateStage(election, PostStage.Nominating, now) ?? PostRules.ValidateStand(branch, election)) is { } refusal)
             {
                 return refusal;
             }
 
-            if (Texts.Optional(() => asked.Statement) is not { } statement)
+            if (Texts.Optional(() => request.Statement) is not { } statement)
             {
                 return ElectionRefusals.Statement;
             }
@@ -105,31 +105,31 @@ public sealed class PostElections(
                 )
                 .May($"delete from post_candidate where election = {id} and member = {by.Member}")
                 .TellPage(election.Node, ElectionNotices.Changed, id);
-            return asked.Stands
+            return request.Stands
                 ? changes.Must(
                     $"insert into post_candidate (election, member, statement) values ({id}, {by.Member}, {statement})"
                 )
                 : changes;
         });
 
-    public async Task<Refusal?> Vote(Actor by, string id, VoteForPost asked)
+    public async Task<Refusal?> Vote(Actor by, string id, VoteForPost request)
     {
         if (await queries.Open(by, id) is not var (election, _))
         {
             return Rulebook.NotFound;
         }
 
-        if (asked.Round != election.Round || AskStage(election, PostStage.Voting, clock.Now()) is not null)
+        if (request.Round != election.Round || ValidateStage(election, PostStage.Voting, clock.Now()) is not null)
         {
-            return await boxes.HasTaken(election.BoxOf(asked.Round), by.Member, asked.RequestId)
+            return await boxes.HasTaken(election.BoxOf(request.Round), by.Member, request.RequestId)
                 ? null
                 : BoxRefusals.Closed;
         }
 
         var refusal =
-            asked.Choice < 0
+            request.Choice < 0
                 ? Rulebook.Invalid
-                : await grains.GetGrain<ISecretBoxGrain>(election.Box).Cast(by, asked.RequestId, [asked.Choice]);
+                : await grains.GetGrain<ISecretBoxGrain>(election.Box).Cast(by, request.RequestId, [request.Choice]);
         if (refusal is null)
         {
             grains.GetGrain<IBranchGrain>(election.Node).Notice(new Notice(ElectionNotices.Changed, id)).Ignore();
@@ -138,8 +138,8 @@ public sealed class PostElections(
         return refusal;
     }
 
-    public Task<Refusal?> Accept(Actor by, string id, WinnersAnswer asked) =>
-        commands.Run(by.Member, asked.RequestId, $"accept {id} {asked.Accepts}", async now =>
+    public Task<Refusal?> Accept(Actor by, string id, WinnersAnswer request) =>
+        commands.Run(by.Member, request.RequestId, $"accept {id} {request.Accepts}", async now =>
         {
             if (await queries.Open(by, id) is not var (election, branch))
             {
@@ -148,7 +148,7 @@ public sealed class PostElections(
 
             if (
                 (
-                    AskStage(election, PostStage.Won, now)
+                    ValidateStage(election, PostStage.Won, now)
                     ?? (election.Winner == by.Member ? null : ElectionRefusals.Winner)
                 ) is
                 { } refusal
@@ -160,12 +160,12 @@ public sealed class PostElections(
             var changes = Save(
                     election with
                     {
-                        Stage = asked.Accepts ? PostStage.Filled : PostStage.Declined,
+                        Stage = request.Accepts ? PostStage.Filled : PostStage.Declined,
                         EndsAt = null,
                     }
                 )
                 .May($"{ElectionNotices.Withdraw(id)} and member = {by.Member}");
-            if (!asked.Accepts)
+            if (!request.Accepts)
             {
                 return changes.Audit(PostActions.Decline, election.Node, id);
             }
@@ -173,7 +173,7 @@ public sealed class PostElections(
             var outgoing = (await offices.Running(election.Node, now)).Where(it =>
                 it.Role == election.Role && (it.Reason is null || it.Member == by.Member)
             );
-            return PostRules.AskStand(branch, election)
+            return PostRules.ValidateStand(branch, election)
                 ?? changes.Then(
                     OfficeService.Succeed(
                         election.Node,
@@ -186,14 +186,14 @@ public sealed class PostElections(
                 );
         });
 
-    public Task<Refusal?> Cancel(Actor by, string id, GiveReason asked) =>
-        commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now => await queries.Open(by, id) switch
+    public Task<Refusal?> Cancel(Actor by, string id, GiveReason request) =>
+        commands.Run(by.Member, request.RequestId, $"cancel {id}", async now => await queries.Open(by, id) switch
             {
                 null => Rulebook.NotFound,
                 (_, { Organises: false }) => ElectionRefusals.Committee,
                 var (election, _) when election.Stage > PostStage.Voting || election.EndsAt <= now =>
                     ElectionRefusals.Stage,
-                var (election, _) when Texts.Required(() => asked.Reason) is { } reason => Save(
+                var (election, _) when Texts.Required(() => request.Reason) is { } reason => Save(
                         election with
                         {
                             Stage = PostStage.Cancelled,
@@ -218,7 +218,7 @@ public sealed class PostElections(
             )
             .TellPage(next.Node, ElectionNotices.Changed, next.Id);
 
-    private static Refusal? AskStage(PostElection election, PostStage stage, DateTimeOffset now) =>
+    private static Refusal? ValidateStage(PostElection election, PostStage stage, DateTimeOffset now) =>
         election.Stage == stage && now < election.EndsAt ? null : ElectionRefusals.Stage;
 }
 

@@ -68,7 +68,7 @@ public sealed class PostQueries(HubDatabase database, Constituencies constituenc
             rounds,
             await boxes.Own(election.Box, by.Member),
             branch.Organises,
-            PostRules.AskStand(branch, election)
+            PostRules.ValidateStand(branch, election)
         );
     }
 

@@ -18,8 +18,8 @@ public sealed class PostRoutes : IRoutes
             .Shows(Shown.Published);
         api.MapLazyPost(
                 "/nodes/{id}/post-elections",
-                async (string id, CallPostElection asked, Acting by, PostElections posts) =>
-                    StartedView.Of(await posts.Call(by, id, asked))
+                async (string id, CallPostElection request, Acting by, PostElections posts) =>
+                    StartedView.Of(await posts.Call(by, id, request))
             )
             .Creates();
         api.MapLazyGet("/post-elections/{id}", async (string id, Acting by, PostQueries queries) =>
@@ -28,23 +28,23 @@ public sealed class PostRoutes : IRoutes
             .Shows(Shown.Published);
         api.MapLazyPost(
             "/post-elections/{id}/stand",
-            async (string id, NominateSelf asked, Acting by, PostElections posts) =>
-                Answers.Done(await posts.Stand(by, id, asked))
+            async (string id, NominateSelf request, Acting by, PostElections posts) =>
+                Answers.Done(await posts.Stand(by, id, request))
         );
         api.MapLazyPost(
             "/post-elections/{id}/vote",
-            async (string id, VoteForPost asked, Acting by, PostElections posts) =>
-                Answers.Done(await posts.Vote(by, id, asked))
+            async (string id, VoteForPost request, Acting by, PostElections posts) =>
+                Answers.Done(await posts.Vote(by, id, request))
         );
         api.MapLazyPost(
             "/post-elections/{id}/accept",
-            async (string id, WinnersAnswer asked, Acting by, PostElections posts) =>
-                Answers.Done(await posts.Accept(by, id, asked))
+            async (string id, WinnersAnswer request, Acting by, PostElections posts) =>
+                Answers.Done(await posts.Accept(by, id, request))
         );
         api.MapLazyPost(
             "/post-elections/{id}/cancel",
-            async (string id, GiveReason asked, Acting by, PostElections posts) =>
-                Answers.Done(await posts.Cancel(by, id, asked))
+            async (string id, GiveReason request, Acting by, PostElections posts) =>
+                Answers.Done(await posts.Cancel(by, id, request))
         );
     }
 }

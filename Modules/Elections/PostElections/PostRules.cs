@@ -53,8 +53,8 @@ public static class PostRules
     /// <summary>A winner who never answers must not block the next election.</summary>
     public const int DaysToAccept = 14;
 
-    public static Refusal? AskCall(Constituency branch, CallPostElection asked) =>
-        asked switch
+    public static Refusal? ValidateCall(Constituency branch, CallPostElection request) =>
+        request switch
         {
             _ when !branch.Organises => ElectionRefusals.Committee,
             _ when !branch.IsBranch => ElectionRefusals.Branch,
@@ -65,7 +65,7 @@ public static class PostRules
             _ => null,
         };
 
-    public static Refusal? AskStand(Constituency branch, PostElection election) =>
+    public static Refusal? ValidateStand(Constituency branch, PostElection election) =>
         branch switch
         {
             { IsMember: true } => null,

@@ -70,7 +70,7 @@ public sealed class DiscussionReader(
     {
         var charter = entrance.Gathering.Charter;
         var record = (await minutes.NewestSigned(entrance.Id))?.Body.Record;
-        var readsUnits = UnitRoutes.Ask(entrance) is null && !entrance.Gathering.Terms.Voided;
+        var readsUnits = UnitRoutes.Validate(entrance) is null && !entrance.Gathering.Terms.Voided;
         return new DiscussionView(
             (await door.Briefs([entrance], cancellation))[0],
             readsUnits ? [.. await turnouts.Of(entrance.Id, cancellation)] : [],

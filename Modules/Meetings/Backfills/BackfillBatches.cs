@@ -27,21 +27,21 @@ public sealed class BackfillBatches(
         };
 
     /// <summary>A batch that still waits is withdrawn.</summary>
-    public async Task<Refusal?> Void(Actor by, string id, VoidMeeting asked)
+    public async Task<Refusal?> Void(Actor by, string id, VoidMeeting request)
     {
         if (await batches.Find(by, id) is not { } batch)
         {
             return Rulebook.NotFound;
         }
 
-        if (Texts.Required(() => asked.Reason) is not { } reason)
+        if (Texts.Required(() => request.Reason) is not { } reason)
         {
             return VoidRefusals.Reason;
         }
 
         return batch.State == BackfillState.Waiting
-            ? await entries.Withdraw(by, batch, asked.RequestId, reason)
-            : await commands.Around(by.Member, asked.RequestId, $"withdraw {id}", () =>
+            ? await entries.Withdraw(by, batch, request.RequestId, reason)
+            : await commands.Around(by.Member, request.RequestId, $"withdraw {id}", () =>
                 Each(
                     id,
                     static it => !it.Voided,

@@ -32,22 +32,22 @@ public sealed class BackfillEntries(
 {
     private static readonly TimeSpan FirstDays = TimeSpan.FromDays(90);
 
-    public async Task<(Refusal? Refusal, PastMeetingEntered? Entered)> Enter(Actor by, string node, EnterLate asked)
+    public async Task<(Refusal? Refusal, PastMeetingEntered? Entered)> Enter(Actor by, string node, EnterLate request)
     {
-        if (asked.Ledger is null && LateEntries.IsRecent(asked.HeldAt, clock.Now()))
+        if (request.Ledger is null && LateEntries.IsRecent(request.HeldAt, clock.Now()))
         {
-            var late = await entries.Enter(by, node, asked);
+            var late = await entries.Enter(by, node, request);
             return (late.Refusal, late.Refusal is null ? new PastMeetingEntered(late.Result, null) : null);
         }
 
-        var (refusal, batch) = await commands.RunFor(by.Member, asked.RequestId, $"{node}/backfill", async now =>
+        var (refusal, batch) = await commands.RunFor(by.Member, request.RequestId, $"{node}/backfill", async now =>
         {
             if (await entries.Find(by, node) is not { } host)
             {
                 return Rulebook.NotFound;
             }
 
-            return await Batch(by, host, [new PastMeeting(host, asked)], now);
+            return await Batch(by, host, [new PastMeeting(host, request)], now);
         });
         return refusal is not null
             ? (refusal, null)
@@ -62,26 +62,26 @@ public sealed class BackfillEntries(
             );
     }
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideBackfill asked) =>
-        commands.Run(by.Member, asked.RequestId, $"decide {id}", async now =>
+    public Task<Refusal?> Decide(Actor by, string id, DecideBackfill request) =>
+        commands.Run(by.Member, request.RequestId, $"decide {id}", async now =>
         {
             if (await batches.Find(by, id) is not { } batch)
             {
                 return Rulebook.NotFound;
             }
 
-            var reason = Texts.Required(() => asked.Reason);
+            var reason = Texts.Required(() => request.Reason);
             if (
-                (batch.Approval.Check(by) ?? (asked.Agree || reason is not null ? null : BackfillRefusals.Reason)) is
+                (batch.Approval.Check(by) ?? (request.Agree || reason is not null ? null : BackfillRefusals.Reason)) is
                 { } refusal
             )
             {
                 return refusal;
             }
 
-            var changes = End(batch, asked.Agree ? BackfillState.Entered : BackfillState.Declined, by, reason)
-                .Audit(asked.Agree ? BackfillActions.Agree : BackfillActions.Decline, batch.Node, id);
-            if (asked.Agree)
+            var changes = End(batch, request.Agree ? BackfillState.Entered : BackfillState.Declined, by, reason)
+                .Audit(request.Agree ? BackfillActions.Agree : BackfillActions.Decline, batch.Node, id);
+            if (request.Agree)
             {
                 var agreed = new DecisionRecord(AmendmentKind.BackfillAgreed, id, batch.NodeName)
                 {
@@ -131,7 +131,7 @@ public sealed class BackfillEntries(
         string[] above = path.Split('/', StringSplitOptions.RemoveEmptyEntries)[..^1];
         return now - since > FirstDays
             && above.Length > 0
-            && Rights.AskSuperior(by, path) is not null
+            && Rights.AuthorizeSuperior(by, path) is not null
             && await database.First<long>(
                 $"""
                 select count(*) from office o where o.node in {above}

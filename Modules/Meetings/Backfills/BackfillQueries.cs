@@ -75,7 +75,7 @@ internal sealed record BatchRow(
         new(Flow.Backfill, BackfillRefusals.Own)
         {
             Authors = [EnteredBy],
-            Officer = by => Rights.AskSuperior(by, Path),
+            Officer = by => Rights.AuthorizeSuperior(by, Path),
             Settled = State == BackfillState.Waiting ? null : BackfillRefusals.Decided,
         };
 }
@@ -102,7 +102,7 @@ public sealed class BackfillQueries(
             $"""
             select b.id, b.state, b.entered_name as "by", b.at, (select count(*) from backfill f where f.batch = b.id) as meetings
             from backfill_batch b where b.node = {BackfillEntries.BranchOf(place)}
-                and (b.entered_by = {by.Member} or {Rights.AskOfficer(by, place.Path) is null
+                and (b.entered_by = {by.Member} or {Rights.AuthorizeOfficer(by, place.Path) is null
                 && place.Kind != NodeKind.Group} = 1)
             order by b.at desc, b.id limit {Paging.Max}
             """
@@ -151,7 +151,7 @@ public sealed class BackfillQueries(
             held.Values.Any(it => it.Terms.State == GatheringState.Closed && PlanRules.MaySign(it.Charter, by)),
             batch.State == BackfillState.Waiting
                 ? !batch.Approval.Admits(by)
-                : held.Values.Any(it => VoidRules.AskVoid(by, it, hasResult: false) is null)
+                : held.Values.Any(it => VoidRules.AuthorizeVoid(by, it, hasResult: false) is null)
         )
         {
             Amendments = await amendments.Of(id),
@@ -182,7 +182,7 @@ public sealed class BackfillQueries(
 
     internal async Task<BatchRow?> Find(Actor by, string id) =>
         await database.First<BatchRow>($"{Select} where b.id = {id}") is { } batch
-        && (Rights.AskOfficer(by, batch.Path) is null || (batch.EnteredBy == by.Member && by.Offices.Length > 0))
+        && (Rights.AuthorizeOfficer(by, batch.Path) is null || (batch.EnteredBy == by.Member && by.Offices.Length > 0))
             ? batch
             : null;
 

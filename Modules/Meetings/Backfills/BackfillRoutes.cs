@@ -18,8 +18,8 @@ public sealed class BackfillRoutes : IRoutes
     {
         api.MapLazyPost(
             "/nodes/{id}/backfills",
-            async (string id, EnterLate asked, Acting by, BackfillEntries entries) =>
-                Answers.Either(await entries.Enter(by, id, asked))
+            async (string id, EnterLate request, Acting by, BackfillEntries entries) =>
+                Answers.Either(await entries.Enter(by, id, request))
         );
         api.MapLazyGet("/nodes/{id}/backfills", async (string id, Acting by, BackfillQueries batches) =>
                 Answers.Found(await batches.Of(by, id) is { } lines ? new BackfillLinesView(lines) : null)
@@ -35,16 +35,16 @@ public sealed class BackfillRoutes : IRoutes
             .Shows(Shown.Office);
         api.MapLazyPost(
             "/backfills/{id}/decide",
-            async (string id, DecideBackfill asked, Acting by, BackfillEntries entries) =>
-                Answers.Done(await entries.Decide(by, id, asked))
+            async (string id, DecideBackfill request, Acting by, BackfillEntries entries) =>
+                Answers.Done(await entries.Decide(by, id, request))
         );
         api.MapLazyPost("/backfills/{id}/sign", async (string id, bool? doubtful, Acting by, BackfillBatches batches) =>
             Answers.Done(await batches.Sign(by, id, doubtful))
         );
         api.MapLazyPost(
             "/backfills/{id}/void",
-            async (string id, VoidMeeting asked, Acting by, BackfillBatches batches) =>
-                Answers.Done(await batches.Void(by, id, asked))
+            async (string id, VoidMeeting request, Acting by, BackfillBatches batches) =>
+                Answers.Done(await batches.Void(by, id, request))
         );
     }
 

@@ -54,8 +54,8 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         heldAt is { } at && IsInReach(at, now) ? at.Moment() : now;
 
     /// <summary>Returns the meeting's id.</summary>
-    public Task<CommandOutcome> Enter(Actor by, string node, EnterLate asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"{node}/late/{asked.HeldAt}", async now =>
+    public Task<CommandOutcome> Enter(Actor by, string node, EnterLate request) =>
+        commands.RunFor(by.Member, request.RequestId, $"{node}/late/{request.HeldAt}", async now =>
         {
             if (await Find(by, node) is not { } place)
             {
@@ -63,7 +63,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             }
 
             var id = RoomId.New(RoomKind.Meeting);
-            return (await Decide(by, place, asked, id, isBackfill: false, now)).Answer(id);
+            return (await Decide(by, place, request, id, isBackfill: false, now)).Answer(id);
         });
 
     /// <summary>The beginning of last year.</summary>
@@ -80,15 +80,15 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         by.TrustedOffices.Any(o => o.Role == Role.Clerk && TreeRules.IsWithin(place.Path, o.Path))
         && !AsOfficer(by, place).Offices.Any(o => TreeRules.IsWithin(place.Path, o.Path));
 
-    internal static Refusal? AskPeople(EnterLate asked, IReadOnlyList<RosterLine> roster)
+    internal static Refusal? ValidatePeople(EnterLate request, IReadOnlyList<RosterLine> roster)
     {
-        string[] present = [.. (asked.Present ?? []).Distinct()];
+        string[] present = [.. (request.Present ?? []).Distinct()];
         string[] expected = [.. roster.Where(static line => line.Expected).Select(static line => line.Member)];
-        string[] away = [.. (asked.Excused ?? []).Union(asked.Ledger?.Absent ?? [])];
-        var counted = asked.Ledger?.Counted;
+        string[] away = [.. (request.Excused ?? []).Union(request.Ledger?.Absent ?? [])];
+        var counted = request.Ledger?.Counted;
         return counted?.Admits(present.Length, away.Length) == false ? BackfillRefusals.Counts
             : (counted?.Present ?? present.Length)
-                < Math.Max(1, asked.Type.NeededToBegin(counted?.Expected ?? expected.Length))
+                < Math.Max(1, request.Type.NeededToBegin(counted?.Expected ?? expected.Length))
             || present.Except(expected).Any()
             || away.Except(expected.Except(present)).Any()
                 ? VoteRefusals.LatePeople
@@ -99,25 +99,25 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         await summoning.Find(by, node) is { } place && !OutsideTree.IsOutside(place.Path) ? place : null;
 
     /// <summary>Everything but the people.</summary>
-    internal async Task<Refusal?> Ask(Actor by, NodeRow place, EnterLate asked, bool isBackfill, DateTimeOffset now) =>
+    internal async Task<Refusal?> Validate(Actor by, NodeRow place, EnterLate request, bool isBackfill, DateTimeOffset now) =>
         (
             await Caller(by, place) is { } caller
-                ? await summoning.AskPast(AsOfficer(caller, place), place, asked.Type, MomentInReach(asked.HeldAt, now))
+                ? await summoning.AuthorizePast(AsOfficer(caller, place), place, request.Type, MomentInReach(request.HeldAt, now))
                 : AgendaRefusals.NoChair
         )
-        ?? Check(asked)
-        ?? ((asked.Ledger is null && !asked.NoEnd) || isBackfill ? null : BackfillRefusals.Ledger)
+        ?? Check(request)
+        ?? ((request.Ledger is null && !request.NoEnd) || isBackfill ? null : BackfillRefusals.Ledger)
         ?? (
-            asked.Ledger?.Reasons?.Any(static it => it?.Reason?.Length > Table.MaxCell) == true
+            request.Ledger?.Reasons?.Any(static it => it?.Reason?.Length > Table.MaxCell) == true
                 ? BackfillRefusals.LongReason
                 : null
         )
-        ?? AskTime(asked, isBackfill, now)
-        ?? YearlyMeetings.CheckYear(Charter(by, place, asked), AgendaItem.Checked(asked.Agenda ?? [])!)
-        ?? AskFields(asked);
+        ?? ValidateTime(request, isBackfill, now)
+        ?? YearlyMeetings.CheckYear(Charter(by, place, request), AgendaItem.Checked(request.Agenda ?? [])!)
+        ?? ValidateFields(request);
 
-    internal async Task<IReadOnlyList<RosterLine>> Roster(Actor by, NodeRow place, EnterLate asked) =>
-        await database.Query<RosterLine>(await summoning.PastRoster(Charter(by, place, asked)));
+    internal async Task<IReadOnlyList<RosterLine>> Roster(Actor by, NodeRow place, EnterLate request) =>
+        await database.Query<RosterLine>(await summoning.PastRoster(Charter(by, place, request)));
 
     /// <summary>What stores the meeting under this id.</summary>
     /// <param name="isBackfill">It may be older than 7 days, and nobody is told.</param>
@@ -125,38 +125,38 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
     internal async Task<Changes> Decide(
         Actor by,
         NodeRow place,
-        EnterLate asked,
+        EnterLate request,
         string id,
         bool isBackfill,
         DateTimeOffset now,
         DateTimeOffset? typedAt = null
     )
     {
-        if (await Ask(by, place, asked, isBackfill, typedAt ?? now) is { } refusal)
+        if (await Validate(by, place, request, isBackfill, typedAt ?? now) is { } refusal)
         {
             return refusal;
         }
 
         var caller = (await Caller(by, place))!;
         var (charter, roster) = (
-            Charter(caller, place, asked) with
+            Charter(caller, place, request) with
             {
                 Id = id,
                 SummonedAt = now,
             },
-            await Roster(by, place, asked)
+            await Roster(by, place, request)
         );
-        if (AskPeople(asked, roster) is { } wrong)
+        if (ValidatePeople(request, roster) is { } wrong)
         {
             return wrong;
         }
 
-        roster = await WithoutUnseen(by, place, asked, roster);
+        roster = await WithoutUnseen(by, place, request, roster);
         Sql twin = $"""
             select t.summoner_name from gathering t
-            where t.node_path = {place.Path} and t.node = {place.Id} and t.type = {asked.Type} and t.state in ('Closed', 'Signed')
+            where t.node_path = {place.Path} and t.node = {place.Id} and t.type = {request.Type} and t.state in ('Closed', 'Signed')
                 and ({isBackfill} = 1 or exists (select 1 from late_entry l where l.gathering = t.id))
-                and t.opens_at < {charter.OpensAt.AddMinutes(asked.Minutes)} and t.closed_at > {charter.OpensAt}
+                and t.opens_at < {charter.OpensAt.AddMinutes(request.Minutes)} and t.closed_at > {charter.OpensAt}
             """;
         if (await database.First<string>(twin) is { } first)
         {
@@ -164,7 +164,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         }
 
         var roles = Proceedings.None;
-        if (RosterScope.AskCall(charter, Rights.WithoutClerk(AsOfficer(caller, place))) is not null)
+        if (RosterScope.AuthorizeCall(charter, Rights.WithoutClerk(AsOfficer(caller, place))) is not null)
         {
             if (await summoning.UsualChair(charter) is not { } chair)
             {
@@ -174,25 +174,25 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             roles = roles with { Chair = chair, Recorder = NamedPerson.Of(by) };
         }
 
-        string[] present = [.. (asked.Present ?? []).Distinct()];
-        var room = Closed(charter, asked, roles, roster, present);
+        string[] present = [.. (request.Present ?? []).Distinct()];
+        var room = Closed(charter, request, roles, roster, present);
         Excuse[] excuses =
         [
-            .. (asked.Excused ?? [])
+            .. (request.Excused ?? [])
                 .Distinct()
-                .Select(member => new Excuse(member, ReasonOf(member, asked), by.Member, now)),
+                .Select(member => new Excuse(member, ReasonOf(member, request), by.Member, now)),
         ];
         Array.ForEach(excuses, room.Attendance.Apply);
         // Whether somebody has signed in since says nothing about a meeting of months ago.
         IRoomFact[] facts = isBackfill ? [.. excuses] : [.. excuses, new NotJoined()];
         var changes = new Changes()
             .Must($"update node set name = name where id = {place.Id} and not exists ({twin})")
-            .Then(Store(room, roster, present, facts, asked.Ledger?.Counted))
-            .Then(StoreLedger(id, asked, roster))
+            .Then(Store(room, roster, present, facts, request.Ledger?.Counted))
+            .Then(StoreLedger(id, request, roster))
             .Then(Tell(isBackfill ? [] : present.Where(it => it != by.Member), charter))
             .Audit(VoteActions.EnterLate, id);
         // Whoever types a record need not have chaired the meeting.
-        return FieldsOf(asked)
+        return FieldsOf(request)
             .UnionBy([new RecordField(RecordKeys.Chair, "")], static it => it.Key)
             .Aggregate(changes, (all, field) => all.Must(RecordQueries.Write(id, field, "", isSigned: false)));
     }
@@ -204,11 +204,11 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
     private async Task<IReadOnlyList<RosterLine>> WithoutUnseen(
         Actor by,
         NodeRow place,
-        EnterLate asked,
+        EnterLate request,
         IReadOnlyList<RosterLine> roster
     )
     {
-        if (asked.Ledger is not null || asked.Type.SpansUnits() || asked.Type.IsCommittee())
+        if (request.Ledger is not null || request.Type.SpansUnits() || request.Type.IsCommittee())
         {
             return roster;
         }
@@ -216,7 +216,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         var unmarked = roster
             .Where(static it => it.Expected)
             .Select(static it => it.Member)
-            .Except([.. asked.Present ?? [], .. asked.Excused ?? []]);
+            .Except([.. request.Present ?? [], .. request.Excused ?? []]);
         var unseen = await names.Withheld(new NodeOnRecord(place, by).AsReader(), unmarked);
         return [.. roster.Where(it => !unseen.Contains(it.Member))];
     }
@@ -247,46 +247,46 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             .MaxBy(it => Rights.IsSecretary(it, branch));
     }
 
-    private static string ReasonOf(string member, EnterLate asked) =>
-        PlainText.Clean(asked.Ledger?.Reasons?.FirstOrDefault(it => it?.Member == member)?.Reason)
+    private static string ReasonOf(string member, EnterLate request) =>
+        PlainText.Clean(request.Ledger?.Reasons?.FirstOrDefault(it => it?.Member == member)?.Reason)
             is { Length: > 0 } reason
             ? reason
             : Excuse.NoReason;
 
-    private GatheringCharter Charter(Actor by, NodeRow place, EnterLate asked) =>
+    private GatheringCharter Charter(Actor by, NodeRow place, EnterLate request) =>
         (
-            summoning.Charter(by, place, asked.Type) with
+            summoning.Charter(by, place, request.Type) with
             {
                 Subtree = true,
-                Topic = PlainText.Clean(asked.Topic),
-                Place = PlainText.Clean(asked.Place),
-                OpensAt = asked.HeldAt.Moment(),
-                ForYear = asked.ForYear,
+                Topic = PlainText.Clean(request.Topic),
+                Place = PlainText.Clean(request.Place),
+                OpensAt = request.HeldAt.Moment(),
+                ForYear = request.ForYear,
             }
         ).ByKind();
 
-    private static IEnumerable<RecordField> FieldsOf(EnterLate asked) =>
-        (asked.Fields ?? []).Select(static it => RecordKeys.Cleaned(it?.Key, it?.Text)).DistinctBy(static it => it.Key);
+    private static IEnumerable<RecordField> FieldsOf(EnterLate request) =>
+        (request.Fields ?? []).Select(static it => RecordKeys.Cleaned(it?.Key, it?.Text)).DistinctBy(static it => it.Key);
 
-    private static Refusal? AskFields(EnterLate asked)
+    private static Refusal? ValidateFields(EnterLate request)
     {
-        var agenda = (asked.Agenda ?? asked.Type.OfferedAgenda()).Length;
-        return asked.Fields?.Length > RecordKeys.MaxFields
+        var agenda = (request.Agenda ?? request.Type.OfferedAgenda()).Length;
+        return request.Fields?.Length > RecordKeys.MaxFields
             ? RecordRefusals.Full
-            : FieldsOf(asked)
-                .Select(it => RecordKeys.AskTyped(it, agenda, isLate: true))
+            : FieldsOf(request)
+                .Select(it => RecordKeys.ValidateTyped(it, agenda, isLate: true))
                 .FirstOrDefault(static it => it is not null);
     }
 
-    private static Refusal? AskTime(EnterLate asked, bool isBackfill, DateTimeOffset now)
+    private static Refusal? ValidateTime(EnterLate request, bool isBackfill, DateTimeOffset now)
     {
-        var hasEnded = asked.HeldAt <= now.AddMinutes(-asked.Minutes).Ms();
+        var hasEnded = request.HeldAt <= now.AddMinutes(-request.Minutes).Ms();
         if (isBackfill)
         {
-            return hasEnded && IsInReach(asked.HeldAt, now) ? null : BackfillRefusals.Time;
+            return hasEnded && IsInReach(request.HeldAt, now) ? null : BackfillRefusals.Time;
         }
 
-        return hasEnded && IsRecent(asked.HeldAt, now) ? null : VoteRefusals.LateTime;
+        return hasEnded && IsRecent(request.HeldAt, now) ? null : VoteRefusals.LateTime;
     }
 
     /// <summary>The entries since then that list the member as present, unless they made them themselves.</summary>
@@ -311,32 +311,32 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             changes.May(new Word(member, Urgency.Soon, charter.SummonedAt).Line).Tell(member, NoticeKinds.Life, member)
         );
 
-    private static Refusal? Check(EnterLate asked) =>
-        asked.Type is GatheringType.Flash or GatheringType.JointActivity ? VoteRefusals.LateKind
-        : Texts.Required(() => asked.Topic) is null ? GatheringRefusals.TopicMissing
-        : Texts.Optional(() => asked.Place) is null ? GatheringRefusals.MeetingPlace
-        : AgendaItem.Checked(asked.Agenda ?? []) is not { } agenda
+    private static Refusal? Check(EnterLate request) =>
+        request.Type is GatheringType.Flash or GatheringType.JointActivity ? VoteRefusals.LateKind
+        : Texts.Required(() => request.Topic) is null ? GatheringRefusals.TopicMissing
+        : Texts.Optional(() => request.Place) is null ? GatheringRefusals.MeetingPlace
+        : AgendaItem.Checked(request.Agenda ?? []) is not { } agenda
         || agenda.Any(static item => item.Study is not null)
-        || asked.Ledger?.DecisionItems?.Any(it => it < 0 || it > agenda.Length) == true
+        || request.Ledger?.DecisionItems?.Any(it => it < 0 || it > agenda.Length) == true
             ? AgendaRefusals.Agenda
-        : asked.Decisions?.Length > MaxDecisions
-        || asked.Decisions?.Any(static it => PlainText.Line(it, RoomLimits.DecisionCodePoints) is null) == true
+        : request.Decisions?.Length > MaxDecisions
+        || request.Decisions?.Any(static it => PlainText.Line(it, RoomLimits.DecisionCodePoints) is null) == true
             ? PostRefusals.DecisionEmpty
-        : asked.Minutes < ShortestMinutes || asked.Minutes > asked.Type.LongestLength().TotalMinutes
+        : request.Minutes < ShortestMinutes || request.Minutes > request.Type.LongestLength().TotalMinutes
             ? GatheringRefusals.LengthOutOfRange
         : null;
 
     private static Room Closed(
         GatheringCharter charter,
-        EnterLate asked,
+        EnterLate request,
         Proceedings roles,
         IReadOnlyList<RosterLine> roster,
         string[] present
     )
     {
         var (end, agenda) = (
-            charter.OpensAt.AddMinutes(asked.Minutes),
-            AgendaItem.Checked(asked.Agenda ?? asked.Type.OfferedAgenda())!
+            charter.OpensAt.AddMinutes(request.Minutes),
+            AgendaItem.Checked(request.Agenda ?? request.Type.OfferedAgenda())!
         );
         var terms = new GatheringTerms(GatheringState.Closed, charter.OpensAt, end, end, SlowSeconds: 0)
         {
@@ -352,7 +352,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         Array.ForEach(present, member =>
             room.Attendance.Apply(new AttendanceMark(member, Inside: true, charter.OpensAt))
         );
-        foreach (var (nth, text) in (asked.Decisions ?? []).Index())
+        foreach (var (nth, text) in (request.Decisions ?? []).Index())
         {
             room.Log.Load(
                 new Entry(
@@ -361,7 +361,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
                     end,
                     charter.Summoner,
                     charter.SummonerName,
-                    Value: asked.Ledger?.DecisionItems?.ElementAtOrDefault(nth) is > 0 and var item ? item : null,
+                    Value: request.Ledger?.DecisionItems?.ElementAtOrDefault(nth) is > 0 and var item ? item : null,
                     Text: PlainText.Clean(text)
                 )
             );
@@ -413,19 +413,19 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         return changes;
     }
 
-    private static Changes StoreLedger(string id, EnterLate asked, IReadOnlyList<RosterLine> roster)
+    private static Changes StoreLedger(string id, EnterLate request, IReadOnlyList<RosterLine> roster)
     {
-        if (asked.Ledger is not { Counted: var counted } ledger)
+        if (request.Ledger is not { Counted: var counted } ledger)
         {
-            return asked.NoEnd
+            return request.NoEnd
                 ? new Changes().Must($"update late_entry set no_end = 1 where gathering = {id}")
                 : new Changes();
         }
 
         var also = string.Join(' ', (ledger.Also ?? []).Distinct());
-        string[] named = [.. asked.Present ?? [], .. asked.Excused ?? [], .. ledger.Absent ?? []];
+        string[] named = [.. request.Present ?? [], .. request.Excused ?? [], .. ledger.Absent ?? []];
         var changes = new Changes().Must(
-            $"update late_entry set also_kinds = {also}, no_start = {ledger.NoStart}, no_end = {ledger.NoEnd || asked.NoEnd} where gathering = {id}"
+            $"update late_entry set also_kinds = {also}, no_start = {ledger.NoStart}, no_end = {ledger.NoEnd || request.NoEnd} where gathering = {id}"
         );
         if (counted is null)
         {

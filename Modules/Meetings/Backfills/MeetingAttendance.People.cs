@@ -33,7 +33,7 @@ internal sealed partial class MeetingAttendance
             }
         }
 
-        Ask(
+        RaiseDoubt(
             marked
                 .Where(it => it is { Presence: null, Cell.Length: > 0 } && _names.Has(it.Name))
                 .Select(static it => $"{it.Name} {it.Cell}"),
@@ -49,7 +49,7 @@ internal sealed partial class MeetingAttendance
         )
         {
             var listed = cells.Select(static it => TableNames.Bare(it.Name)).ToHashSet();
-            Ask(
+            RaiseDoubt(
                 roster
                     .Where(it =>
                         it.Expected && !listed.Contains(TableNames.Bare(it.Name)) && !_marks.ContainsKey(it.Member)
@@ -138,7 +138,7 @@ internal sealed partial class MeetingAttendance
                 roster
             );
 
-    private void Ask(IEnumerable<string> names, Func<string, (string Zh, string En)> question)
+    private void RaiseDoubt(IEnumerable<string> names, Func<string, (string Zh, string En)> question)
     {
         if (string.Join('、', names) is { Length: > 0 } all)
         {

@@ -53,8 +53,8 @@ internal sealed partial class MeetingAttendance(
         MarkRest(
             withParts.Take(counted is null ? withParts.Length : counted.Present - Marked(Presence.Present).Length)
         );
-        AskUnclear();
-        AskExcluded();
+        DoubtUnclear();
+        DoubtExcluded();
         if (counted is null)
         {
             counted = MarkOthers(entry);
@@ -369,7 +369,7 @@ internal sealed partial class MeetingAttendance(
 
     private int Stated(Presence presence) => _cells.Sum(it => it.Counts.GetValueOrDefault(presence));
 
-    private void AskUnclear()
+    private void DoubtUnclear()
     {
         string[] words =
         [
@@ -398,7 +398,7 @@ internal sealed partial class MeetingAttendance(
         }
     }
 
-    private void AskExcluded()
+    private void DoubtExcluded()
     {
         var excluded = _cells.SelectMany(static it => it.Excluded).ToList();
         var absent = roster

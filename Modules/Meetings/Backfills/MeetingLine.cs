@@ -70,7 +70,7 @@ internal sealed class MeetingLine(
             );
         }
 
-        AskWhoseEverybody(host, groups);
+        DoubtWhoseEverybody(host, groups);
         var items = new MeetingItems(parts);
         var titles = items.Titles;
         var topic = line.Text(Topic) is { Length: > 0 } named
@@ -196,7 +196,7 @@ internal sealed class MeetingLine(
     }
 
     /// <summary>第一党小组全体党员, or 全体 under that group's title, is not the whole branch.</summary>
-    private void AskWhoseEverybody(NodeRow host, IReadOnlyList<NodeRow> groups)
+    private void DoubtWhoseEverybody(NodeRow host, IReadOnlyList<NodeRow> groups)
     {
         var named = WholeUnit
             .Matches(line.Plain(Present))

@@ -46,7 +46,7 @@ internal sealed class MeetingPeople(TableReading reading)
                 found.AddRange(
                     Array.FindAll(same, it => TableNames.Key(it.Name) == name) is [_] exact
                         ? exact
-                        : Ask(line, field, name, same, roster)
+                        : Resolve(line, field, name, same, roster)
                 );
             }
         }
@@ -54,7 +54,7 @@ internal sealed class MeetingPeople(TableReading reading)
         return found.Where(static it => it.Expected).Select(static it => it.Member).Distinct();
     }
 
-    private RosterLine[] Ask(
+    private RosterLine[] Resolve(
         TableRecord line,
         TableField field,
         string name,

@@ -170,7 +170,7 @@ public sealed class MeetingSheet(
     )
     {
         var (host, entry) = meeting;
-        var refusal = await entries.Ask(by, host, entry, isBackfill: true, now);
+        var refusal = await entries.Validate(by, host, entry, isBackfill: true, now);
         if (refusal is null)
         {
             var (before, roster) = (reading.Problems.Count, await entries.Roster(by, host, entry));
@@ -190,13 +190,13 @@ public sealed class MeetingSheet(
                 entry,
                 committee?.Where(static it => it.Expected).Select(static it => it.Member)
             );
-            await AskLeavers(line, reading, entry, roster);
+            await DoubtLeavers(line, reading, entry, roster);
             if (reading.Problems.Count > before || line.IsHeld)
             {
                 return null;
             }
 
-            refusal = LateEntries.AskPeople(entry, roster);
+            refusal = LateEntries.ValidatePeople(entry, roster);
             if (refusal is null)
             {
                 MeetingResult.Tell(line, entry, roster, day, calendar);
@@ -241,7 +241,7 @@ public sealed class MeetingSheet(
     }
 
     /// <summary>A death or a leaving counts once it is confirmed, and must not be passed over until then.</summary>
-    private async Task AskLeavers(
+    private async Task DoubtLeavers(
         TableRecord line,
         TableReading reading,
         EnterLate entry,

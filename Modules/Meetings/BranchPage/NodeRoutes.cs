@@ -99,7 +99,7 @@ public sealed class NodeRoutes : IRoutes
             .ToList();
         foreach (
             var membership in actor.Memberships.Where(m =>
-                OutsideTree.IsOutside(m.Path) && Rights.AskSummon(actor, m.Path) is null
+                OutsideTree.IsOutside(m.Path) && Rights.AuthorizeSummon(actor, m.Path) is null
             )
         )
         {
@@ -202,7 +202,7 @@ public sealed class NodeReader(
             await officers,
             [.. below.Select(static c => new ChildView(c.Id, c.Name, c.Kind, c.Subtree))],
             place.Officer,
-            Rights.AskSummon(place.Actor, node.Path) is null
+            Rights.AuthorizeSummon(place.Actor, node.Path) is null
         );
     }
 }

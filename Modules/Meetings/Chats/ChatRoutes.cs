@@ -37,16 +37,16 @@ public sealed class ChatRoutes : IRoutes
             "/chats/{id}/judge",
             async Task<Answer> (
                 string id,
-                JudgeMessage asked,
+                JudgeMessage request,
                 Acting by,
                 ChatQueries chats,
                 IGrainFactory grains,
                 CancellationToken cancellation
             ) =>
-                (await chats.Above(by, id, asked.Seq, cancellation)).Length == 0
+                (await chats.Above(by, id, request.Seq, cancellation)).Length == 0
                     ? Rulebook.NotFound
                     : Answers.Done(
-                        await grains.GetGrain<IChatGrain>(id).Judge(by, asked.Seq, asked.Stands, asked.Reason ?? "")
+                        await grains.GetGrain<IChatGrain>(id).Judge(by, request.Seq, request.Stands, request.Reason ?? "")
                     )
         );
         api.MapLazyGet("/chats/unread", Unread);

@@ -42,7 +42,7 @@ public sealed class MeetingDocumentRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var refusal = entrance is null ? Rulebook.NotFound : SignInSheet.Ask(entrance);
+        var refusal = entrance is null ? Rulebook.NotFound : SignInSheet.Validate(entrance);
         return refusal is not null ? Answers.Refused(refusal)
             : await sheet.Write(entrance!, cancellation) is { } file
                 ? Named(new MemoryStream(file), entrance!, calendar, "sign-in", "签到表")

@@ -79,7 +79,7 @@ public sealed class RecordFormRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        using var turn = await allowance.AskAsync(
+        using var turn = await allowance.ReserveAsync(
             by.Actor.Member,
             RecordForms.MaxBytes,
             ownLimit: false,
@@ -124,5 +124,5 @@ public sealed class RecordFormRoutes : IRoutes
     ) => Answers.Done(await Kept(by, id, organisation) is { } node ? await forms.Remove(by, node) : Rulebook.NotFound);
 
     private static async Task<NodeRow?> Kept(Actor by, string id, IOrganisationStore organisation) =>
-        await organisation.Node(id, default) is { } node && RecordForms.AskChange(by, node) is null ? node : null;
+        await organisation.Node(id, default) is { } node && RecordForms.AuthorizeChange(by, node) is null ? node : null;
 }

@@ -33,13 +33,13 @@ public sealed class RecordForms(CommandRunner commands, HubDatabase database, Me
             """
         );
 
-    public static Refusal? AskChange(Actor by, NodeRow node) => DataRights.AskRolls(by, node.Path);
+    public static Refusal? AuthorizeChange(Actor by, NodeRow node) => DataRights.AuthorizeRolls(by, node.Path);
 
     /// <summary>Takes a file whose content was checked, in the place of the node's earlier one.</summary>
     public Task<Refusal?> Set(Actor by, NodeRow node, string? request, string name, Stream content) =>
         commands.Run(by.Member, request, $"record form {node.Id}", async now =>
         {
-            if (AskChange(by, node) is { } refusal)
+            if (AuthorizeChange(by, node) is { } refusal)
             {
                 return refusal;
             }
@@ -59,7 +59,7 @@ public sealed class RecordForms(CommandRunner commands, HubDatabase database, Me
         });
 
     public async Task<Refusal?> Remove(Actor by, NodeRow node) =>
-        AskChange(by, node) ?? await commands.Run(Drop(node).Audit(DocumentActions.RemoveForm, node.Id), by.Member);
+        AuthorizeChange(by, node) ?? await commands.Run(Drop(node).Audit(DocumentActions.RemoveForm, node.Id), by.Member);
 
     private static Changes Drop(NodeRow node) =>
         new Changes().May(MediaStore.Remove(FileOf(node))).May($"delete from record_form where node = {node.Id}");

@@ -32,10 +32,10 @@ public sealed class SignInSheet(
     ];
 
     /// <summary>For those who read the roster, and the 党务干事 who prepares the meeting.</summary>
-    public static Refusal? Ask(Entrance entrance) =>
+    public static Refusal? Validate(Entrance entrance) =>
         RosterScope.Prepares(entrance.Gathering.Charter, entrance.Actor)
             ? null
-            : RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor);
+            : RosterScope.AuthorizeRoster(entrance.Gathering.Charter, entrance.Actor);
 
     /// <summary>Null where there are too many people.</summary>
     public async Task<byte[]?> Write(Entrance entrance, CancellationToken cancellation)

@@ -88,7 +88,7 @@ public sealed class GatheringExports(
     {
         var refusal = entrance is null
             ? Rulebook.NotFound
-            : RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor);
+            : RosterScope.AuthorizeRoster(entrance.Gathering.Charter, entrance.Actor);
         if (refusal is not null || await table(entrance!) is not { } rows)
         {
             return Answers.Refused(refusal ?? Rulebook.NotFound);

@@ -18,7 +18,7 @@ public sealed class FilmConverter(IOptions<UploadOptions> options, TimeProvider 
     private bool Converts => options.Value.ConvertSeconds > 0 && _ffmpeg.Program is not null;
 
     /// <summary>What can be said against a file without running anything.</summary>
-    public Refusal? Ask(Stream file) =>
+    public Refusal? Validate(Stream file) =>
         (Recording.Probe(file) ?? (Converts ? Recording.ProbeHevc(file) : null)) switch
         {
             { } known => known.Duration > FilmLimits.MaxLength.TotalSeconds ? FilmRefusals.TooLong : null,

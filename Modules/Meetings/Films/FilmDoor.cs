@@ -53,5 +53,5 @@ public sealed class FilmDoor(Films films, MeetingLogs logs, TimeProvider clock) 
         film.Owner == caller.Actor.Member || (readsLog && (caller.Leads || film.Played));
 
     private async Task<bool> ReadsLog(StageCaller caller) =>
-        caller.IsGuest || await logs.Ask(caller.Id, caller.Actor.Member) is null;
+        caller.IsGuest || await logs.Authorize(caller.Id, caller.Actor.Member) is null;
 }

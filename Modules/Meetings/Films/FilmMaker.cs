@@ -40,8 +40,8 @@ public sealed class FilmMaker(
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
         work.Resume(Job, Restart, GiveUp);
 
-    public async Task<Refusal?> Ask(StageCaller caller, string? id) =>
-        await stage.AskPresent(caller)
+    public async Task<Refusal?> Validate(StageCaller caller, string? id) =>
+        await stage.ValidatePresent(caller)
         ?? (
             id is { Length: IdLength } && id.StartsWith(Prefix, StringComparison.Ordinal) && Shape.Id(id)
                 ? null
@@ -80,7 +80,7 @@ public sealed class FilmMaker(
         CancellationToken cancellation
     )
     {
-        using var turn = await allowance.AskAsync(caller.Actor.Member, 0, ownLimit: false, cancellation);
+        using var turn = await allowance.ReserveAsync(caller.Actor.Member, 0, ownLimit: false, cancellation);
         if (turn.Refusal is { } full)
         {
             return full;
@@ -119,7 +119,7 @@ public sealed class FilmMaker(
         }
 
         await SentContent.IncludeAsync(copy, cancellation);
-        return copy.Length == 0 ? FilmRefusals.Empty : converter.Ask(copy);
+        return copy.Length == 0 ? FilmRefusals.Empty : converter.Validate(copy);
     }
 
     private async Task Record(string id, DirectoryInfo folder)

@@ -52,7 +52,7 @@ public sealed class FilmRoutes : IRoutes
 
         var title = Path.GetFileNameWithoutExtension(PlainText.Clean(name).Replace('\\', '/'));
         return caller is null ? Rulebook.NotFound
-            : await maker.Ask(caller, film) is { } refusal ? refusal
+            : await maker.Validate(caller, film) is { } refusal ? refusal
             : context.Request.ContentLength > FilmLimits.MaxFileBytes ? FilmRefusals.Size
             : Answers.Either(await maker.Begin(caller, film!, title, context.Request.Body, context.RequestAborted));
     }
@@ -66,7 +66,7 @@ public sealed class FilmRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var refusal = caller is null ? Rulebook.NotFound : await maker.Ask(caller, source.Id);
+        var refusal = caller is null ? Rulebook.NotFound : await maker.Validate(caller, source.Id);
         if (refusal is not null || !Shape.Id(source.Lesson))
         {
             return refusal ?? Rulebook.Invalid;

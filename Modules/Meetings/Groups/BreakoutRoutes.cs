@@ -106,13 +106,13 @@ public sealed class BreakoutRoutes : IRoutes
         );
 
     private static async Task<Answer<GroupPeopleView>> People(Entrance? entrance, Breakouts breakouts) =>
-        AskMayChair(entrance) is { } refusal ? refusal : new GroupPeopleView(await breakouts.People(entrance!.Id));
+        AuthorizeChair(entrance) is { } refusal ? refusal : new GroupPeopleView(await breakouts.People(entrance!.Id));
 
     private static Task<Answer> Move(GroupMove request, Entrance? entrance, GroupCommands groups) =>
         entrance.RunAsOfficer(officer => groups.Move(officer.Id, officer.Actor, request));
 
     private static async Task<Answer<GroupCallsView>> Calls(Entrance? entrance, Breakouts breakouts) =>
-        AskMayChair(entrance) is { } refusal ? refusal : new GroupCallsView(await breakouts.Calls(entrance!.Id));
+        AuthorizeChair(entrance) is { } refusal ? refusal : new GroupCallsView(await breakouts.Calls(entrance!.Id));
 
     private static async Task<Answer<FormerGroupsView>> Own(Entrance? entrance, Breakouts breakouts) =>
         entrance is null
@@ -158,7 +158,7 @@ public sealed class BreakoutRoutes : IRoutes
         return await pages.Read(reader, after, count, replyTo, await talk.Head(id, cancellation), cancellation);
     }
 
-    private static Refusal? AskMayChair(Entrance? entrance) =>
+    private static Refusal? AuthorizeChair(Entrance? entrance) =>
         entrance is null ? Rulebook.NotFound
         : !entrance.Officer ? RightRefusals.OfficerOnly
         : !RosterScope.MayChair(entrance.Gathering.Charter, entrance.Actor) ? AgendaRefusals.ChairOnly

@@ -74,7 +74,7 @@ public sealed class GuestGroupRoutes : IRoutes
         Breakouts breakouts
     )
     {
-        if (AskOften(guest?.Actor, context, throttle) is { } refusal)
+        if (AuthorizeOften(guest?.Actor, context, throttle) is { } refusal)
         {
             return refusal;
         }
@@ -92,7 +92,7 @@ public sealed class GuestGroupRoutes : IRoutes
         ILiveRooms rooms
     )
     {
-        if (AskOften(guest?.Actor, context, throttle) is { } refusal)
+        if (AuthorizeOften(guest?.Actor, context, throttle) is { } refusal)
         {
             return refusal;
         }
@@ -164,7 +164,7 @@ public sealed class GuestGroupRoutes : IRoutes
         guest is null ? Rulebook.NotFound : Answers.Done((await guest.Submit(command)).Noted().Refusal);
 
     // Counted by guest, because a whole hall may share one address.
-    private static Refusal? AskOften(Actor? guest, HttpContext context, Throttle throttle) =>
+    private static Refusal? AuthorizeOften(Actor? guest, HttpContext context, Throttle throttle) =>
         !throttle.Allows(guest is null ? Throttle.AddressOf(context) : $"group {guest.Member}") ? Rulebook.TooMany
         : guest is null ? Rulebook.NotFound
         : null;

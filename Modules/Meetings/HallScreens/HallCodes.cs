@@ -24,15 +24,15 @@ public sealed class HallCodes(HubDatabase database, TimeProvider clock) : IFeatu
     }
 
     /// <summary>Null if the code is the one on the screen.</summary>
-    public Task<Refusal?> Ask(string gathering, string? code, string member) =>
-        Ask(gathering, code, member, accepted: 1);
+    public Task<Refusal?> Validate(string gathering, string? code, string member) =>
+        Validate(gathering, code, member, accepted: 1);
 
     /// <summary>A guest types a name after scanning, so the codes of the last two minutes count.</summary>
     public async Task<bool> AdmitsGuest(string gathering, string code, string address) =>
-        await Ask(gathering, code, address, accepted: 4) is null;
+        await Validate(gathering, code, address, accepted: 4) is null;
 
     // Only wrong codes count against the caller, because a whole hall may share one address.
-    private async Task<Refusal?> Ask(string gathering, string? code, string caller, int accepted)
+    private async Task<Refusal?> Validate(string gathering, string? code, string caller, int accepted)
     {
         if (await Secret(gathering) is not { } secret)
         {

@@ -28,24 +28,24 @@ public sealed class HallRoutes : IRoutes
                 await screens.Pinned(it.Id, it.Actor.Member)
             ))
         );
-        api.MapLazyPost("/gatherings/{id}/screens", (PairScreen asked, Entrance? entrance, HallScreens screens) =>
-            entrance.RunAsOfficer(it => screens.Pair(it.Actor, it.Gathering, asked))
+        api.MapLazyPost("/gatherings/{id}/screens", (PairScreen request, Entrance? entrance, HallScreens screens) =>
+            entrance.RunAsOfficer(it => screens.Pair(it.Actor, it.Gathering, request))
         );
         api.MapLazyDelete("/gatherings/{id}/screens", (Entrance? entrance, HallScreens screens) =>
             entrance.RunAsOfficer(it => screens.Unpair(it.Actor, it.Id))
         );
         api.MapLazyPost(
             "/gatherings/{id}/pin",
-            (PinRequest asked, Entrance? entrance, HallScreens screens, MeetingLogs logs) =>
+            (PinRequest request, Entrance? entrance, HallScreens screens, MeetingLogs logs) =>
                 entrance.RunAsOfficer(async it =>
-                    await logs.Ask(it.Id, it.Actor.Member) ?? await screens.Pin(it.Actor, it.Id, asked.Seq)
+                    await logs.Authorize(it.Id, it.Actor.Member) ?? await screens.Pin(it.Actor, it.Id, request.Seq)
                 )
         );
         api.MapLazyPost(
             "/gatherings/{id}/check-in",
-            (CheckInRequest asked, Entrance? entrance, HallCodes codes, IGrainFactory grains, WebSettings settings) =>
+            (CheckInRequest request, Entrance? entrance, HallCodes codes, IGrainFactory grains, WebSettings settings) =>
                 entrance.Run(async it =>
-                    await codes.Ask(it.Id, asked.Code, it.Actor.Member)
+                    await codes.Validate(it.Id, request.Code, it.Actor.Member)
                     ?? (await grains.GetGrain<IGatheringGrain>(it.Id).Submit(settings.Node, [new CheckIn(it.Actor)]))[
                         0
                     ].Refusal

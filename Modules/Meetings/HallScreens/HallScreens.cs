@@ -57,8 +57,8 @@ public sealed class HallScreens(
     public Task<int> Count(string gathering) =>
         database.First<int>($"select count(*) from hall_screen where gathering = {gathering} and {IsPaired}");
 
-    public Task<Refusal?> Pair(Actor by, GatheringSummary meeting, PairScreen asked) =>
-        commands.Run(by.Member, asked.RequestId, $"pair {meeting.Charter.Id}", async now =>
+    public Task<Refusal?> Pair(Actor by, GatheringSummary meeting, PairScreen request) =>
+        commands.Run(by.Member, request.RequestId, $"pair {meeting.Charter.Id}", async now =>
         {
             if (meeting.Terms.State is not (GatheringState.Planned or GatheringState.Open))
             {
@@ -71,13 +71,13 @@ public sealed class HallScreens(
             }
 
             // A screen shows pinned messages, so in a 生活会 only its caller or somebody inside may add one.
-            if (by.Member != meeting.Charter.Summoner && await logs.Ask(meeting.Charter.Id, by.Member) is { } outside)
+            if (by.Member != meeting.Charter.Summoner && await logs.Authorize(meeting.Charter.Id, by.Member) is { } outside)
             {
                 return outside;
             }
 
             var code = string.Concat(
-                (asked.Code ?? "").Where(static it => !char.IsWhiteSpace(it)).Select(RegistrationNumber.Narrow)
+                (request.Code ?? "").Where(static it => !char.IsWhiteSpace(it)).Select(RegistrationNumber.Narrow)
             );
             return
                 await database.First<string>(
@@ -122,7 +122,7 @@ public sealed class HallScreens(
             $"select pinned, pinned_at from hall where gathering = {gathering} and pinned is not null"
         )
             is var (seq, at)
-        && (officer is null || await logs.Ask(gathering, officer) is null)
+        && (officer is null || await logs.Authorize(gathering, officer) is null)
         && await log.Visible(gathering, [seq], orQuestions: true) is [var message]
         && !(message.EditedAt > at)
             ? message.Text

@@ -21,11 +21,11 @@ public sealed class LifecycleRoutes : IRoutes
         api.MapLazyPost("/gatherings/{id}/reopen", (Entrance? entrance, IGrainFactory grains) =>
             entrance.Run(it => grains.GetGrain<IGatheringGrain>(it.Id).Reopen(it.Actor))
         );
-        api.MapLazyPost("/gatherings/{id}/void", (VoidMeeting asked, Entrance? entrance, MeetingVoids voids) =>
-            entrance.Run(it => voids.Void(it.Actor, it.Id, asked))
+        api.MapLazyPost("/gatherings/{id}/void", (VoidMeeting request, Entrance? entrance, MeetingVoids voids) =>
+            entrance.Run(it => voids.Void(it.Actor, it.Id, request))
         );
-        api.MapLazyPost("/gatherings/{id}/restore", (RestoreMeeting asked, Entrance? entrance, MeetingVoids voids) =>
-            entrance.Run(it => voids.Restore(it.Actor, it.Id, asked))
+        api.MapLazyPost("/gatherings/{id}/restore", (RestoreMeeting request, Entrance? entrance, MeetingVoids voids) =>
+            entrance.Run(it => voids.Restore(it.Actor, it.Id, request))
         );
     }
 
@@ -71,7 +71,7 @@ public sealed class LifecycleRoutes : IRoutes
         }
 
         var standing = await voids.Standing(by, meeting);
-        var mayReopen = ReopenRules.Ask(by, meeting.Charter, meeting.Terms, meeting.IsEnteredLate, clock.Now()) is null;
+        var mayReopen = ReopenRules.Validate(by, meeting.Charter, meeting.Terms, meeting.IsEnteredLate, clock.Now()) is null;
         return new RemediesView(
             mayReopen ? ReopenRules.Until(meeting.Terms) : null,
             standing.Note,

@@ -38,19 +38,19 @@ public sealed class MeetingRoutes : IRoutes
     }
 
     private static async Task<Answer<FoundMinutes[]>> Search(
-        FindMinutes asked,
+        FindMinutes request,
         Acting by,
         GatheringDoor door,
         MinutesSearch search,
         CancellationToken cancellation
     )
     {
-        if (PlainText.CodePoints(asked.Words ?? "") > SearchWords.MaxCodePoints)
+        if (PlainText.CodePoints(request.Words ?? "") > SearchWords.MaxCodePoints)
         {
             return SearchRefusals.Long;
         }
 
-        var words = PlainText.Clean(asked.Words).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var words = PlainText.Clean(request.Words).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var found = new List<FoundMinutes>();
         foreach (
             var entrance in await door.Among(by, [.. await search.Candidates(by, words, cancellation)], cancellation)

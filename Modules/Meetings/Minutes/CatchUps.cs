@@ -103,9 +103,9 @@ public sealed class CatchUps(
         }
     }
 
-    public async Task<Refusal?> Finish(Actor by, GatheringCharter charter, CatchUpRequest asked)
+    public async Task<Refusal?> Finish(Actor by, GatheringCharter charter, CatchUpRequest request)
     {
-        var refusal = await commands.Run(by.Member, asked.RequestId, $"catch up {charter.Id}", async now =>
+        var refusal = await commands.Run(by.Member, request.RequestId, $"catch up {charter.Id}", async now =>
         {
             if (await Pending(charter.Id, by.Member) is not { } task)
             {
@@ -121,7 +121,7 @@ public sealed class CatchUps(
                 return MinutesRefusals.CatchUpUnread;
             }
 
-            var text = PlainText.Clean(asked.Text, lines: true);
+            var text = PlainText.Clean(request.Text, lines: true);
             return IsEnough(text) ? await Record(charter, by.Member, text, now) : MinutesRefusals.CatchUpText;
         });
         if (refusal is null)

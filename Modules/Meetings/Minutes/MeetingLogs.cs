@@ -28,7 +28,7 @@ public sealed class MeetingLogs(
         };
 
     /// <summary>Null if a person who can see the meeting may also read its log.</summary>
-    public async Task<Refusal?> Ask(string gathering, string member) =>
+    public async Task<Refusal?> Authorize(string gathering, string member) =>
         await database.First<(bool Erased, bool Outside)>(
             $"""
             select case when g.log_erased_at is not null or {LifeLogExpired(clock.Now())} then 1 else 0 end,

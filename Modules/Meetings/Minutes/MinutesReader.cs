@@ -156,7 +156,7 @@ public sealed class MinutesReader(
     private const int AnnexPage = 1_000;
 
     public static bool NamesAbsent(Entrance entrance) =>
-        entrance.Collects || RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor) is null;
+        entrance.Collects || RosterScope.AuthorizeRoster(entrance.Gathering.Charter, entrance.Actor) is null;
 
     /// <summary>For a Word file: as the reader is shown it, with each discussion also in words, the voters and the kinds of 请假.</summary>
     public async Task<MinutesListView> Printed(Entrance entrance)
@@ -210,7 +210,7 @@ public sealed class MinutesReader(
     public async Task<MinutesListView> Read(Entrance entrance, bool withAnnex = false)
     {
         var (meeting, versions) = (entrance.Gathering, await Versions(entrance));
-        bool? canEdit = RecordEditing.Ask(entrance.Actor, meeting) is null ? true : null;
+        bool? canEdit = RecordEditing.Validate(entrance.Actor, meeting) is null ? true : null;
         if (versions.Length == 0)
         {
             return new MinutesListView([], null, false, false, false) { CanEdit = canEdit };

@@ -23,18 +23,18 @@ public sealed class MinutesRoutes : IRoutes
         api.MapLazyPost("/gatherings/{id}/minutes", Sign).Shows(Shown.Minutes | Shown.Decision);
         api.MapLazyPost(
             "/gatherings/{id}/published",
-            (PublishDecision asked, Entrance? entrance, PublishedDecisions decisions) =>
-                entrance.RunAsOfficer(it => decisions.Set(it.Actor, it.Gathering, asked))
+            (PublishDecision request, Entrance? entrance, PublishedDecisions decisions) =>
+                entrance.RunAsOfficer(it => decisions.Set(it.Actor, it.Gathering, request))
         );
         api.MapLazyGet("/decisions", Decisions);
-        api.MapLazyPost("/gatherings/{id}/catch-up", (CatchUpRequest asked, Entrance? entrance, CatchUps catchUps) =>
-            entrance.Run(it => catchUps.Finish(it.Actor, it.Gathering.Charter, asked))
+        api.MapLazyPost("/gatherings/{id}/catch-up", (CatchUpRequest request, Entrance? entrance, CatchUps catchUps) =>
+            entrance.Run(it => catchUps.Finish(it.Actor, it.Gathering.Charter, request))
         );
         api.MapLazyPost(
             "/gatherings/{id}/decisions/withdraw",
-            (WithdrawNotedDecision asked, Entrance? entrance, NotedDecisions decisions) =>
+            (WithdrawNotedDecision request, Entrance? entrance, NotedDecisions decisions) =>
                 entrance.Run(async it =>
-                    it.Officer ? await decisions.Withdraw(it.Actor, it.Id, asked) : RightRefusals.OfficerOnly
+                    it.Officer ? await decisions.Withdraw(it.Actor, it.Id, request) : RightRefusals.OfficerOnly
                 )
         );
     }
@@ -80,7 +80,7 @@ public sealed class MinutesRoutes : IRoutes
     }
 
     private static async Task<Answer<MinutesView>> Sign(
-        SignMinutes asked,
+        SignMinutes request,
         Entrance? entrance,
         MinutesService minutes,
         MinutesReader reader
@@ -91,7 +91,7 @@ public sealed class MinutesRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        var answer = await minutes.Sign(entrance.Actor, entrance.Gathering, asked);
+        var answer = await minutes.Sign(entrance.Actor, entrance.Gathering, request);
         return answer is { Refusal: null, Minutes: { } signed }
             ? await reader.View(entrance, signed)
             : answer.Refusal ?? Rulebook.Unavailable;

@@ -66,7 +66,7 @@ public sealed class MinutesService(
         });
     }
 
-    public async Task<SignAnswer> Sign(Actor by, GatheringSummary meeting, SignMinutes asked)
+    public async Task<SignAnswer> Sign(Actor by, GatheringSummary meeting, SignMinutes request)
     {
         if (!PlanRules.MaySign(meeting.Charter, by))
         {
@@ -83,24 +83,24 @@ public sealed class MinutesService(
             return new SignAnswer(MinutesRefusals.NotClosed, null);
         }
 
-        var (refusal, served) = await proofs.Confirm(by, meeting.Charter, asked.Type, asked.Duties, asked.ForYear);
-        var quotes = await Pick(meeting.Charter, latest, asked.Messages);
+        var (refusal, served) = await proofs.Confirm(by, meeting.Charter, request.Type, request.Duties, request.ForYear);
+        var quotes = await Pick(meeting.Charter, latest, request.Messages);
         if (refusal is not null || quotes is null)
         {
             return new SignAnswer(refusal ?? MinutesRefusals.Quotes, null);
         }
 
         var doubts = await check.Working(meeting, latest.SignedBy is null ? null : latest);
-        if (doubts.ExceptBy(asked.Seen ?? [], static it => it.Key).Any())
+        if (doubts.ExceptBy(request.Seen ?? [], static it => it.Key).Any())
         {
             return new SignAnswer(RecordRefusals.Doubts, null);
         }
 
         // The marks go first. If the signature then fails, the page asks for it as after an accepted 有误.
-        var (id, reason) = (meeting.Charter.Id, PlainText.Clean(asked.Reason));
+        var (id, reason) = (meeting.Charter.Id, PlainText.Clean(request.Reason));
         if (
             latest.SignedBy is not null
-            && Signing.AskSign(latest, asked.Version, PlainText.Clean(asked.Remarks, lines: true), reason) is null
+            && Signing.ValidateSign(latest, request.Version, PlainText.Clean(request.Remarks, lines: true), reason) is null
         )
         {
             var (refused, changed) = await marks.Apply(by, meeting, reason);
@@ -129,7 +129,7 @@ public sealed class MinutesService(
             id,
             await grains
                 .GetGrain<IGatheringGrain>(id)
-                .Sign(by, asked.Version, asked.Remarks ?? "", asked.Reason, record)
+                .Sign(by, request.Version, request.Remarks ?? "", request.Reason, record)
         );
     }
 

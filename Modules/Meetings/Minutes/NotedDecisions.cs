@@ -15,8 +15,8 @@ public sealed record WithdrawNotedDecision(
 public sealed class NotedDecisions(CommandRunner commands, GatheringQueries gatherings, MinutesService minutes)
     : IFeature
 {
-    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawNotedDecision asked) =>
-        commands.Run(by.Member, asked.RequestId, $"withdraw-decision {id} {asked.Decision}", async now =>
+    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawNotedDecision request) =>
+        commands.Run(by.Member, request.RequestId, $"withdraw-decision {id} {request.Decision}", async now =>
             await gatherings.One(id) is not { } meeting ? Rulebook.NotFound
             : !PlanRules.MaySign(meeting.Charter, by) ? RightRefusals.OfficerOnly
             : meeting.Terms.Voided ? VoidRefusals.IsVoid
@@ -24,7 +24,7 @@ public sealed class NotedDecisions(CommandRunner commands, GatheringQueries gath
             : meeting.Terms.State != GatheringState.Closed ? MinutesRefusals.NotClosed
             : (await minutes.Items(meeting))
                 .SelectMany(static it => it.Decisions)
-                .FirstOrDefault(it => it.Id == asked.Decision)
+                .FirstOrDefault(it => it.Id == request.Decision)
                 is not { } noted
                 ? AmendmentRefusals.Nothing
             : new Changes()
@@ -39,7 +39,7 @@ public sealed class NotedDecisions(CommandRunner commands, GatheringQueries gath
                 .Then(
                     new DecisionRecord(AmendmentKind.NotedDecision, id) { Was = noted.Text, Word = noted.Id }.By(
                         by,
-                        asked.Reason,
+                        request.Reason,
                         now
                     )
                 )

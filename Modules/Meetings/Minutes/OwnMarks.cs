@@ -58,10 +58,10 @@ public sealed class OwnMarks(
         await gatherings.One(gathering) is { } meeting ? await Of(meeting, member) : null;
 
     /// <summary>The stored name of the mark that was asked for; null if it is not a choice.</summary>
-    public async Task<string?> Wanted(string gathering, string? asked) =>
+    public async Task<string?> Wanted(string gathering, string? requested) =>
         Choices((await gatherings.One(gathering))!.Charter.Type)
             .Select(static it => it.ToString())
-            .FirstOrDefault(name => name.Equals(asked, StringComparison.OrdinalIgnoreCase));
+            .FirstOrDefault(name => name.Equals(requested, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>
     /// Officers who set a mark for the member by hand or entered the whole meeting later, and so cannot decide a

@@ -39,24 +39,24 @@ public sealed class PublishedDecisions(CommandRunner commands, HubDatabase datab
     public static bool AppliesTo(GatheringSummary meeting) =>
         meeting.Charter.Type.IsCommittee() && meeting.Terms.State == GatheringState.Signed;
 
-    public Task<Refusal?> Set(Actor by, GatheringSummary meeting, PublishDecision asked) =>
+    public Task<Refusal?> Set(Actor by, GatheringSummary meeting, PublishDecision request) =>
         commands.Run(
             by.Member,
-            asked.RequestId,
-            $"publish {meeting.Charter.Id} {asked.Decision} {asked.Published}",
+            request.RequestId,
+            $"publish {meeting.Charter.Id} {request.Decision} {request.Published}",
             async now =>
             {
                 var id = meeting.Charter.Id;
                 if (
                     !AppliesTo(meeting)
-                    || (await Publishable(meeting)).FirstOrDefault(it => it.Decision == asked.Decision)
+                    || (await Publishable(meeting)).FirstOrDefault(it => it.Decision == request.Decision)
                         is not { } decision
                 )
                 {
                     return MinutesRefusals.Publish;
                 }
 
-                return asked.Published
+                return request.Published
                     ? new Changes()
                         .Audit(MinutesActions.Publish, id)
                         .May(

@@ -58,13 +58,13 @@ public sealed class RecordDoor(
     private static bool Collects(NodeOnRecord place, GatheringType type)
     {
         var (reader, path) = (place.Reader, place.Node.Path);
-        if (Rights.AskPersonnel(reader, path) is null)
+        if (Rights.AuthorizePersonnel(reader, path) is null)
         {
-            return DataRights.AskRolls(reader, path) is null;
+            return DataRights.AuthorizeRolls(reader, path) is null;
         }
 
         var lowest = type.IsCommittee() ? NodePaths.Above(path) : path;
-        return !type.IsLife() && lowest is not null && DataRights.AskRolls(reader, lowest) is null;
+        return !type.IsLife() && lowest is not null && DataRights.AuthorizeRolls(reader, lowest) is null;
     }
 
     private async Task<Entrance?> Widen(

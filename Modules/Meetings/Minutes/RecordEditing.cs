@@ -26,7 +26,7 @@ public sealed class RecordEditing(
 ) : IFeature
 {
     /// <summary>Officers and the recorder may edit a draft. Only those who may sign can edit a correction.</summary>
-    public static Refusal? Ask(Actor by, GatheringSummary meeting) =>
+    public static Refusal? Validate(Actor by, GatheringSummary meeting) =>
         meeting.Terms switch
         {
             _ when RosterScope.CheckOwner(meeting.Charter, by) is { } reset => reset,
@@ -38,17 +38,17 @@ public sealed class RecordEditing(
         };
 
     /// <summary>Answers the field as it is stored.</summary>
-    public async Task<(Refusal? Refusal, RecordField? Stored)> Edit(Actor by, string id, EditRecord asked)
+    public async Task<(Refusal? Refusal, RecordField? Stored)> Edit(Actor by, string id, EditRecord request)
     {
-        var (field, was) = (RecordKeys.Cleaned(asked.Key, asked.Text), asked.Was ?? "");
-        var refusal = await Run(by, asked.RequestId, id, (meeting, now) =>
+        var (field, was) = (RecordKeys.Cleaned(request.Key, request.Text), request.Was ?? "");
+        var refusal = await Run(by, request.RequestId, id, (meeting, now) =>
             field.Is(RecordKeys.Mark) ? marks.Edit(by, meeting, field, was, now) : Write(by, meeting, field, was)
         );
         return (refusal, refusal is null ? field : null);
     }
 
-    public Task<Refusal?> Discard(Actor by, string id, DiscardCorrection asked) =>
-        Run(by, asked.RequestId, id, async (meeting, _) =>
+    public Task<Refusal?> Discard(Actor by, string id, DiscardCorrection request) =>
+        Run(by, request.RequestId, id, async (meeting, _) =>
         {
             if (await minutes.NewestSigned(id) is not { } signed)
             {
@@ -84,7 +84,7 @@ public sealed class RecordEditing(
                 return Rulebook.NotFound;
             }
 
-            return Ask(by, meeting) is { } refusal
+            return Validate(by, meeting) is { } refusal
                 ? refusal
                 : new Changes()
                     .Must($"update gathering set revision = revision where id = {id} and state = {meeting.Terms.State}")
@@ -92,7 +92,7 @@ public sealed class RecordEditing(
         });
 
     // As in the room: until enough people have come, a 民主生活会 is only a roll call.
-    private async Task<Refusal?> AskBegun(GatheringSummary meeting, RecordField field) =>
+    private async Task<Refusal?> ValidateBegun(GatheringSummary meeting, RecordField field) =>
         meeting.Terms is { State: GatheringState.Open, Proceedings.Current: 0 }
         && (field.Is(RecordKeys.Text) || field.Is(RecordKeys.Speech))
         && await figures.Of(meeting.Charter.Id) is var heads
@@ -107,8 +107,8 @@ public sealed class RecordEditing(
         var removesPhoto = field.Is(RecordKeys.Photo) && field.Text.Length == 0;
         var refusal = removesPhoto
             ? null
-            : RecordKeys.AskTyped(field, meeting.Terms.Proceedings.Agenda.Length, meeting.IsEnteredLate);
-        if ((refusal ?? await AskBegun(meeting, field)) is { } refused)
+            : RecordKeys.ValidateTyped(field, meeting.Terms.Proceedings.Agenda.Length, meeting.IsEnteredLate);
+        if ((refusal ?? await ValidateBegun(meeting, field)) is { } refused)
         {
             return refused;
         }

@@ -38,11 +38,11 @@ public sealed class RecordMarks(
     private const string BeforeSigning = "签署前核对出勤";
 
     /// <summary>A 记录人 who is no officer does not learn who was absent.</summary>
-    public static Refusal? Ask(Actor by, GatheringSummary meeting) =>
-        RecordEditing.Ask(by, meeting)
+    public static Refusal? Validate(Actor by, GatheringSummary meeting) =>
+        RecordEditing.Validate(by, meeting)
         ?? (
             !PlanRules.MayArrange(meeting.Charter, by) ? RightRefusals.OfficerOnly
-            : RosterScope.AskRoster(meeting.Charter, by) is { } hidden && !RosterScope.Prepares(meeting.Charter, by)
+            : RosterScope.AuthorizeRoster(meeting.Charter, by) is { } hidden && !RosterScope.Prepares(meeting.Charter, by)
                 ? hidden
             : meeting.Terms.State == GatheringState.Open ? RecordRefusals.MarksLive
             : null
@@ -107,7 +107,7 @@ public sealed class RecordMarks(
     )
     {
         var (id, member) = (meeting.Charter.Id, field.Key[RecordKeys.Mark.Length..]);
-        if (Ask(by, meeting) is { } refusal)
+        if (Validate(by, meeting) is { } refusal)
         {
             return refusal;
         }

@@ -51,7 +51,7 @@ public sealed class RecordPhotoRoutes : IRoutes
         }
 
         if (
-            (entrance is null ? Rulebook.NotFound : RecordEditing.Ask(entrance.Actor, entrance.Gathering)) is
+            (entrance is null ? Rulebook.NotFound : RecordEditing.Validate(entrance.Actor, entrance.Gathering)) is
             { } refusal
         )
         {
@@ -59,7 +59,7 @@ public sealed class RecordPhotoRoutes : IRoutes
         }
 
         var (by, cancellation) = (entrance!.Actor, context.RequestAborted);
-        using var turn = await allowance.AskAsync(
+        using var turn = await allowance.ReserveAsync(
             by.Member,
             context.Request.ContentLength ?? MediaStore.MaxBytes,
             ownLimit: false,

@@ -17,8 +17,8 @@ public sealed class RecordRoutes : IRoutes
         api.MapLazyGet("/gatherings/{id}/record/marks", Marks).Shows(Shown.Attendance, RosterActions.Look, "all");
         api.MapLazyPost(
             "/gatherings/{id}/record/discard",
-            (DiscardCorrection asked, Entrance? entrance, RecordEditing editing) =>
-                entrance.Run(it => editing.Discard(it.Actor, it.Id, asked))
+            (DiscardCorrection request, Entrance? entrance, RecordEditing editing) =>
+                entrance.Run(it => editing.Discard(it.Actor, it.Id, request))
         );
     }
 
@@ -37,7 +37,7 @@ public sealed class RecordRoutes : IRoutes
         }
 
         var meeting = entrance.Gathering;
-        if (RecordEditing.Ask(entrance.Actor, meeting) is { } refusal)
+        if (RecordEditing.Validate(entrance.Actor, meeting) is { } refusal)
         {
             return refusal;
         }
@@ -50,13 +50,13 @@ public sealed class RecordRoutes : IRoutes
             await reader.Own(meeting),
             await photos.Of(working) ?? [],
             (await figures.Of(entrance.Id)).Counts(),
-            RecordMarks.Ask(entrance.Actor, meeting) is null,
+            RecordMarks.Validate(entrance.Actor, meeting) is null,
             asSigned is not null && working.Fields.Any(it => it.Text != asSigned[it.Key])
         );
     }
 
-    private static async Task<Answer<RecordField>> Edit(EditRecord asked, Entrance? entrance, RecordEditing editing) =>
-        entrance is null ? Rulebook.NotFound : Answers.Either(await editing.Edit(entrance.Actor, entrance.Id, asked));
+    private static async Task<Answer<RecordField>> Edit(EditRecord request, Entrance? entrance, RecordEditing editing) =>
+        entrance is null ? Rulebook.NotFound : Answers.Either(await editing.Edit(entrance.Actor, entrance.Id, request));
 
     private static async Task<Answer<RecordLinesView>> Marks(Entrance? entrance, RecordMarks marks, int after = 0)
     {
@@ -65,7 +65,7 @@ public sealed class RecordRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        if ((after < 0 ? Rulebook.Invalid : RecordMarks.Ask(entrance.Actor, entrance.Gathering)) is { } refusal)
+        if ((after < 0 ? Rulebook.Invalid : RecordMarks.Validate(entrance.Actor, entrance.Gathering)) is { } refusal)
         {
             return refusal;
         }

@@ -144,7 +144,7 @@ public sealed class AttendanceSheets(NodeDoor door, YearAttendance attendance) :
     {
         if (
             await door.OpenOnRecordAsync(id, caller, cancellation) is not { Node: var node, Actor: var by }
-            || DataRights.AskRolls(by, node.Path) is not null
+            || DataRights.AuthorizeRolls(by, node.Path) is not null
         )
         {
             return (Rulebook.NotFound, null);

@@ -107,5 +107,5 @@ public sealed class MemberFiles(
     }
 
     private async Task<bool> Keeps(Actor by, Profile member) =>
-        DataRights.AskRolls(by, member.Path) is null && await names.Shows(by, member.Id);
+        DataRights.AuthorizeRolls(by, member.Path) is null && await names.Shows(by, member.Id);
 }

@@ -23,23 +23,23 @@ public sealed class UnitRoutes : IRoutes
         Entrance? entrance,
         UnitTurnouts units,
         CancellationToken cancellation
-    ) => Ask(entrance) is { } refusal ? refusal : (await units.Of(entrance!.Id, cancellation)).ToArray();
+    ) => Validate(entrance) is { } refusal ? refusal : (await units.Of(entrance!.Id, cancellation)).ToArray();
 
     private static async Task<Answer> Remind(
-        RemindUnit asked,
+        RemindUnit request,
         Entrance? entrance,
         UnitTurnouts units,
         ILiveRooms rooms,
         CancellationToken cancellation
     )
     {
-        if ((Ask(entrance) ?? (Shape.Id(asked.Node) ? null : Rulebook.Invalid)) is { } refusal)
+        if ((Validate(entrance) ?? (Shape.Id(request.Node) ? null : Rulebook.Invalid)) is { } refusal)
         {
             return refusal;
         }
 
         var answers = new List<RoomAnswer>();
-        foreach (var some in (await units.Absent(entrance!.Id, asked.Node!, cancellation)).Chunk(AtOnce))
+        foreach (var some in (await units.Absent(entrance!.Id, request.Node!, cancellation)).Chunk(AtOnce))
         {
             answers.AddRange(
                 await Task.WhenAll(some.Select(member => rooms.Submit(entrance.Id, new Remind(entrance.Actor, member))))
@@ -51,10 +51,10 @@ public sealed class UnitRoutes : IRoutes
     }
 
     /// <summary>Where members of a virtual branch are registered is not for its leader to know.</summary>
-    internal static Refusal? Ask(Entrance? entrance) =>
+    internal static Refusal? Validate(Entrance? entrance) =>
         entrance is not { Gathering.Charter: var charter } || OutsideTree.IsOutside(charter.NodePath)
             ? Rulebook.NotFound
-            : RosterScope.AskRoster(charter, entrance.Actor);
+            : RosterScope.AuthorizeRoster(charter, entrance.Actor);
 }
 
 /// <summary>Calls the absent of one branch once more.</summary>

@@ -50,10 +50,10 @@ public sealed class YearAttendance(
     private const int FirstYear = 2000;
 
     /// <summary>The running year where none is asked for; null for one that cannot have meetings.</summary>
-    public Period? Year(int? asked)
+    public Period? Year(int? requested)
     {
         var today = calendar.DateOf(clock.Now());
-        var year = asked ?? today.Year;
+        var year = requested ?? today.Year;
         return year < FirstYear || year > today.Year ? null : Period.Of(Cycle.Year, new DateOnly(year, 1, 1));
     }
 

@@ -40,8 +40,8 @@ public sealed class AgendaProposals(
     IGrainFactory grains
 ) : IFeature, IDesk
 {
-    public Task<Refusal?> Propose(Actor by, GatheringSummary meeting, ProposeItem asked) =>
-        commands.Run(by.Member, asked.RequestId, $"propose {meeting.Charter.Id}", async now =>
+    public Task<Refusal?> Propose(Actor by, GatheringSummary meeting, ProposeItem request) =>
+        commands.Run(by.Member, request.RequestId, $"propose {meeting.Charter.Id}", async now =>
         {
             var id = meeting.Charter.Id;
             if (!meeting.Charter.IsAhead(meeting.Terms, now))
@@ -49,7 +49,7 @@ public sealed class AgendaProposals(
                 return PlanRefusals.Over;
             }
 
-            if (Texts.Required(() => asked.Title) is not { } title)
+            if (Texts.Required(() => request.Title) is not { } title)
             {
                 return PlanRefusals.ProposalTitle;
             }
@@ -73,7 +73,7 @@ public sealed class AgendaProposals(
             );
         });
 
-    public async Task<Refusal?> Decide(Actor by, GatheringCharter charter, string id, DecideProposal asked)
+    public async Task<Refusal?> Decide(Actor by, GatheringCharter charter, string id, DecideProposal request)
     {
         if (!PlanRules.MayArrange(charter, by))
         {
@@ -87,17 +87,17 @@ public sealed class AgendaProposals(
 
         if (proposal.State != ProposalState.Open)
         {
-            return asked.Accept == (proposal.State == ProposalState.Accepted)
-                ? await commands.DoneBefore(by.Member, asked.RequestId)
+            return request.Accept == (proposal.State == ProposalState.Accepted)
+                ? await commands.DoneBefore(by.Member, request.RequestId)
                 : PlanRefusals.ProposalDecided;
         }
 
         var refusal = await (
-            asked.Accept
-                ? commands.Around(by.Member, asked.RequestId, $"accept {id}", () =>
+            request.Accept
+                ? commands.Around(by.Member, request.RequestId, $"accept {id}", () =>
                     service.Submit(charter.Id, new AcceptProposal(by, id, proposal.Title))
                 )
-                : Decline(by, proposal, asked)
+                : Decline(by, proposal, request)
         );
         if (refusal is null)
         {
@@ -140,10 +140,10 @@ public sealed class AgendaProposals(
         return matters;
     }
 
-    private Task<Refusal?> Decline(Actor by, AgendaProposal proposal, DecideProposal asked) =>
-        commands.Run(by.Member, asked.RequestId, $"decline {proposal.Id}", now =>
+    private Task<Refusal?> Decline(Actor by, AgendaProposal proposal, DecideProposal request) =>
+        commands.Run(by.Member, request.RequestId, $"decline {proposal.Id}", now =>
             Task.FromResult(
-                Texts.Required(() => asked.Answer) is { } answer
+                Texts.Required(() => request.Answer) is { } answer
                     ? new Changes()
                         .Must(ProposalRows.Close(proposal.Id, ProposalState.Declined, answer, now))
                         .Audit(PlanActions.DecideProposal, proposal.Gathering)

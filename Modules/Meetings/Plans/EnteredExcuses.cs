@@ -20,21 +20,21 @@ public sealed class EnteredExcuses(
 ) : IFeature
 {
     /// <param name="by">An officer of the meeting.</param>
-    public async Task<Refusal?> Withdraw(Actor by, GatheringCharter charter, WithdrawEnteredExcuse asked)
+    public async Task<Refusal?> Withdraw(Actor by, GatheringCharter charter, WithdrawEnteredExcuse request)
     {
-        var (id, member) = (charter.Id, asked.Member ?? "");
+        var (id, member) = (charter.Id, request.Member ?? "");
         Sql entered = $"select excused_by from excuse where gathering = {id} and member = {member}";
         var note = new DecisionRecord(AmendmentKind.Excuse, $"{id}/{member}", charter.Topic)
         {
             Members = [member],
             Page = id,
         };
-        var refusal = await commands.Run(by.Member, asked.RequestId, $"withdraw-excuse {id} {member}", async now =>
+        var refusal = await commands.Run(by.Member, request.RequestId, $"withdraw-excuse {id} {member}", async now =>
             await gatherings.One(id) is not { Terms.State: GatheringState.Planned or GatheringState.Open }
                 ? PlanRefusals.ExcuseOver
             : await database.First<string>(entered) is not { } who ? AmendmentRefusals.Nothing
             : who == member ? PlanRefusals.OwnExcuse
-            : note.By(by, asked.Reason, now)
+            : note.By(by, request.Reason, now)
         );
         // Sent again, it leaves alone an excuse that the member has given since.
         return refusal is not null || await database.First<string>(entered) == member

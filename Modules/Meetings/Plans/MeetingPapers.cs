@@ -25,7 +25,7 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
     public async Task<MeetingPaper[]> Latest(string gathering) =>
         [.. (await Of(gathering)).DistinctBy(static it => it.Paper)];
 
-    public static Refusal? AskChange(GatheringSummary meeting, Actor by)
+    public static Refusal? AuthorizeChange(GatheringSummary meeting, Actor by)
     {
         if (!PlanRules.MayArrange(meeting.Charter, by))
         {
@@ -91,7 +91,7 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
     {
         var id = meeting.Charter.Id;
         Sql versions = $"from meeting_paper where gathering = {id} and paper = {paper}";
-        return AskChange(meeting, by)
+        return AuthorizeChange(meeting, by)
             ?? await commands.Run(
                 WhileUnsigned(id)
                     .May(MediaStore.Remove(Files(versions)))

@@ -26,7 +26,7 @@ public sealed class PaperReceiver(UploadAllowance allowance, MediaConverter conv
         Func<string, Stream, Task<Refusal?>> store
     )
     {
-        using var turn = await allowance.AskAsync(
+        using var turn = await allowance.ReserveAsync(
             by.Member,
             PlanRules.MaxPaperBytes,
             ownLimit: false,

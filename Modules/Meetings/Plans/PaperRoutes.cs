@@ -18,7 +18,7 @@ public sealed class PaperRoutes : IRoutes
                     ? Rulebook.NotFound
                     : new MeetingPapersView(
                         await papers.Of(entrance.Id),
-                        MeetingPapers.AskChange(entrance.Gathering, entrance.Actor) is null
+                        MeetingPapers.AuthorizeChange(entrance.Gathering, entrance.Actor) is null
                     )
         );
         api.MapLazyPost("/gatherings/{id}/papers", Upload).Takes<Stream>("application/octet-stream");
@@ -47,7 +47,7 @@ public sealed class PaperRoutes : IRoutes
         return Answers.Done(
             entrance is null
                 ? Rulebook.NotFound
-                : MeetingPapers.AskChange(entrance.Gathering, entrance.Actor)
+                : MeetingPapers.AuthorizeChange(entrance.Gathering, entrance.Actor)
                     ?? await receiver.Receive(context, entrance.Actor, name, (title, file) =>
                         papers.Add(entrance.Actor, entrance.Id, requestId, paper, title, file)
                     )

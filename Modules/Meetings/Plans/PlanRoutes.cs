@@ -15,60 +15,60 @@ public sealed class PlanRoutes : IRoutes
     {
         api.MapLazyGet("/gatherings/{id}/plan", Read).Shows(Shown.Attendance);
         api.MapLazyGet("/gatherings/{id}/series-preview", PreviewSeries);
-        api.MapLazyPost("/gatherings/{id}/reply", (ReplyRequest asked, Entrance? entrance, PlanService plans) =>
+        api.MapLazyPost("/gatherings/{id}/reply", (ReplyRequest request, Entrance? entrance, PlanService plans) =>
             Reply(entrance, plans, by =>
-                asked.Coming ? new AcceptInvitation(by) : new ExcuseMember(by, by.Member, Excuse.NoReason)
+                request.Coming ? new AcceptInvitation(by) : new ExcuseMember(by, by.Member, Excuse.NoReason)
             )
         );
-        api.MapLazyPost("/gatherings/{id}/excuse", (ExcuseRequest asked, Entrance? entrance, PlanService plans) =>
-            Reply(entrance, plans, by => new ExcuseMember(by, by.Member, asked.Reason ?? ""))
+        api.MapLazyPost("/gatherings/{id}/excuse", (ExcuseRequest request, Entrance? entrance, PlanService plans) =>
+            Reply(entrance, plans, by => new ExcuseMember(by, by.Member, request.Reason ?? ""))
         );
         api.MapLazyDelete("/gatherings/{id}/excuse", (Entrance? entrance, PlanService plans) =>
             Reply(entrance, plans, static by => new AcceptInvitation(by))
         );
-        api.MapLazyPost("/gatherings/{id}/time", (TimeRequest asked, Entrance? entrance, PlanService plans) =>
+        api.MapLazyPost("/gatherings/{id}/time", (TimeRequest request, Entrance? entrance, PlanService plans) =>
             entrance.Run(async it =>
-                Moments.Is(asked.OpensAt)
+                Moments.Is(request.OpensAt)
                     ? await plans.Submit(
                         it.Id,
                         new Reschedule(
                             it.Actor,
-                            DateTimeOffset.FromUnixTimeMilliseconds(asked.OpensAt),
-                            asked.Place,
-                            asked.Was,
-                            asked.Topic,
-                            asked.ForYear
+                            DateTimeOffset.FromUnixTimeMilliseconds(request.OpensAt),
+                            request.Place,
+                            request.Was,
+                            request.Topic,
+                            request.ForYear
                         )
                     )
                     : GatheringRefusals.OpensAtPast
             )
         );
-        api.MapLazyPost("/gatherings/{id}/cancel", (CancelRequest asked, Entrance? entrance, PlanService plans) =>
-            entrance.Run(it => plans.Cancel(it.Actor, it.Gathering.Charter, asked.Reason ?? "", asked.Following))
+        api.MapLazyPost("/gatherings/{id}/cancel", (CancelRequest request, Entrance? entrance, PlanService plans) =>
+            entrance.Run(it => plans.Cancel(it.Actor, it.Gathering.Charter, request.Reason ?? "", request.Following))
         );
-        api.MapLazyPost("/gatherings/{id}/series", (RepeatMeeting asked, Entrance? entrance, PlanService plans) =>
-            entrance.Run(it => plans.Repeat(it.Actor, it.Gathering.Charter, asked))
+        api.MapLazyPost("/gatherings/{id}/series", (RepeatMeeting request, Entrance? entrance, PlanService plans) =>
+            entrance.Run(it => plans.Repeat(it.Actor, it.Gathering.Charter, request))
         );
         api.MapLazyPost(
             "/gatherings/{id}/proposals",
-            (ProposeItem asked, Entrance? entrance, AgendaProposals proposals) =>
+            (ProposeItem request, Entrance? entrance, AgendaProposals proposals) =>
                 entrance.Run(async it =>
                     MayPropose(it)
-                        ? await proposals.Propose(it.Actor, it.Gathering, asked)
+                        ? await proposals.Propose(it.Actor, it.Gathering, request)
                         : PlanRefusals.ProposalMembers
                 )
         );
         api.MapLazyPost(
             "/gatherings/{id}/proposals/{proposal}",
-            (string proposal, DecideProposal asked, Entrance? entrance, AgendaProposals proposals) =>
-                entrance.Run(it => proposals.Decide(it.Actor, it.Gathering.Charter, proposal, asked))
+            (string proposal, DecideProposal request, Entrance? entrance, AgendaProposals proposals) =>
+                entrance.Run(it => proposals.Decide(it.Actor, it.Gathering.Charter, proposal, request))
         );
         api.MapLazyPost(
             "/gatherings/{id}/excuse/withdraw",
-            (WithdrawEnteredExcuse asked, Entrance? entrance, EnteredExcuses excuses) =>
+            (WithdrawEnteredExcuse request, Entrance? entrance, EnteredExcuses excuses) =>
                 entrance.Run(async it =>
                     it.Officer
-                        ? await excuses.Withdraw(it.Actor, it.Gathering.Charter, asked)
+                        ? await excuses.Withdraw(it.Actor, it.Gathering.Charter, request)
                         : RightRefusals.OfficerOnly
                 )
         );

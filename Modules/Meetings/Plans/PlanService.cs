@@ -64,13 +64,13 @@ public sealed class PlanService(
         return null;
     }
 
-    public async Task<Refusal?> Repeat(Actor by, GatheringCharter charter, RepeatMeeting asked)
+    public async Task<Refusal?> Repeat(Actor by, GatheringCharter charter, RepeatMeeting request)
     {
         var refusal = PlanRules.MayArrange(charter, by)
-            ? Rights.AskSigned(by, charter.NodePath)
+            ? Rights.AuthorizeSigned(by, charter.NodePath)
             : RightRefusals.OfficerOnly;
-        refusal ??= await commands.Run(by.Member, asked.RequestId, $"repeat {charter.Id}", now =>
-            DecideRepeat(charter.Id, asked, now)
+        refusal ??= await commands.Run(by.Member, request.RequestId, $"repeat {charter.Id}", now =>
+            DecideRepeat(charter.Id, request, now)
         );
         await Announce(refusal is null ? (await plans.Series(charter.Id)).Select(static it => it.Id) : []);
         return refusal;
@@ -92,9 +92,9 @@ public sealed class PlanService(
     public async Task<Refusal?> Submit(string gathering, RoomCommand command) =>
         (await grains.GetGrain<IGatheringGrain>(gathering).Submit(node: "", [command]))[0].Refusal;
 
-    private async Task<Changes> DecideRepeat(string id, RepeatMeeting asked, DateTimeOffset now)
+    private async Task<Changes> DecideRepeat(string id, RepeatMeeting request, DateTimeOffset now)
     {
-        if (SeriesDates.Check(asked) is { } refusal)
+        if (SeriesDates.Check(request) is { } refusal)
         {
             return refusal;
         }
@@ -115,7 +115,7 @@ public sealed class PlanService(
             .Must(
                 $"update gathering set series = id where id = {id} and series is null and state = 'Planned' and opens_at = {start}"
             );
-        foreach (var later in dates.After(first.Charter, asked).Meetings)
+        foreach (var later in dates.After(first.Charter, request).Meetings)
         {
             var charter = first.Charter with
             {

@@ -41,7 +41,7 @@ public sealed class YearMeetings(HubDatabase database, Summoning summoning, Plan
             var (host, type) = alike.Key;
             var blank = (summoning.Charter(by, host, type) with { Subtree = true, SummonedAt = now }).ByKind();
             var (noChair, roles) = await summoning.WithChair(by, blank, Proceedings.None);
-            if ((await summoning.Ask(by, host, type) ?? noChair) is { } refusal)
+            if ((await summoning.Validate(by, host, type) ?? noChair) is { } refusal)
             {
                 return refusal;
             }

@@ -121,7 +121,7 @@ public sealed class ReplayRoutes : IRoutes
             ],
             entrance.Officer,
             ReplayDoor.IsLecturer(entrance) && names.ContainsKey(me),
-            AskCut(entrance) is null,
+            AuthorizeCut(entrance) is null,
             await cuts.WasCut(entrance.Id)
         );
     }
@@ -198,14 +198,14 @@ public sealed class ReplayRoutes : IRoutes
     }
 
     private static async Task<Answer> Cut(CutRequest request, Entrance? entrance, RecordingCuts cuts) =>
-        AskCut(entrance) is { } refusal ? refusal
+        AuthorizeCut(entrance) is { } refusal ? refusal
         : request is not { From: >= 0 and var from, To: { } to } || to <= from ? RecordingRefusals.CutRange
         : Answers.Done(await cuts.Cut(entrance!.Id, from, to, entrance.Actor.Member, request.Exact));
 
     private static async Task<Answer> Delete(Entrance? entrance, Recordings recordings) =>
-        Answers.Done(AskCut(entrance) ?? await recordings.Delete(entrance!.Id, entrance.Actor.Member));
+        Answers.Done(AuthorizeCut(entrance) ?? await recordings.Delete(entrance!.Id, entrance.Actor.Member));
 
-    private static Refusal? AskCut(Entrance? entrance) =>
+    private static Refusal? AuthorizeCut(Entrance? entrance) =>
         entrance is null ? Rulebook.NotFound
         : !RosterScope.MayChair(entrance.Gathering.Charter, entrance.Actor) ? RecordingRefusals.ChairOnly
         : entrance.Gathering.Terms.State is GatheringState.Planned or GatheringState.Open ? RecordingRefusals.NotOver
@@ -232,7 +232,7 @@ public sealed class ReplayDoor(Recordings recordings, RecordingCuts cuts, Meetin
             entrance is null ? Rulebook.NotFound
             : entrance.Gathering.Terms.State is GatheringState.Planned or GatheringState.Open
                 ? RecordingRefusals.NotOver
-            : await logs.Ask(entrance.Id, entrance.Actor.Member);
+            : await logs.Authorize(entrance.Id, entrance.Actor.Member);
         // Here, so that nobody hears them whatever has failed before.
         refusal ??= await cuts.CutItemsAboutPeople(entrance!.Id, entrance.Gathering.Terms.Proceedings.Agenda);
         return refusal is not null ? (refusal, null)

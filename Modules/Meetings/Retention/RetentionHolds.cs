@@ -34,22 +34,22 @@ public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRe
         return [.. held.Where(static it => it.Count > 0)];
     }
 
-    public async Task<Refusal?> Confirm(string by, ConfirmRetention asked, DateTimeOffset now)
+    public async Task<Refusal?> Confirm(string by, ConfirmRetention request, DateTimeOffset now)
     {
         var unusual = new HeldDeletions(database);
-        if (await unusual.Confirm(by, asked, now))
+        if (await unusual.Confirm(by, request, now))
         {
             return null;
         }
 
-        if (Array.Find(await Read(now), it => it.Kind == asked.Kind) is not { } held)
+        if (Array.Find(await Read(now), it => it.Kind == request.Kind) is not { } held)
         {
-            return (await unusual.Read()).Any(it => it.Kind == asked.Kind) ? RetentionRefusals.Amount
-                : Kinds.Contains(asked.Kind) || await unusual.IsAllowed(asked.Kind) ? null
+            return (await unusual.Read()).Any(it => it.Kind == request.Kind) ? RetentionRefusals.Amount
+                : Kinds.Contains(request.Kind) || await unusual.IsAllowed(request.Kind) ? null
                 : Rulebook.Invalid;
         }
 
-        return held.Count != asked.Count
+        return held.Count != request.Count
             ? RetentionRefusals.Amount
             : await database.WriteAsync<Refusal?>(
                 async (connection, transaction) =>

@@ -36,7 +36,7 @@ public sealed class FlagReader(LogQueries log, MeetingLogs logs, Showing showing
         {
             IsAlone = Flow.MessageAppeal.IsAlone(by) ? true : null,
         };
-        if (await logs.Ask(place, by.Member) is not null)
+        if (await logs.Authorize(place, by.Member) is not null)
         {
             // Neither carries words out of a 生活会. An officer who wasn't inside goes by what the flag or the appeal itself says.
             view = view with

@@ -35,7 +35,7 @@ public sealed class GatheringDesk(
             from ({Judged(officer, IsTurnOf(officer))}) w
             join gathering g on g.id = w.gathering
             where g.summoner = {officer.Member}
-                or g.node in ({DeskScope.Near(DeskScope.NodesOf(officer, Rights.AskOfficer))})
+                or g.node in ({DeskScope.Near(DeskScope.NodesOf(officer, Rights.AuthorizeOfficer))})
             order by w.at, g.id limit {Paging.Max}
             """,
             cancellation

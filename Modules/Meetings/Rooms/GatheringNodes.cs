@@ -41,7 +41,7 @@ internal sealed class GatheringNodes(HubDatabase database) : IFeature, INodeEnds
                 """
             );
 
-    public async Task<Refusal?> AskEnd(string node) =>
+    public async Task<Refusal?> ValidateEnd(string node) =>
         await database.First<string>(Running(node)) is null ? null : TreeRefusals.MeetingRuns;
 
     public void Ends(Changes changes, string node, TreeEvent change) =>

@@ -84,7 +84,7 @@ public sealed class GatheringRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        if (await logs.Ask(entrance.Id, entrance.Actor.Member) is { } refusal)
+        if (await logs.Authorize(entrance.Id, entrance.Actor.Member) is { } refusal)
         {
             return refusal;
         }
@@ -118,7 +118,7 @@ public sealed class GatheringRoutes : IRoutes
         }
 
         var (hidden, edits) = await log.Edits(entrance.Id, seq, cancellation);
-        return hidden || await logs.Ask(entrance.Id, entrance.Actor.Member) is not null
+        return hidden || await logs.Authorize(entrance.Id, entrance.Actor.Member) is not null
             ? Rulebook.NotFound
             : new VersionsView([.. edits.Prepend(message).Select(static e => new VersionView(e.Text ?? "", e.At))]);
     }
@@ -144,7 +144,7 @@ public sealed class GatheringRoutes : IRoutes
         var refusal =
             (wanted is null && !string.IsNullOrEmpty(only)) || after < 0 ? Rulebook.Invalid
             : entrance is null ? Rulebook.NotFound
-            : RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor);
+            : RosterScope.AuthorizeRoster(entrance.Gathering.Charter, entrance.Actor);
         if (refusal is not null)
         {
             return refusal;
@@ -212,7 +212,7 @@ public sealed class GatheringRoutes : IRoutes
         }
 
         // A poll's result stays with the minutes, but who chose what belongs to the log.
-        return await logs.Ask(entrance.Id, entrance.Actor.Member) is { } refusal
+        return await logs.Authorize(entrance.Id, entrance.Actor.Member) is { } refusal
             ? refusal
             : showing.Look(
                 new BallotsView([.. await log.Ballots(entrance.Id, opened, cancellation)]),

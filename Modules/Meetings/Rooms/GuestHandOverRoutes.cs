@@ -25,9 +25,9 @@ public sealed class GuestHandOverRoutes : IRoutes
             ? new HandOverView(await handOvers.Offer(token, guest.Gathering))
             : Rulebook.NotFound;
 
-    private static async Task<Answer> Take(string id, HandOverRequest asked, HttpContext context, HandOvers handOvers)
+    private static async Task<Answer> Take(string id, HandOverRequest request, HttpContext context, HandOvers handOvers)
     {
-        if (await handOvers.Take(asked.Code ?? "", id) is not { } token)
+        if (await handOvers.Take(request.Code ?? "", id) is not { } token)
         {
             return HandOverRefusals.Spent;
         }

@@ -158,30 +158,30 @@ public sealed class GuestRoutes : IRoutes
         api.MapLazyPost("/guest/{id}/enter", Enter).AllowAnonymous();
         api.MapLazyPost("/guest/{id}/follow", Follow).Shows(Shown.Speech).AllowAnonymous().DisableRateLimiting();
         api.MapLazyPost("/guest/{id}/say", Say).AllowAnonymous();
-        api.MapLazyPost("/guest/{id}/hand", async Task<Answer> (GuestHand asked, GuestCaller? guest) =>
+        api.MapLazyPost("/guest/{id}/hand", async Task<Answer> (GuestHand request, GuestCaller? guest) =>
                 guest is null
                     ? Rulebook.NotFound
                     : Answers.Done(
                         (
-                            await guest.Submit(by => asked.Up ? new RaiseHand(by, Order: false) : new LowerHand(by, ""))
+                            await guest.Submit(by => request.Up ? new RaiseHand(by, Order: false) : new LowerHand(by, ""))
                         ).Refusal
                     )
             )
             .AllowAnonymous();
     }
 
-    private static async Task<Answer<GuestLinkView>> Link(GuestLinkRequest asked, Entrance? entrance, Guests guests) =>
+    private static async Task<Answer<GuestLinkView>> Link(GuestLinkRequest request, Entrance? entrance, Guests guests) =>
         entrance switch
         {
             null => Rulebook.NotFound,
             { Officer: false } => RightRefusals.OfficerOnly,
             { Gathering.Charter.Guests: false } => GatheringRefusals.NoGuests,
-            _ => new GuestLinkView(await guests.Link(entrance.Id, asked.Renew)),
+            _ => new GuestLinkView(await guests.Link(entrance.Id, request.Renew)),
         };
 
     private static async Task<Answer> Enter(
         string id,
-        GuestEntry asked,
+        GuestEntry request,
         HttpContext context,
         Guests guests,
         HallCodes hall,
@@ -189,7 +189,7 @@ public sealed class GuestRoutes : IRoutes
     )
     {
         if (
-            asked.Code is not { } code
+            request.Code is not { } code
             || !(await guests.IsLink(id, code) || await hall.AdmitsGuest(id, code, Throttle.AddressOf(context)))
         )
         {
@@ -197,7 +197,7 @@ public sealed class GuestRoutes : IRoutes
         }
 
         var token = SessionToken.Create();
-        if (Guests.New(token, asked.Name) is not { } guest)
+        if (Guests.New(token, request.Name) is not { } guest)
         {
             return GatheringRefusals.GuestName;
         }
@@ -213,7 +213,7 @@ public sealed class GuestRoutes : IRoutes
     }
 
     private static async Task<Answer<GuestView>> Follow(
-        GuestFollow asked,
+        GuestFollow request,
         GuestCaller? guest,
         HttpContext context,
         Throttle throttle
@@ -238,12 +238,12 @@ public sealed class GuestRoutes : IRoutes
 
         return new GuestView(
             state.Head,
-            state.Head == asked.Head ? null : GuestRoom.Of(charter, state, guest.Actor, seat),
+            state.Head == request.Head ? null : GuestRoom.Of(charter, state, guest.Actor, seat),
             state.Proceedings.Split is null ? null : (await guest.Submit(static by => new FindGroup(by))).Group
         );
     }
 
-    private static async Task<Answer> Say(GuestWords asked, GuestCaller? guest)
+    private static async Task<Answer> Say(GuestWords request, GuestCaller? guest)
     {
         if (guest is null)
         {
@@ -251,16 +251,16 @@ public sealed class GuestRoutes : IRoutes
         }
 
         await guest.Submit(static by => new GuestHere(by));
-        if (asked.Rules is { } version)
+        if (request.Rules is { } version)
         {
             await guest.Submit(by => new AcceptRules(by, version));
         }
 
-        var (id, text) = (asked.ClientId ?? "", asked.Text ?? "");
+        var (id, text) = (request.ClientId ?? "", request.Text ?? "");
         return Answers.Done(
             (
                 await guest.Submit(by =>
-                    asked.Question ? new AskQuestion(by, id, text) : new Post(by, id, text, null, null)
+                    request.Question ? new AskQuestion(by, id, text) : new Post(by, id, text, null, null)
                 )
             )
                 .Noted()

@@ -8,7 +8,7 @@ public sealed class PictureGate(MediaStore media, LogQueries log) : IWebFeature
     /// <summary>
     /// Null: the picture is the member's own, uploaded for this gathering, of the size it claims, and not hidden.
     /// </summary>
-    public async Task<Refusal?> AskPostAsync(
+    public async Task<Refusal?> ValidatePostAsync(
         string gathering,
         string member,
         PictureRef picture,
@@ -27,7 +27,7 @@ public sealed class PictureGate(MediaStore media, LogQueries log) : IWebFeature
     /// Null: the recording is the member's own, uploaded for this gathering, as long and large as it claims, and not
     /// hidden.
     /// </summary>
-    public async Task<Refusal?> AskClipAsync(
+    public async Task<Refusal?> ValidateClipAsync(
         string gathering,
         string member,
         ClipRef clip,

@@ -34,13 +34,13 @@ public sealed class ProceedingsRoutes : IRoutes
         api.MapLazyPost("/gatherings/{id}/agenda", Agenda);
         api.MapLazyPost("/gatherings/{id}/chair", Chair);
         api.MapLazyPost("/gatherings/{id}/recorder", Recorder);
-        api.MapLazyPost("/gatherings/{id}/current-item", (ItemRequest asked, Entrance? entrance, ILiveRooms rooms) =>
-            Submit(entrance, rooms, by => new GoToItem(by, asked.Item))
+        api.MapLazyPost("/gatherings/{id}/current-item", (ItemRequest request, Entrance? entrance, ILiveRooms rooms) =>
+            Submit(entrance, rooms, by => new GoToItem(by, request.Item))
         );
-        api.MapLazyPost("/gatherings/{id}/on-site", (OnSiteRequest asked, Entrance? entrance, ILiveRooms rooms) =>
-            Submit(entrance, rooms, by => new MarkOnSite(by, asked.Member ?? "", asked.On)
+        api.MapLazyPost("/gatherings/{id}/on-site", (OnSiteRequest request, Entrance? entrance, ILiveRooms rooms) =>
+            Submit(entrance, rooms, by => new MarkOnSite(by, request.Member ?? "", request.On)
             {
-                WasMistaken = asked.Mistaken,
+                WasMistaken = request.Mistaken,
             })
         );
     }
@@ -77,7 +77,7 @@ public sealed class ProceedingsRoutes : IRoutes
         : AgendaRefusals.RecorderOnly;
 
     private static async Task<Answer> Agenda(
-        AgendaRequest asked,
+        AgendaRequest request,
         Entrance? entrance,
         ProceedingsChecks checks,
         ILiveRooms rooms
@@ -89,25 +89,25 @@ public sealed class ProceedingsRoutes : IRoutes
         }
 
         var known = entrance.Gathering.Terms.Proceedings.Agenda.Select(static item => item.Study);
-        return asked.Items is null || AgendaItem.Checked(asked.Items) is not { } items ? AgendaRefusals.Agenda
+        return request.Items is null || AgendaItem.Checked(request.Items) is not { } items ? AgendaRefusals.Agenda
             : await checks.MayStudy(entrance.Actor, items.ExceptBy(known, static item => item.Study))
-                ? await Submit(entrance, rooms, by => new SetAgenda(by, items, asked.Was))
+                ? await Submit(entrance, rooms, by => new SetAgenda(by, items, request.Was))
             : AgendaRefusals.Study;
     }
 
     private static async Task<Answer> Chair(
-        PersonRequest asked,
+        PersonRequest request,
         Entrance? entrance,
         IOrganisationStore organisation,
         ILiveRooms rooms
     ) =>
         entrance is not { Officer: true } ? NoOfficer(entrance)
-        : await organisation.Actor(asked.Member ?? entrance.Actor.Member, default) is { } chair
+        : await organisation.Actor(request.Member ?? entrance.Actor.Member, default) is { } chair
             ? await Submit(entrance, rooms, by => new PassChair(by, chair))
         : AgendaRefusals.ChairNamed;
 
     private static async Task<Answer> Recorder(
-        PersonRequest asked,
+        PersonRequest request,
         Entrance? entrance,
         ProceedingsChecks checks,
         ILiveRooms rooms
@@ -118,8 +118,8 @@ public sealed class ProceedingsRoutes : IRoutes
             return NoOfficer(entrance);
         }
 
-        var recorder = await checks.Invited(entrance.Gathering.Charter, asked.Member);
-        return recorder is null && asked.Member is not null
+        var recorder = await checks.Invited(entrance.Gathering.Charter, request.Member);
+        return recorder is null && request.Member is not null
             ? AgendaRefusals.Recorder
             : await Submit(entrance, rooms, by => new NameRecorder(by, recorder));
     }

@@ -20,6 +20,6 @@ public sealed class ReachRoutes : IRoutes
         CancellationToken cancellation = default
     ) =>
         entrance is null ? Rulebook.NotFound
-        : RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor) is { } refusal ? refusal
+        : RosterScope.AuthorizeRoster(entrance.Gathering.Charter, entrance.Actor) is { } refusal ? refusal
         : await reach.Read(entrance.Gathering, entrance.Actor, detail, cancellation);
 }

@@ -14,7 +14,7 @@ public sealed class RoomMedia(GatheringDoor door, LogQueries log, MeetingLogs lo
 
     public bool Owns(MediaPlace place) => place.Gathering is { } id && !RoomId.IsChat(id) && !RoomId.IsStudyItem(id);
 
-    public async Task<Refusal?> AskUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
+    public async Task<Refusal?> AuthorizeUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
         await door.Open(place.Id, member, cancellation) is not { } entrance ? Rulebook.NotFound
         : entrance.Gathering.Terms.State != GatheringState.Open ? GatheringRefusals.NotOpen
         : await log.IsMuted(place.Id, member, cancellation) ? PostRefusals.Muted
@@ -25,7 +25,7 @@ public sealed class RoomMedia(GatheringDoor door, LogQueries log, MeetingLogs lo
     public async Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation) =>
         row.Purpose is not (MediaPurpose.Slide or MediaPurpose.Film or MediaPurpose.Sound or MediaPurpose.Screen)
         && await door.Open(row.Gathering!, member, cancellation) is { } entrance
-        && await logs.Ask(entrance.Id, member) is null
+        && await logs.Authorize(entrance.Id, member) is null
         && (
             row.Owner == MediaStore.NoOwner
                 ? entrance.Officer && (await log.Flags(entrance.Id, member, cancellation)).Any(it => it.Media == row.Id)

@@ -18,11 +18,11 @@ public sealed partial class SummonRoutes : IRoutes
     {
         api.MapLazyGet("/nodes/{id}/meeting-kinds", Offer).Shows(Shown.Office);
         api.MapLazyGet("/nodes/{id}/meeting-preview", Preview).Shows(Shown.Attendance, RosterActions.Look);
-        api.MapLazyPost("/nodes/{id}/stand-ins", async (string id, NameStandIn asked, Acting by, Summoning summoning) =>
-            Answers.Done(await summoning.Name(by, id, asked))
+        api.MapLazyPost("/nodes/{id}/stand-ins", async (string id, NameStandIn request, Acting by, Summoning summoning) =>
+            Answers.Done(await summoning.Name(by, id, request))
         );
-        api.MapLazyPost("/nodes/{id}/centre", async (string id, NameCentre asked, Acting by, Summoning summoning) =>
-            Answers.Done(await summoning.Name(by, id, asked))
+        api.MapLazyPost("/nodes/{id}/centre", async (string id, NameCentre request, Acting by, Summoning summoning) =>
+            Answers.Done(await summoning.Name(by, id, request))
         );
         api.MapLazyPost("/gatherings", Summon).Shows(Shown.Office).Creates();
     }
@@ -45,7 +45,7 @@ public sealed partial class SummonRoutes : IRoutes
             return new MeetingOffer((await summoning.Offer(caller, node)).Kinds, null, null);
         }
 
-        return Summoning.Calls(by, node.Path) ? await summoning.Offer(by, node) : Rights.AskSummon(by, node.Path)!;
+        return Summoning.Calls(by, node.Path) ? await summoning.Offer(by, node) : Rights.AuthorizeSummon(by, node.Path)!;
     }
 
     private static async Task<Answer<MeetingPreview>> Preview(
@@ -73,7 +73,7 @@ public sealed partial class SummonRoutes : IRoutes
             (
                 node is null
                     ? Rulebook.NotFound
-                    : await summoning.AskPast(caller, node, kind, LateEntries.MomentInReach(heldAt, clock.Now()))
+                    : await summoning.AuthorizePast(caller, node, kind, LateEntries.MomentInReach(heldAt, clock.Now()))
             ) is
             { } refusal
         )
@@ -96,12 +96,12 @@ public sealed partial class SummonRoutes : IRoutes
         // Posts are public.
         var isOfPosts = charter.Type.SpansUnits() || charter.Type.IsCommittee();
         showing.ReadAs(new NodeOnRecord(node!, by).AsReader() with { HasOtherGround = isOfPosts });
-        var readsNames = RosterScope.AskRoster(charter, caller) is null || RosterScope.Prepares(charter, by);
+        var readsNames = RosterScope.AuthorizeRoster(charter, caller) is null || RosterScope.Prepares(charter, by);
         return showing.Look(readsNames ? preview : preview with { Names = [] }, id, $"{kind}");
     }
 
     private static async Task<Answer<BriefView>> Summon(
-        SummonRequest asked,
+        SummonRequest request,
         Acting by,
         Summoning summoning,
         ProceedingsChecks checks,
@@ -111,31 +111,31 @@ public sealed partial class SummonRoutes : IRoutes
         TimeProvider clock
     )
     {
-        var minutes = asked.Minutes ?? (int)RoomLimits.DefaultLength.TotalMinutes;
-        if (Check(asked, minutes, clock.Now()) is { Any: true } fields)
+        var minutes = request.Minutes ?? (int)RoomLimits.DefaultLength.TotalMinutes;
+        if (Check(request, minutes, clock.Now()) is { Any: true } fields)
         {
             return fields.Refuse();
         }
 
-        var node = await summoning.Find(by, asked.Node!);
-        var type = asked.Type!.Value;
-        if ((node is null ? Rulebook.NotFound : await summoning.Ask(by, node, type)) is { } refusal)
+        var node = await summoning.Find(by, request.Node!);
+        var type = request.Type!.Value;
+        if ((node is null ? Rulebook.NotFound : await summoning.Validate(by, node, type)) is { } refusal)
         {
             return refusal;
         }
 
-        var charter = Filled(summoning.Charter(by, node!, type), asked);
+        var charter = Filled(summoning.Charter(by, node!, type), request);
         var plan = Proceedings.None with
         {
-            Agenda = AgendaItem.Checked(asked.Agenda ?? type.OfferedAgenda())!,
-            Recorder = await checks.Invited(charter, asked.Recorder),
-            Voice = Proceedings.Stored(asked.Voice),
-            Lecturer = await checks.Invited(charter, asked.Lecturer),
+            Agenda = AgendaItem.Checked(request.Agenda ?? type.OfferedAgenda())!,
+            Recorder = await checks.Invited(charter, request.Recorder),
+            Voice = Proceedings.Stored(request.Voice),
+            Lecturer = await checks.Invited(charter, request.Lecturer),
         };
         var wrong = new Fields()
             .Check("agenda", await checks.MayStudy(by, plan.Agenda), AgendaRefusals.Study)
-            .Check("recorder", asked.Recorder is null || plan.Recorder is not null, AgendaRefusals.Recorder)
-            .Check("lecturer", asked.Lecturer is null || plan.Lecturer is not null, VoiceRefusals.Lecturer);
+            .Check("recorder", request.Recorder is null || plan.Recorder is not null, AgendaRefusals.Recorder)
+            .Check("lecturer", request.Lecturer is null || plan.Lecturer is not null, VoiceRefusals.Lecturer);
         if (wrong.Any)
         {
             return wrong.Refuse();
@@ -143,7 +143,7 @@ public sealed partial class SummonRoutes : IRoutes
 
         (var noChair, plan) = await summoning.WithChair(by, charter, plan);
         if (
-            (noChair ?? YearlyMeetings.CheckYear(charter, plan.Agenda) ?? await summoning.AskTwin(charter)) is
+            (noChair ?? YearlyMeetings.CheckYear(charter, plan.Agenda) ?? await summoning.ValidateTwin(charter)) is
             { } refused
         )
         {
@@ -160,43 +160,43 @@ public sealed partial class SummonRoutes : IRoutes
             : answer.Refusal ?? Rulebook.Unavailable;
     }
 
-    private static GatheringCharter Filled(GatheringCharter blank, SummonRequest asked) =>
+    private static GatheringCharter Filled(GatheringCharter blank, SummonRequest request) =>
         blank with
         {
-            Id = asked.Id!,
-            Topic = PlainText.Clean(asked.Topic),
-            Place = PlainText.Clean(asked.Place),
-            OpensAt = asked.OpensAt is { } at ? DateTimeOffset.FromUnixTimeMilliseconds(at) : blank.OpensAt,
-            Subtree = asked.Subtree,
-            Activists = asked.Activists,
-            Guests = asked.Guests,
-            Sms = asked.Sms,
-            Emergency = asked.Emergency,
-            Trial = asked.Trial == true,
-            ForYear = asked.ForYear,
+            Id = request.Id!,
+            Topic = PlainText.Clean(request.Topic),
+            Place = PlainText.Clean(request.Place),
+            OpensAt = request.OpensAt is { } at ? DateTimeOffset.FromUnixTimeMilliseconds(at) : blank.OpensAt,
+            Subtree = request.Subtree,
+            Activists = request.Activists,
+            Guests = request.Guests,
+            Sms = request.Sms,
+            Emergency = request.Emergency,
+            Trial = request.Trial == true,
+            ForYear = request.ForYear,
         };
 
-    private static Fields Check(SummonRequest asked, int minutes, DateTimeOffset now) =>
+    private static Fields Check(SummonRequest request, int minutes, DateTimeOffset now) =>
         new Fields()
-            .Check("id", asked.Id is not null && GatheringId().IsMatch(asked.Id), GatheringRefusals.Id)
-            .Check("node", asked.Node is { Length: > 0 }, Rulebook.Invalid)
-            .Check("type", asked.Type is { } type && Enum.IsDefined(type), Rulebook.Invalid)
-            .Check("voice", asked.Voice is null || Enum.IsDefined(asked.Voice.Value), Rulebook.Invalid)
-            .Check("emergency", asked.Emergency is null || Enum.IsDefined(asked.Emergency.Value), Rulebook.Invalid)
-            .Check("topic", Texts.Required(() => asked.Topic) is not null, GatheringRefusals.TopicMissing)
-            .Check("place", Texts.Optional(() => asked.Place) is not null, GatheringRefusals.MeetingPlace)
-            .Check("agenda", AgendaItem.Checked(asked.Agenda ?? []) is not null, AgendaRefusals.Agenda)
-            .Check("guests", !asked.Guests || asked.Type?.TakesGuests() != false, GatheringRefusals.KindGuests)
+            .Check("id", request.Id is not null && GatheringId().IsMatch(request.Id), GatheringRefusals.Id)
+            .Check("node", request.Node is { Length: > 0 }, Rulebook.Invalid)
+            .Check("type", request.Type is { } type && Enum.IsDefined(type), Rulebook.Invalid)
+            .Check("voice", request.Voice is null || Enum.IsDefined(request.Voice.Value), Rulebook.Invalid)
+            .Check("emergency", request.Emergency is null || Enum.IsDefined(request.Emergency.Value), Rulebook.Invalid)
+            .Check("topic", Texts.Required(() => request.Topic) is not null, GatheringRefusals.TopicMissing)
+            .Check("place", Texts.Optional(() => request.Place) is not null, GatheringRefusals.MeetingPlace)
+            .Check("agenda", AgendaItem.Checked(request.Agenda ?? []) is not null, AgendaRefusals.Agenda)
+            .Check("guests", !request.Guests || request.Type?.TakesGuests() != false, GatheringRefusals.KindGuests)
             .Check(
                 "minutes",
-                minutes >= ShortestMinutes && minutes <= (asked.Type ?? default).LongestLength().TotalMinutes,
+                minutes >= ShortestMinutes && minutes <= (request.Type ?? default).LongestLength().TotalMinutes,
                 GatheringRefusals.LengthOutOfRange
             )
             // The grain decides how far in the past it may be.
             .Check(
                 "opensAt",
-                asked.OpensAt is null
-                    || (asked.OpensAt > 0 && asked.OpensAt <= (now + RoomLimits.PlanAhead).ToUnixTimeMilliseconds()),
+                request.OpensAt is null
+                    || (request.OpensAt > 0 && request.OpensAt <= (now + RoomLimits.PlanAhead).ToUnixTimeMilliseconds()),
                 GatheringRefusals.OpensAtPast
             );
 

@@ -16,16 +16,16 @@ public sealed class TokenPostRoutes : IRoutes
         api.MapLazyPost("/chats/{id}/messages", ToChat);
         api.MapLazyPost(
             "/gatherings/{id}/messages",
-            static async Task<Answer<Posted>> (PostText asked, Entrance? entrance, IGrainFactory grains) =>
+            static async Task<Answer<Posted>> (PostText request, Entrance? entrance, IGrainFactory grains) =>
                 entrance is null
                     ? Rulebook.NotFound
-                    : await Post(grains.GetGrain<IGatheringGrain>(entrance.Id), entrance.Actor, asked)
+                    : await Post(grains.GetGrain<IGatheringGrain>(entrance.Id), entrance.Actor, request)
         );
     }
 
     private static async Task<Answer<Posted>> ToChat(
         string id,
-        PostText asked,
+        PostText request,
         HttpContext context,
         ChatQueries chats,
         IGrainFactory grains
@@ -36,13 +36,13 @@ public sealed class TokenPostRoutes : IRoutes
             : await Acting.BindAsync(context);
         return await chats.Since(id, by.Member, context.RequestAborted) is null
             ? Rulebook.NotFound
-            : await Post(grains.GetGrain<IChatGrain>(id), by, asked);
+            : await Post(grains.GetGrain<IChatGrain>(id), by, request);
     }
 
-    private static async Task<Answer<Posted>> Post(IRoomGrain room, Actor by, PostText asked)
+    private static async Task<Answer<Posted>> Post(IRoomGrain room, Actor by, PostText request)
     {
         var answer = (
-            await room.Submit(node: "", [new Post(by, asked.ClientId ?? "", Shape.Short(asked.Text), null, null)])
+            await room.Submit(node: "", [new Post(by, request.ClientId ?? "", Shape.Short(request.Text), null, null)])
         )[0]
             .Noted();
         return answer.Refusal ?? Answers.Ok(new Posted(answer.Seq));

@@ -18,7 +18,7 @@ public sealed class DisputedOpinions(HubDatabase database) : IFeature, IDesk
             where o.dispute is not null and o.upheld_why is null and o.hidden_by <> {Flow.OpinionDispute.Barred(
                 officer
             )}
-                and g.node in ({DeskScope.Near(DeskScope.NodesOf(officer, Rights.AskOfficer))})
+                and g.node in ({DeskScope.Near(DeskScope.NodesOf(officer, Rights.AuthorizeOfficer))})
             group by g.id, g.type, g.topic, g.node_path, g.summoner order by since, g.id limit {Paging.Max}
             """,
             cancellation

@@ -10,7 +10,7 @@ public sealed class RoundFollowUps(HubDatabase database, MinutesService minutes,
 {
     public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        if (DeskScope.NodesOf(officer, Rights.AskOfficer) is not [_, ..] nodes)
+        if (DeskScope.NodesOf(officer, Rights.AuthorizeOfficer) is not [_, ..] nodes)
         {
             return [];
         }

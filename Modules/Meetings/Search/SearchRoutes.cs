@@ -19,16 +19,16 @@ public sealed class SearchRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api) => api.MapLazyPost("/search", Find).Shows(Shown.Speech);
 
     private static async Task<Answer<SearchPage>> Find(
-        SearchFor asked,
+        SearchFor request,
         Acting by,
         SearchQueries search,
         CancellationToken cancellation
     )
     {
         var before = long.MaxValue;
-        return PlainText.CodePoints(asked.Words ?? "") > SearchWords.MaxCodePoints ? SearchRefusals.Long
-            : SearchWords.Of(asked.Words ?? "") is not { } words ? SearchRefusals.Short
-            : asked.After is { } after
+        return PlainText.CodePoints(request.Words ?? "") > SearchWords.MaxCodePoints ? SearchRefusals.Long
+            : SearchWords.Of(request.Words ?? "") is not { } words ? SearchRefusals.Short
+            : request.After is { } after
             && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out before)
                 ? Rulebook.Invalid
             : await search.Find(by, words, before, cancellation);

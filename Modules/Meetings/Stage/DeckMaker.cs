@@ -40,8 +40,8 @@ public sealed class DeckMaker(
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
         work.Resume(Job, Restart, GiveUp);
 
-    public async Task<Refusal?> Ask(StageCaller caller, string? id) =>
-        await door.AskPresent(caller)
+    public async Task<Refusal?> Validate(StageCaller caller, string? id) =>
+        await door.ValidatePresent(caller)
         ?? (
             id is { Length: IdLength } && id.StartsWith(Prefix, StringComparison.Ordinal) && Shape.Id(id)
                 ? null
@@ -66,7 +66,7 @@ public sealed class DeckMaker(
             return (Rulebook.NotFound, null);
         }
 
-        using var turn = await allowance.AskAsync(caller.Actor.Member, 0, ownLimit: false, CancellationToken.None);
+        using var turn = await allowance.ReserveAsync(caller.Actor.Member, 0, ownLimit: false, CancellationToken.None);
         if (turn.Refusal is { } full)
         {
             return (full, null);

@@ -50,14 +50,14 @@ public sealed class DeckRoutes : IRoutes
             size.MaxRequestBodySize = 4 * StageLimits.MaxFileBytes;
         }
 
-        var refusal = await maker.Ask(caller, deck)
+        var refusal = await maker.Validate(caller, deck)
             ?? (context.Request.ContentLength > StageLimits.MaxFileBytes ? StageRefusals.Size : null);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        using var turn = await allowance.AskAsync(caller.Actor.Member, 0, ownLimit: false, context.RequestAborted);
+        using var turn = await allowance.ReserveAsync(caller.Actor.Member, 0, ownLimit: false, context.RequestAborted);
         if (turn.Refusal is { } full)
         {
             return full;
@@ -75,7 +75,7 @@ public sealed class DeckRoutes : IRoutes
 
     private static async Task<Answer<DeckView>> Copy(DeckSource source, StageCaller? caller, DeckMaker maker) =>
         caller is null ? Rulebook.NotFound
-        : await maker.Ask(caller, source.Id) is { } refusal ? refusal
+        : await maker.Validate(caller, source.Id) is { } refusal ? refusal
         : source switch
         {
             { Paper: { } paper, Item: null, Group: null } => Answers.Either(

@@ -34,7 +34,7 @@ public sealed class StageDoor(Decks decks, MeetingLogs logs, ILiveRooms rooms, T
         var visible = (await decks.Of(caller.Id)).Where(deck => LastVisible(caller, deck, readsLog) > 0);
         return new StageView(
             [.. visible.Select(deck => ViewOf(caller, deck))],
-            await AskPresent(caller) is null,
+            await ValidatePresent(caller) is null,
             caller.IsSeated || caller.MayChair ? await decks.Conference(caller.Id) : null
         );
     }
@@ -53,7 +53,7 @@ public sealed class StageDoor(Decks decks, MeetingLogs logs, ILiveRooms rooms, T
         );
 
     /// <summary>Null if the caller may add a deck: the chair and the lecturer also before the opening.</summary>
-    public async Task<Refusal?> AskPresent(StageCaller caller)
+    public async Task<Refusal?> ValidatePresent(StageCaller caller)
     {
         if (caller.Gathering.Terms.State is not (GatheringState.Planned or GatheringState.Open))
         {
@@ -85,5 +85,5 @@ public sealed class StageDoor(Decks decks, MeetingLogs logs, ILiveRooms rooms, T
         : deck.Shown;
 
     private async Task<bool> ReadsLog(StageCaller caller) =>
-        caller.IsGuest || await logs.Ask(caller.Id, caller.Actor.Member) is null;
+        caller.IsGuest || await logs.Authorize(caller.Id, caller.Actor.Member) is null;
 }

@@ -65,7 +65,7 @@ public sealed class StageRoutes : IRoutes
             // Whoever has the floor may bring back what the room has seen of another's deck, and no more of it.
             if (!caller.Leads && deck.Owner != caller.Actor.Member && request.Page > deck.Shown)
             {
-                return await door.AskPresent(caller) ?? StageRefusals.NotYours;
+                return await door.ValidatePresent(caller) ?? StageRefusals.NotYours;
             }
 
             page = new StagePage(deck.Id, request.Page, deck.Pages, deck.Shown, caller.Actor.Member)

@@ -106,5 +106,5 @@ public sealed class ViewRoutes : IRoutes
     }
 
     private static async Task<Refusal?> Check(Entrance? entrance, MeetingLogs logs) =>
-        entrance is null ? Rulebook.NotFound : await logs.Ask(entrance.Id, entrance.Actor.Member);
+        entrance is null ? Rulebook.NotFound : await logs.Authorize(entrance.Id, entrance.Actor.Member);
 }

@@ -40,12 +40,12 @@ public sealed class VirtualRoutes : IRoutes
                     new OwnVirtualsView(options.Value.Most, await queries.OfMember(by.Actor.Member, cancellation))
                 )
         );
-        api.MapLazyPost("/virtual-branches", (FoundVirtual asked, Acting by, VirtualSender sender) =>
-                Found(asked, by, sender, OutsideTree.IsVirtualId(asked.Id))
+        api.MapLazyPost("/virtual-branches", (FoundVirtual request, Acting by, VirtualSender sender) =>
+                Found(request, by, sender, OutsideTree.IsVirtualId(request.Id))
             )
             .Creates();
-        api.MapLazyPost("/life-groups", (FoundVirtual asked, Acting by, VirtualSender sender) =>
-                Found(asked, by, sender, OutsideTree.IsGroupId(asked.Id))
+        api.MapLazyPost("/life-groups", (FoundVirtual request, Acting by, VirtualSender sender) =>
+                Found(request, by, sender, OutsideTree.IsGroupId(request.Id))
             )
             .Creates();
         api.MapLazyGet(
@@ -53,8 +53,8 @@ public sealed class VirtualRoutes : IRoutes
             async (Acting by, VirtualQueries queries, TimeProvider clock, CancellationToken cancellation) =>
                 Answers.Ok(await queries.Texts(clock.Now(), by.Actor.Member, cancellation))
         );
-        api.MapLazyPost("/virtual-branches/texts", async (PublishText asked, Acting by, VirtualService service) =>
-                await service.Publish(by, asked) is { } refusal
+        api.MapLazyPost("/virtual-branches/texts", async (PublishText request, Acting by, VirtualService service) =>
+                await service.Publish(by, request) is { } refusal
                     ? refusal
                     : Answers.Created(new VirtualDoneView("published"))
             )
@@ -66,47 +66,47 @@ public sealed class VirtualRoutes : IRoutes
         api.MapLazyGet("/virtual-branches/{id}/requests", Requests).Shows(Shown.Request, VirtualActions.Requests);
         api.MapLazyGet("/virtual-branches/{id}/members", Members).Shows(Shown.Roster, VirtualActions.Members);
         var one = api.MapGroup("/virtual-branches/{id}");
-        one.MapLazyPost("/join", (string id, JoinVirtual asked, Acting by, VirtualSender sender) =>
-            Send(id, asked, by, sender)
+        one.MapLazyPost("/join", (string id, JoinVirtual request, Acting by, VirtualSender sender) =>
+            Send(id, request, by, sender)
         );
-        one.MapLazyPost("/take-back", (string id, TakeBackRequest asked, Acting by, VirtualSender sender) =>
-            Send(id, asked, by, sender)
+        one.MapLazyPost("/take-back", (string id, TakeBackRequest request, Acting by, VirtualSender sender) =>
+            Send(id, request, by, sender)
         );
-        one.MapLazyPost("/answer", (string id, AnswerRequest asked, Acting by, VirtualSender sender) =>
-            Send(id, asked, by, sender)
+        one.MapLazyPost("/answer", (string id, AnswerRequest request, Acting by, VirtualSender sender) =>
+            Send(id, request, by, sender)
         );
-        one.MapLazyPost("/leave", (string id, LeaveVirtual asked, Acting by, VirtualSender sender) =>
-            Send(id, asked, by, sender)
+        one.MapLazyPost("/leave", (string id, LeaveVirtual request, Acting by, VirtualSender sender) =>
+            Send(id, request, by, sender)
         );
-        one.MapLazyPost("/sign", (string id, SignTexts asked, Acting by, VirtualSender sender) =>
-            Send(id, asked, by, sender)
+        one.MapLazyPost("/sign", (string id, SignTexts request, Acting by, VirtualSender sender) =>
+            Send(id, request, by, sender)
         );
-        one.MapLazyPost("/settings", (string id, ChangeVirtual asked, Acting by, VirtualSender sender) =>
-            Send(id, asked, by, sender)
+        one.MapLazyPost("/settings", (string id, ChangeVirtual request, Acting by, VirtualSender sender) =>
+            Send(id, request, by, sender)
         );
-        one.MapLazyPost("/offer", (string id, OfferPost asked, Acting by, VirtualSender sender) =>
-            Send(id, asked, by, sender)
+        one.MapLazyPost("/offer", (string id, OfferPost request, Acting by, VirtualSender sender) =>
+            Send(id, request, by, sender)
         );
-        one.MapLazyPost("/accept", (string id, AcceptPost asked, Acting by, VirtualSender sender) =>
-            Send(id, asked, by, sender)
+        one.MapLazyPost("/accept", (string id, AcceptPost request, Acting by, VirtualSender sender) =>
+            Send(id, request, by, sender)
         );
-        one.MapLazyPost("/stand", (string id, StandForPost asked, Acting by, VirtualSender sender) =>
-            Send(id, asked, by, sender)
+        one.MapLazyPost("/stand", (string id, StandForPost request, Acting by, VirtualSender sender) =>
+            Send(id, request, by, sender)
         );
-        one.MapLazyPost("/vote", (string id, CastVote asked, Acting by, VirtualSender sender) =>
-            Send(id, asked, by, sender)
+        one.MapLazyPost("/vote", (string id, CastVote request, Acting by, VirtualSender sender) =>
+            Send(id, request, by, sender)
         );
-        one.MapLazyPost("/county", (string id, MoveCounty asked, Acting by, VirtualSender sender) =>
-            Send(id, asked, by, sender)
+        one.MapLazyPost("/county", (string id, MoveCounty request, Acting by, VirtualSender sender) =>
+            Send(id, request, by, sender)
         );
-        one.MapLazyPost("/suspend", (string id, SuperviseVirtual asked, Acting by, VirtualSender sender) =>
-            Send(id, asked with { To = VirtualState.Suspended }, by, sender)
+        one.MapLazyPost("/suspend", (string id, SuperviseVirtual request, Acting by, VirtualSender sender) =>
+            Send(id, request with { To = VirtualState.Suspended }, by, sender)
         );
-        one.MapLazyPost("/resume", (string id, SuperviseVirtual asked, Acting by, VirtualSender sender) =>
-            Send(id, asked with { To = VirtualState.Active }, by, sender)
+        one.MapLazyPost("/resume", (string id, SuperviseVirtual request, Acting by, VirtualSender sender) =>
+            Send(id, request with { To = VirtualState.Active }, by, sender)
         );
-        one.MapLazyPost("/dissolve", (string id, SuperviseVirtual asked, Acting by, VirtualSender sender) =>
-            Send(id, asked with { To = VirtualState.Dissolved }, by, sender)
+        one.MapLazyPost("/dissolve", (string id, SuperviseVirtual request, Acting by, VirtualSender sender) =>
+            Send(id, request with { To = VirtualState.Dissolved }, by, sender)
         );
         api.MapLazyGet(
             "/life-groups",
@@ -136,13 +136,13 @@ public sealed class VirtualRoutes : IRoutes
     }
 
     private static async Task<Answer<VirtualDoneView>> Found(
-        FoundVirtual asked,
+        FoundVirtual request,
         Actor by,
         VirtualSender sender,
         bool hasId
     )
     {
-        var (refusal, result) = hasId ? await sender.Submit(asked.Id!, by, asked) : new(VirtualRefusals.Id, "");
+        var (refusal, result) = hasId ? await sender.Submit(request.Id!, by, request) : new(VirtualRefusals.Id, "");
         return refusal is null ? Answers.Created(new VirtualDoneView(result)) : refusal;
     }
 
@@ -152,7 +152,7 @@ public sealed class VirtualRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (Rights.AskOperator(by) is not null)
+        if (Rights.AuthorizeOperator(by) is not null)
         {
             return RightRefusals.OperatorOnly;
         }
@@ -193,7 +193,7 @@ public sealed class VirtualRoutes : IRoutes
     {
         var path = by
             .Actor.Offices.Select(static o => o.Path)
-            .Where(p => !OutsideTree.IsOutside(p) && Rights.AskOfficer(by, p) is null)
+            .Where(p => !OutsideTree.IsOutside(p) && Rights.AuthorizeOfficer(by, p) is null)
             .OrderBy(static p => p.Length)
             .FirstOrDefault();
         if (path is null || q?.Length > Shape.MaxId)
@@ -202,7 +202,7 @@ public sealed class VirtualRoutes : IRoutes
         }
 
         var (root, word, from) = (
-            Rights.AskOperator(by) is null,
+            Rights.AuthorizeOperator(by) is null,
             PlainText.Clean(q),
             await After(queries, after, cancellation)
         );
@@ -263,7 +263,7 @@ public sealed class VirtualRoutes : IRoutes
                 inCharge,
                 row.Heir == by.Member && place.Member,
                 mustSign,
-                Rights.AskSummon(by, row.Path) is null,
+                Rights.AuthorizeSummon(by, row.Path) is null,
                 place.Rules,
                 place.Pledge
             ),

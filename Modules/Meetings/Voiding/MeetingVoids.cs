@@ -48,25 +48,25 @@ public sealed class MeetingVoids(
     {
         var (voiding, hasResult) = (await Find(meeting.Charter.Id), await HasVote(meeting, VoteState.Closed));
         return voiding is null
-            ? new VoidStanding(null, hasResult, WhyNot(VoidRules.AskVoid(by, meeting, hasResult)))
+            ? new VoidStanding(null, hasResult, WhyNot(VoidRules.AuthorizeVoid(by, meeting, hasResult)))
             : new VoidStanding(
                 new VoidNote(voiding.Name, voiding.VoidedAt, voiding.Reason),
                 hasResult,
-                WhyNot(VoidRules.AskRestore(by, meeting, hasResult, voiding))
+                WhyNot(VoidRules.AuthorizeRestore(by, meeting, hasResult, voiding))
             );
 
         static Refusal? WhyNot(Refusal? refusal) => refusal.LeavesOpen() ? null : refusal;
     }
 
-    public Task<Refusal?> Void(Actor by, string id, VoidMeeting asked) =>
-        Run(by, asked.RequestId, "void", id, async (meeting, now) =>
+    public Task<Refusal?> Void(Actor by, string id, VoidMeeting request) =>
+        Run(by, request.RequestId, "void", id, async (meeting, now) =>
         {
-            if (VoidRules.AskVoid(by, meeting, await HasVote(meeting, VoteState.Closed)) is { } refusal)
+            if (VoidRules.AuthorizeVoid(by, meeting, await HasVote(meeting, VoteState.Closed)) is { } refusal)
             {
                 return refusal;
             }
 
-            if (Texts.Required(() => asked.Reason) is not { } reason)
+            if (Texts.Required(() => request.Reason) is not { } reason)
             {
                 return VoidRefusals.Reason;
             }
@@ -78,11 +78,11 @@ public sealed class MeetingVoids(
                     .Audit(VoidActions.Void, id);
         });
 
-    public Task<Refusal?> Restore(Actor by, string id, RestoreMeeting asked) =>
-        Run(by, asked.RequestId, "restore", id, async (meeting, now) =>
+    public Task<Refusal?> Restore(Actor by, string id, RestoreMeeting request) =>
+        Run(by, request.RequestId, "restore", id, async (meeting, now) =>
         {
             var voiding = await Find(id);
-            if (VoidRules.AskRestore(by, meeting, await HasVote(meeting, VoteState.Closed), voiding) is { } refusal)
+            if (VoidRules.AuthorizeRestore(by, meeting, await HasVote(meeting, VoteState.Closed), voiding) is { } refusal)
             {
                 return refusal;
             }

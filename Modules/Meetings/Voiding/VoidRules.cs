@@ -6,8 +6,8 @@ namespace Modules.Meetings;
 internal static class VoidRules
 {
     /// <param name="hasResult">A vote was counted in it.</param>
-    public static Refusal? AskVoid(Actor by, GatheringSummary meeting, bool hasResult) =>
-        AskOfficer(by, meeting, hasResult)
+    public static Refusal? AuthorizeVoid(Actor by, GatheringSummary meeting, bool hasResult) =>
+        AuthorizeOfficer(by, meeting, hasResult)
         ?? meeting.Terms switch
         {
             { Voided: true } => VoidRefusals.IsVoid,
@@ -15,17 +15,17 @@ internal static class VoidRules
             _ => VoidRefusals.NotHeld,
         };
 
-    public static Refusal? AskRestore(Actor by, GatheringSummary meeting, bool hasResult, VoidRow? voiding) =>
-        AskOfficer(by, meeting, hasResult)
+    public static Refusal? AuthorizeRestore(Actor by, GatheringSummary meeting, bool hasResult, VoidRow? voiding) =>
+        AuthorizeOfficer(by, meeting, hasResult)
         ?? (
             voiding is null ? VoidRefusals.NotVoid
             : voiding.FromAbove && !IsAbove(by, meeting.Charter) ? VoidRefusals.FromAbove
             : null
         );
 
-    public static bool IsAbove(Actor by, GatheringCharter charter) => Rights.AskSuperior(by, charter.NodePath) is null;
+    public static bool IsAbove(Actor by, GatheringCharter charter) => Rights.AuthorizeSuperior(by, charter.NodePath) is null;
 
-    private static Refusal? AskOfficer(Actor by, GatheringSummary meeting, bool hasResult)
+    private static Refusal? AuthorizeOfficer(Actor by, GatheringSummary meeting, bool hasResult)
     {
         var charter = meeting.Charter;
         if (!PlanRules.MaySign(charter, by) && !IsAbove(by, charter))
@@ -42,7 +42,7 @@ internal static class VoidRules
         {
             Authors = [meeting.Terms.Proceedings.Chair?.Member ?? charter.Summoner],
             Above = new LevelAbove(charter.NodePath, VoidRefusals.HasResult),
-            Officer = it => Rights.AskPersonnel(it, charter.NodePath) is null ? null : VoidRefusals.SecondOfficer,
+            Officer = it => Rights.AuthorizePersonnel(it, charter.NodePath) is null ? null : VoidRefusals.SecondOfficer,
         };
         return approval.Check(by);
     }

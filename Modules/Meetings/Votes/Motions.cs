@@ -10,15 +10,15 @@ public sealed class Motions : IVoteTopic, IFeature
 
     public bool Handles(string topic) => topic is Resolution or Personnel;
 
-    public Task<Proposal> Propose(Meeting meeting, VoteRequest asked) =>
+    public Task<Proposal> Propose(Meeting meeting, VoteRequest request) =>
         Task.FromResult<Proposal>(
-            Texts.Required(() => asked.Title) switch
+            Texts.Required(() => request.Title) switch
             {
                 null => VoteRefusals.Title,
-                _ when asked.Subject.Length > 0 => Rulebook.Invalid,
-                var title when asked.Method == VoteMethod.Phone && meeting.Votes.Any(vote => Decided(vote, title)) =>
+                _ when request.Subject.Length > 0 => Rulebook.Invalid,
+                var title when request.Method == VoteMethod.Phone && meeting.Votes.Any(vote => Decided(vote, title)) =>
                     VoteRefusals.Repeated,
-                var title when asked.Topic == Resolution => new Motion(title, VoteRule.Resolution),
+                var title when request.Topic == Resolution => new Motion(title, VoteRule.Resolution),
                 var title when meeting.Charter.Type.IsCommittee() => new Motion(title, VoteRule.Personnel),
                 _ => VoteRefusals.Topic,
             }

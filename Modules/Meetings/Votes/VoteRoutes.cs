@@ -28,28 +28,28 @@ public sealed class VoteRoutes : IRoutes
             .Shows(Shown.Decision);
         api.MapLazyPost(
             "/gatherings/{id}/votes",
-            (string id, VoteRequest asked, VotingRoom room, Acting by, CommandStore commands) =>
-                commands.InGrain(by.Actor.Member, CommandFact.Making(id, asked.Id), () =>
-                    room.Conduct(by, new OpenVote(asked))
+            (string id, VoteRequest request, VotingRoom room, Acting by, CommandStore commands) =>
+                commands.InGrain(by.Actor.Member, CommandFact.Making(id, request.Id), () =>
+                    room.Conduct(by, new OpenVote(request))
                 )
         );
         api.MapLazyPost("/gatherings/{id}/votes/{vote}/close", Close);
         api.MapLazyPost(
             "/gatherings/{id}/votes/{vote}/void",
-            (string vote, VoidVoteRequest asked, VotingRoom room, Acting by) =>
-                room.Conduct(by, new VoidVote(vote, asked.Reason))
+            (string vote, VoidVoteRequest request, VotingRoom room, Acting by) =>
+                room.Conduct(by, new VoidVote(vote, request.Reason))
         );
         api.MapLazyPost("/gatherings/{id}/votes/{vote}/count", Count);
         api.MapLazyPost(
             "/gatherings/{id}/votes/{vote}/confirm",
-            (string vote, ConfirmCountRequest asked, VotingRoom room, Acting by) =>
-                room.Conduct(by, new ConfirmCount(vote, asked.Version))
+            (string vote, ConfirmCountRequest request, VotingRoom room, Acting by) =>
+                room.Conduct(by, new ConfirmCount(vote, request.Version))
         );
-        api.MapLazyPost("/gatherings/{id}/announced-votes", (AnnounceVote asked, VotingRoom room, Acting by) =>
-            room.Conduct(by, asked)
+        api.MapLazyPost("/gatherings/{id}/announced-votes", (AnnounceVote request, VotingRoom room, Acting by) =>
+            room.Conduct(by, request)
         );
-        api.MapLazyPost("/gatherings/{id}/opinions", (OpinionRequest asked, VotingRoom room, Acting by) =>
-            room.Conduct(by, new SendOpinion(asked.Subject, asked.Choice))
+        api.MapLazyPost("/gatherings/{id}/opinions", (OpinionRequest request, VotingRoom room, Acting by) =>
+            room.Conduct(by, new SendOpinion(request.Subject, request.Choice))
         );
     }
 
@@ -61,26 +61,26 @@ public sealed class VoteRoutes : IRoutes
             return votes;
         });
 
-    private static async Task<Answer> Close(string vote, CloseVoteRequest asked, VotingRoom room, Acting by)
+    private static async Task<Answer> Close(string vote, CloseVoteRequest request, VotingRoom room, Acting by)
     {
         var fields = new Fields();
-        var hands = asked.Hands is null ? null : Whole(fields, "hands", asked.Hands);
+        var hands = request.Hands is null ? null : Whole(fields, "hands", request.Hands);
         return fields.Any ? fields.Refuse() : await room.Conduct(by, new CloseVote(vote, hands));
     }
 
-    private static async Task<Answer> Count(string vote, PaperCountRequest asked, VotingRoom room, Acting by)
+    private static async Task<Answer> Count(string vote, PaperCountRequest request, VotingRoom room, Acting by)
     {
         var fields = new Fields();
         var count = new PaperCount(
             new PaperSums(
-                Whole(fields, "issued", asked.Issued),
-                Whole(fields, "returned", asked.Returned),
-                Whole(fields, "valid", asked.Valid),
-                Whole(fields, "invalid", asked.Invalid)
+                Whole(fields, "issued", request.Issued),
+                Whole(fields, "returned", request.Returned),
+                Whole(fields, "valid", request.Valid),
+                Whole(fields, "invalid", request.Invalid)
             ),
-            [.. (asked.Lines ?? []).Select((line, i) => Whole(fields, $"lines.{i}", line))],
+            [.. (request.Lines ?? []).Select((line, i) => Whole(fields, $"lines.{i}", line))],
             [
-                .. (asked.WriteIns ?? []).Select(
+                .. (request.WriteIns ?? []).Select(
                     (one, i) => new WriteIn(one?.Person ?? "", Whole(fields, $"writeIns.{i}.ayes", one?.Ayes))
                 ),
             ]

@@ -14,24 +14,24 @@ public sealed class VotingRulesRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/meeting-policy", Policy);
-        api.MapLazyPost("/meeting-policy", async (SetMeetingPolicy asked, Acting by, MeetingPolicies policies) =>
-            Answers.Done(await policies.Set(by, asked))
+        api.MapLazyPost("/meeting-policy", async (SetMeetingPolicy request, Acting by, MeetingPolicies policies) =>
+            Answers.Done(await policies.Set(by, request))
         );
         api.MapLazyGet("/nodes/{id}/voting", Read).Shows(Shown.Attendance, MemberActions.Look, "names");
         api.MapLazyPost(
             "/nodes/{id}/phone-votes",
-            async (string id, AllowPhones asked, Acting by, PhonePermissions phones) =>
-                Answers.Done(await phones.Set(by, id, asked))
+            async (string id, AllowPhones request, Acting by, PhonePermissions phones) =>
+                Answers.Done(await phones.Set(by, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/exclusions",
-            async (string id, AskExclusion asked, Acting by, Exclusions exclusions) =>
-                Answers.Done(await exclusions.Ask(by, id, asked))
+            async (string id, RequestExclusion request, Acting by, Exclusions exclusions) =>
+                Answers.Done(await exclusions.Request(by, id, request))
         );
         api.MapLazyPost(
             "/exclusions/{id}",
-            async (string id, DecideExclusion asked, Acting by, Exclusions exclusions) =>
-                Answers.Done(await exclusions.Decide(by, id, asked))
+            async (string id, DecideExclusion request, Acting by, Exclusions exclusions) =>
+                Answers.Done(await exclusions.Decide(by, id, request))
         );
     }
 
@@ -42,7 +42,7 @@ public sealed class VotingRulesRoutes : IRoutes
         TimeProvider clock
     )
     {
-        var (today, maySet) = (calendar.DateOf(clock.Now()), Rights.AskPolicy(by) is null);
+        var (today, maySet) = (calendar.DateOf(clock.Now()), Rights.AuthorizePolicy(by) is null);
         return new MeetingPolicyView(
             today,
             await policies.On(today),
@@ -70,19 +70,19 @@ public sealed class VotingRulesRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        if (Rights.AskPersonnel(by, node.Path) is { } refusal)
+        if (Rights.AuthorizePersonnel(by, node.Path) is { } refusal)
         {
             return refusal;
         }
 
-        var asked = await exclusions.Of(id);
-        showing.LookAt(asked.Count > 0 ? [id] : []);
+        var requested = await exclusions.Of(id);
+        showing.LookAt(requested.Count > 0 ? [id] : []);
         return new NodeVotingView(
             calendar.DateOf(clock.Now()),
             node.Name,
-            PhonePermissions.AskAbove(by, node) is null,
+            PhonePermissions.AuthorizeAbove(by, node) is null,
             await phones.Latest(id),
-            [.. asked],
+            [.. requested],
             [
                 .. (await nodes.WithBelow([id], cancellation)).Select(static one => new DeskNodeView(
                     one.Id,

@@ -18,28 +18,28 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
 {
     private const long MaxFen = 10_000_000;
 
-    public Task<Refusal?> Enter(Actor by, string id, EnterCardDues asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{id}/EnterDues", now => Decide(by, id, asked, now));
+    public Task<Refusal?> Enter(Actor by, string id, EnterCardDues request) =>
+        commands.Run(by.Member, request.RequestId, $"{id}/EnterDues", now => Decide(by, id, request, now));
 
-    public Task<Refusal?> Remove(Actor by, string id, RemoveCardDues asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{id}/RemoveDues {asked.Month}", async now =>
+    public Task<Refusal?> Remove(Actor by, string id, RemoveCardDues request) =>
+        commands.Run(by.Member, request.RequestId, $"{id}/RemoveDues {request.Month}", async now =>
         {
             if (await cards.Open(by, id) is not { } card)
             {
                 return Rulebook.NotFound;
             }
 
-            if (AskHost(by, card) is { } refusal)
+            if (AuthorizeHost(by, card) is { } refusal)
             {
                 return refusal;
             }
 
-            if (Texts.Required(() => asked.Reason) is not { } reason)
+            if (Texts.Required(() => request.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }
 
-            Sql note = $"from card_dues where card = {id} and month = {asked.Month ?? ""}";
+            Sql note = $"from card_dues where card = {id} and month = {request.Month ?? ""}";
             return await database.First<long?>($"select fen {note}") is not { } fen
                 ? CardRefusals.NoNote
                 : (await cards.Change(card, CardActions.RemoveDues, now))
@@ -47,20 +47,20 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
                     .Then(
                         new DecisionRecord(RemedyKind.CardDues, id)
                         {
-                            Word = $"{asked.Month} {fen}",
+                            Word = $"{request.Month} {fen}",
                             Members = [card.Member],
                         }.Store(by, reason, now)
                     );
         });
 
-    private async Task<Changes> Decide(Actor by, string id, EnterCardDues asked, DateTimeOffset now)
+    private async Task<Changes> Decide(Actor by, string id, EnterCardDues request, DateTimeOffset now)
     {
         if (await cards.Open(by, id) is not { } card)
         {
             return Rulebook.NotFound;
         }
 
-        if (Ask(by, card, asked, now) is { } refusal)
+        if (Validate(by, card, request, now) is { } refusal)
         {
             return refusal;
         }
@@ -68,18 +68,18 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
         // A colleague must not learn the amount by trying.
         if (
             await database.First<(long, string)?>(
-                $"select fen, entered_by from card_dues where card = {id} and month = {asked.Month}"
+                $"select fen, entered_by from card_dues where card = {id} and month = {request.Month}"
             )
             is var (fen, officer)
         )
         {
-            return fen == asked.Fen && officer == by.Member ? new Changes() : CardRefusals.Dues;
+            return fen == request.Fen && officer == by.Member ? new Changes() : CardRefusals.Dues;
         }
 
         return (await cards.Change(card, CardActions.EnterDues, now)).Must(
             $"""
             insert into card_dues (card, month, fen, entered_by, at)
-                values ({id}, {asked.Month}, {asked.Fen}, {by.Member}, {now})
+                values ({id}, {request.Month}, {request.Fen}, {by.Member}, {now})
             on conflict do nothing
             """
         );
@@ -118,14 +118,14 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
         ];
     }
 
-    private static Refusal? AskHost(Actor by, Card card) =>
+    private static Refusal? AuthorizeHost(Actor by, Card card) =>
         !TransferRights.Holds(by, card.Host) ? TransferRefusals.Hands
         : Approval.Bars(by, card.Member) ? CardRefusals.DuesOwnCash
         : null;
 
-    private Refusal? Ask(Actor by, Card card, EnterCardDues asked, DateTimeOffset now)
+    private Refusal? Validate(Actor by, Card card, EnterCardDues request, DateTimeOffset now)
     {
-        if (AskHost(by, card) is { } refusal)
+        if (AuthorizeHost(by, card) is { } refusal)
         {
             return refusal;
         }
@@ -137,7 +137,7 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
 
         var isMonth =
             DateOnly.TryParseExact(
-                asked.Month,
+                request.Month,
                 "yyyy-MM",
                 CultureInfo.InvariantCulture,
                 DateTimeStyles.None,
@@ -145,6 +145,6 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
             )
             && first <= calendar.DateOf(now)
             && first.AddMonths(1) > calendar.DateOf(since);
-        return isMonth && asked.Fen is >= 1 and <= MaxFen ? null : CardRefusals.Dues;
+        return isMonth && request.Fen is >= 1 and <= MaxFen ? null : CardRefusals.Dues;
     }
 }

@@ -12,48 +12,48 @@ public sealed class CardRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/cards", Desk).Shows(Shown.Request);
-        api.MapLazyPost("/cards", Ask).Shows(Shown.Request).Creates();
+        api.MapLazyPost("/cards", Submit).Shows(Shown.Request).Creates();
         api.MapLazyGet("/cards/{id}", Page).Shows(Shown.Request);
         api.MapLazyPost(
                 "/cards/{id}/give",
                 async (
                     string id,
-                    GiveCard asked,
+                    GiveCard request,
                     Acting by,
                     CardService cards,
                     CardDues dues,
                     TimeProvider clock,
                     CancellationToken cancellation
-                ) => await cards.Give(by, id, asked) ?? await Page(id, by, cards, dues, clock, cancellation)
+                ) => await cards.Give(by, id, request) ?? await Page(id, by, cards, dues, clock, cancellation)
             )
             .Shows(Shown.Request);
         api.MapLazyPost(
                 "/cards/{id}/end",
                 async (
                     string id,
-                    EndCard asked,
+                    EndCard request,
                     Acting by,
                     CardService cards,
                     CardDues dues,
                     TimeProvider clock,
                     CancellationToken cancellation
-                ) => await cards.End(by, id, asked) ?? await Page(id, by, cards, dues, clock, cancellation)
+                ) => await cards.End(by, id, request) ?? await Page(id, by, cards, dues, clock, cancellation)
             )
             .Shows(Shown.Request);
-        api.MapLazyPost("/cards/{id}/dues/remove", async (string id, RemoveCardDues asked, Acting by, CardDues dues) =>
-            Answers.Done(await dues.Remove(by, id, asked))
+        api.MapLazyPost("/cards/{id}/dues/remove", async (string id, RemoveCardDues request, Acting by, CardDues dues) =>
+            Answers.Done(await dues.Remove(by, id, request))
         );
         api.MapLazyPost(
                 "/cards/{id}/dues",
                 async (
                     string id,
-                    EnterCardDues asked,
+                    EnterCardDues request,
                     Acting by,
                     CardService cards,
                     CardDues dues,
                     TimeProvider clock,
                     CancellationToken cancellation
-                ) => await dues.Enter(by, id, asked) ?? await Page(id, by, cards, dues, clock, cancellation)
+                ) => await dues.Enter(by, id, request) ?? await Page(id, by, cards, dues, clock, cancellation)
             )
             .Shows(Shown.Request);
     }
@@ -63,14 +63,14 @@ public sealed class CardRoutes : IRoutes
             ? new CardsView(await cards.OfNodes(nodes, cancellation))
             : RightRefusals.OfficerOnly;
 
-    private static async Task<Answer<Card>> Ask(
-        AskCard asked,
+    private static async Task<Answer<Card>> Submit(
+        RequestCard request,
         Acting by,
         CardService cards,
         CancellationToken cancellation
     ) =>
-        await cards.Ask(by, asked)
-        ?? (await cards.Open(by, asked.Id!, cancellation) is { } card ? Answers.Created(card) : Rulebook.NotFound);
+        await cards.Request(by, request)
+        ?? (await cards.Open(by, request.Id!, cancellation) is { } card ? Answers.Created(card) : Rulebook.NotFound);
 
     private static async Task<Answer<CardPageView>> Page(
         string id,

@@ -72,7 +72,7 @@ public sealed record CardMonth(string Month, int Held, int Attended, bool Paid, 
     public bool Noted { get; init; }
 }
 
-public sealed record AskCard(
+public sealed record RequestCard(
     string? RequestId,
     string? Id,
     string? Host,
@@ -132,15 +132,15 @@ public sealed class CardService(
 
     public Job Job { get; } = new("activity-cards", "结束到期的活动证", "End expired activity cards");
 
-    public Task<Refusal?> Ask(Actor by, AskCard asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{asked.Id}/{nameof(AskCard)}", async now =>
+    public Task<Refusal?> Request(Actor by, RequestCard request) =>
+        commands.Run(by.Member, request.RequestId, $"{request.Id}/{nameof(RequestCard)}", async now =>
         {
             if (
-                asked.Id is not { Length: 24 } id
+                request.Id is not { Length: 24 } id
                 || !id.StartsWith("c-", StringComparison.Ordinal)
                 || !RequestId.IsValid(id)
-                || !RequestId.IsValid(asked.Host)
-                || asked.Until is not { Year: <= 9000 } day
+                || !RequestId.IsValid(request.Host)
+                || request.Until is not { Year: <= 9000 } day
             )
             {
                 return Rulebook.Invalid;
@@ -149,7 +149,7 @@ public sealed class CardService(
             if (await Find(id) is { } held)
             {
                 return held.Member != by.Member ? Rulebook.NotFound
-                    : held.Host == asked.Host ? Changes.MadeBefore(held.Note != PlainText.Clean(asked.Note))
+                    : held.Host == request.Host ? Changes.MadeBefore(held.Note != PlainText.Clean(request.Note))
                     : Rulebook.Conflict;
             }
 
@@ -161,10 +161,10 @@ public sealed class CardService(
                 return TransferRefusals.Member;
             }
 
-            var host = await organisation.Node(asked.Host!, default);
+            var host = await organisation.Node(request.Host!, default);
             var home = await organisation.Node(by.Branch.Id, default);
             var earlier = await OfMember(by.Member);
-            var note = Texts.Optional(() => asked.Note);
+            var note = Texts.Optional(() => request.Note);
             var until = new DateTimeOffset(
                 day.AddDays(1).ToDateTime(TimeOnly.MinValue),
                 calendar.Offset
@@ -206,8 +206,8 @@ public sealed class CardService(
             );
         });
 
-    public Task<Refusal?> Give(Actor by, string id, GiveCard asked) =>
-        Decide(by, id, asked.RequestId, nameof(GiveCard), async (card, now) => ApprovalOf(card).Check(by) is { } barred
+    public Task<Refusal?> Give(Actor by, string id, GiveCard request) =>
+        Decide(by, id, request.RequestId, nameof(GiveCard), async (card, now) => ApprovalOf(card).Check(by) is { } barred
                 ? barred
             : card.State == CardState.Running ? new Changes()
             : card.State != CardState.Requested || card.Until <= now ? CardRefusals.State
@@ -227,11 +227,11 @@ public sealed class CardService(
                 )
             ).Then(NoticeOf(card, FlowEvent.Granted).Send([card.Member], by.Member, now)));
 
-    public Task<Refusal?> End(Actor by, string id, EndCard asked) =>
-        Decide(by, id, asked.RequestId, nameof(EndCard), async (card, now) =>
+    public Task<Refusal?> End(Actor by, string id, EndCard request) =>
+        Decide(by, id, request.RequestId, nameof(EndCard), async (card, now) =>
         {
             var own = by.Member == card.Member;
-            var why = Texts.Read(() => asked.Why, required: !own);
+            var why = Texts.Read(() => request.Why, required: !own);
             var isRefused = card.State == CardState.Requested && !own;
             var notice = NoticeOf(card, isRefused ? FlowEvent.Declined : FlowEvent.Dropped) with { Note = why };
             return !own && !Gives(by, card) ? TransferRefusals.Hands

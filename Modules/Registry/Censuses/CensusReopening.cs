@@ -10,15 +10,15 @@ public sealed record ReopenCensus(string? RequestId, long ClosesAt);
 /// <summary>A census that was closed too early is opened again, as long as the register has not been changed by it.</summary>
 public sealed class CensusReopening(CommandRunner commands, HubDatabase database, CensusService censuses) : IFeature
 {
-    public Task<Refusal?> Reopen(Actor by, string id, ReopenCensus asked) =>
-        commands.Run(by.Member, asked.RequestId, $"reopen {id}", async now =>
+    public Task<Refusal?> Reopen(Actor by, string id, ReopenCensus request) =>
+        commands.Run(by.Member, request.RequestId, $"reopen {id}", async now =>
         {
             if (await censuses.Place(by, id, null, default) is not { Decides: true, Census: var census })
             {
                 return Rulebook.NotFound;
             }
 
-            if (!Moments.Is(asked.ClosesAt) || !CensusService.MayCloseAt(asked.ClosesAt.Moment(), now))
+            if (!Moments.Is(request.ClosesAt) || !CensusService.MayCloseAt(request.ClosesAt.Moment(), now))
             {
                 return CensusRefusals.ClosesAt;
             }
@@ -29,7 +29,7 @@ public sealed class CensusReopening(CommandRunner commands, HubDatabase database
                 : new Changes()
                     .Must(
                         $"""
-                        update census set closed_at = null, closed_by = null, closes_at = {asked.ClosesAt}
+                        update census set closed_at = null, closed_by = null, closes_at = {request.ClosesAt}
                         where id = {id} and closed_at is not null and not exists ({applied})
                         """
                     )

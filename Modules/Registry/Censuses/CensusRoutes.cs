@@ -27,8 +27,8 @@ public sealed class CensusRoutes : IRoutes
         api.MapLazyPost("/censuses/{id}/close", Close);
         api.MapLazyPost(
             "/censuses/{id}/reopen",
-            async (string id, ReopenCensus asked, Acting by, CensusReopening reopening) =>
-                Answers.Done(await reopening.Reopen(by, id, asked))
+            async (string id, ReopenCensus request, Acting by, CensusReopening reopening) =>
+                Answers.Done(await reopening.Reopen(by, id, request))
         );
         api.MapLazyPost("/censuses/{id}/apply", Apply);
     }
@@ -45,16 +45,16 @@ public sealed class CensusRoutes : IRoutes
         : RightRefusals.OfficerOnly;
 
     private static async Task<Answer<Census>> Open(
-        OpenCensus asked,
+        OpenCensus request,
         HttpContext context,
         NodeDoor door,
         CensusService censuses,
         CancellationToken cancellation
     ) =>
-        !Shape.Id(asked.Node) ? Rulebook.Invalid
-        : await door.OpenAsync(asked.Node, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
-        : await censuses.Open(place.Actor, place.Node, asked) is { } refusal ? refusal
-        : Answers.Created((await censuses.Find(asked.Id, cancellation))!);
+        !Shape.Id(request.Node) ? Rulebook.Invalid
+        : await door.OpenAsync(request.Node, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
+        : await censuses.Open(place.Actor, place.Node, request) is { } refusal ? refusal
+        : Answers.Created((await censuses.Find(request.Id, cancellation))!);
 
     private static async Task<Answer<CensusView>> Read(
         string id,
@@ -110,7 +110,7 @@ public sealed class CensusRoutes : IRoutes
         };
         var skip = 0;
         if (
-            wanted is not { } asked
+            wanted is not { } requested
             || (
                 !string.IsNullOrEmpty(after)
                 && !int.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out skip)
@@ -125,9 +125,9 @@ public sealed class CensusRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        showing.LookAt([id], asked.ToString());
+        showing.LookAt([id], requested.ToString());
 
-        var lines = await showing.Of(await censuses.Lines(place, asked, skip, cancellation));
+        var lines = await showing.Of(await censuses.Lines(place, requested, skip, cancellation));
         return new CensusLinesView(
             [
                 .. lines.Select(line =>
@@ -140,15 +140,15 @@ public sealed class CensusRoutes : IRoutes
 
     private static async Task<Answer<OwnCensus>> Answer(
         string id,
-        AnswerCensus asked,
+        AnswerCensus request,
         Acting by,
         CensusService censuses,
         CancellationToken cancellation
     )
     {
-        var member = asked.Member is null ? by.Actor.Member : (await censuses.MembersOf(id, [asked.Member]))[0];
+        var member = request.Member is null ? by.Actor.Member : (await censuses.MembersOf(id, [request.Member]))[0];
         // A member learns of the own line only.
-        return await censuses.Answer(by, id, member, asked) is { } refusal ? refusal
+        return await censuses.Answer(by, id, member, request) is { } refusal ? refusal
             : Array.Find(await censuses.Own(member, cancellation), own => own.Census.Id == id) is { } line ? line
             : CensusRefusals.Closed;
     }
@@ -165,7 +165,7 @@ public sealed class CensusRoutes : IRoutes
 
     private static async Task<Answer<CensusAppliedView>> Apply(
         string id,
-        ApplyCensus asked,
+        ApplyCensus request,
         Acting by,
         CensusService censuses,
         CancellationToken cancellation
@@ -176,14 +176,14 @@ public sealed class CensusRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        var (refusal, result) = await censuses.Apply(by, id, asked);
+        var (refusal, result) = await censuses.Apply(by, id, request);
         if (refusal is not null)
         {
             return refusal;
         }
 
         var applied = int.Parse(result, CultureInfo.InvariantCulture);
-        return new CensusAppliedView(applied, asked.Members!.Distinct(StringComparer.Ordinal).Count() - applied);
+        return new CensusAppliedView(applied, request.Members!.Distinct(StringComparer.Ordinal).Count() - applied);
     }
 }
 

@@ -143,15 +143,15 @@ public sealed class CensusService(
     private const int Large = 10_000;
     private readonly MemoryCache _shared = new(new MemoryCacheOptions());
 
-    public async Task<Refusal?> Open(Actor by, NodeRow node, OpenCensus asked)
+    public async Task<Refusal?> Open(Actor by, NodeRow node, OpenCensus request)
     {
-        var (now, title) = (clock.Now(), Texts.Required(() => asked.Title));
-        if (Rights.AskOfficer(by, node.Path) is { } refusal)
+        var (now, title) = (clock.Now(), Texts.Required(() => request.Title));
+        if (Rights.AuthorizeOfficer(by, node.Path) is { } refusal)
         {
             return refusal;
         }
 
-        if (await Find(asked.Id) is { } there)
+        if (await Find(request.Id) is { } there)
         {
             await done.Recall(by.Member, CommandFact.Making(there.Id));
             return there.OpenedBy == by.Member && there.Node == node.Id && there.Title == title
@@ -160,10 +160,10 @@ public sealed class CensusService(
         }
 
         if (
-            asked.Id is not { Length: 24 } id
+            request.Id is not { Length: 24 } id
             || !id.StartsWith("c-", StringComparison.Ordinal)
             || !RequestId.IsValid(id)
-            || !Moments.Is(asked.ClosesAt)
+            || !Moments.Is(request.ClosesAt)
         )
         {
             return Rulebook.Invalid;
@@ -174,7 +174,7 @@ public sealed class CensusService(
             return CensusRefusals.Title;
         }
 
-        var closesAt = DateTimeOffset.FromUnixTimeMilliseconds(asked.ClosesAt);
+        var closesAt = DateTimeOffset.FromUnixTimeMilliseconds(request.ClosesAt);
         if (!MayCloseAt(closesAt, now))
         {
             return CensusRefusals.ClosesAt;
@@ -186,7 +186,7 @@ public sealed class CensusService(
             return lost;
         }
 
-        var census = new Census(id, node.Id, node.Path, title, by.Member, now.Ms(), asked.ClosesAt, null);
+        var census = new Census(id, node.Id, node.Path, title, by.Member, now.Ms(), request.ClosesAt, null);
         if (!await Freeze(census, CommandFact.Made(by.Member, now, id)))
         {
             await done.Recall(by.Member, CommandFact.Making(id));
@@ -198,7 +198,7 @@ public sealed class CensusService(
     }
 
     /// <param name="member">Whose answer it is: the actor's own, or of a member below their office.</param>
-    public async Task<Refusal?> Answer(Actor by, string id, string member, AnswerCensus asked)
+    public async Task<Refusal?> Answer(Actor by, string id, string member, AnswerCensus request)
     {
         if (!RequestId.IsValid(member))
         {
@@ -206,7 +206,7 @@ public sealed class CensusService(
         }
 
         var own = member == by.Member;
-        var evidence = asked.Evidence ?? (own ? CensusEvidence.Statement : CensusEvidence.Verified);
+        var evidence = request.Evidence ?? (own ? CensusEvidence.Statement : CensusEvidence.Verified);
         if (
             await Find(id) is not { } census
             || await database.First<string>($"select member from census_line where census = {id} and member = {member}")
@@ -215,7 +215,7 @@ public sealed class CensusService(
                 !own
                 && (
                     await organisation.Actor(member, default) is not { } person
-                    || Rights.AskOfficer(by, person.Path) is not null
+                    || Rights.AuthorizeOfficer(by, person.Path) is not null
                 )
             )
         )
@@ -224,7 +224,7 @@ public sealed class CensusService(
         }
 
         var now = clock.Now();
-        if (!Enum.IsDefined(asked.Answer) || !Enum.IsDefined(evidence) || (own && evidence == CensusEvidence.Verified))
+        if (!Enum.IsDefined(request.Answer) || !Enum.IsDefined(evidence) || (own && evidence == CensusEvidence.Verified))
         {
             return Rulebook.Invalid;
         }
@@ -237,7 +237,7 @@ public sealed class CensusService(
         var changes = new Changes()
             .Must(
                 $"""
-                update census_line set answer = {asked.Answer}, evidence = {evidence}, answered_by = {by.Member},
+                update census_line set answer = {request.Answer}, evidence = {evidence}, answered_by = {by.Member},
                     answered_at = {now}
                 where census = {id} and member = {member} and exists (select 1 from census c
                     where c.id = {id} and c.closed_at is null)
@@ -251,7 +251,7 @@ public sealed class CensusService(
     /// <summary>Ends it; to close a closed one changes nothing.</summary>
     public async Task<Refusal?> Close(Actor by, string id) =>
         await Find(id) is not { } census ? Rulebook.NotFound
-        : Rights.AskOfficer(by, census.Path) is { } refusal ? refusal
+        : Rights.AuthorizeOfficer(by, census.Path) is { } refusal ? refusal
         : census.ClosedAt is not null ? null
         : await commands.Run(
             new Changes()
@@ -267,16 +267,16 @@ public sealed class CensusService(
     /// Answers how many register entries are now what the member answered. Who has moved away, or is right already, is
     /// left as they are.
     /// </summary>
-    public Task<CommandOutcome> Apply(Actor by, string id, ApplyCensus asked) =>
-        commands.RunFor(by.Member, asked.RequestId, id, async now =>
+    public Task<CommandOutcome> Apply(Actor by, string id, ApplyCensus request) =>
+        commands.RunFor(by.Member, request.RequestId, id, async now =>
         {
             var census = await Find(id);
             var refusal = census is null
                 ? Rulebook.NotFound
-                : Rights.AskOfficer(by, census.Path)
+                : Rights.AuthorizeOfficer(by, census.Path)
                     ?? (
-                        asked.Members is null ? Rulebook.Invalid
-                        : asked.Members.Length is 0 or > MaxApply || !asked.Members.All(RequestId.IsValid)
+                        request.Members is null ? Rulebook.Invalid
+                        : request.Members.Length is 0 or > MaxApply || !request.Members.All(RequestId.IsValid)
                             ? CensusRefusals.Choice
                         : census.ClosedAt is null ? CensusRefusals.Open
                         : null
@@ -286,7 +286,7 @@ public sealed class CensusService(
                 return refusal;
             }
 
-            var members = await MembersOf(id, asked.Members!);
+            var members = await MembersOf(id, request.Members!);
             var lines = await database.Query<AnsweredRow>(
                 $"""
                 select member, answer from census_line
@@ -304,7 +304,7 @@ public sealed class CensusService(
                     // Who is registered votes: to give or take that is for an office above the branch, and never one's own, as in any correction.
                     || (
                         (answer == Relation.Registered || standing.Relation == Relation.Registered)
-                        && DataRights.AskCorrection(by, member, node.Kind, node.Path, standing: true) is not null
+                        && DataRights.AuthorizeCorrection(by, member, node.Kind, node.Path, standing: true) is not null
                     )
                 )
                 {
@@ -349,8 +349,8 @@ public sealed class CensusService(
         && (string.IsNullOrEmpty(node) || RequestId.IsValid(node))
         && await organisation.Node(string.IsNullOrEmpty(node) ? census.Node : node, cancellation) is { } row
         && row.Path.StartsWith(census.Path, StringComparison.Ordinal)
-        && Rights.AskOfficer(by, row.Path) is null
-            ? new CensusPlace(census, row, Rights.AskOfficer(by, census.Path) is null)
+        && Rights.AuthorizeOfficer(by, row.Path) is null
+            ? new CensusPlace(census, row, Rights.AuthorizeOfficer(by, census.Path) is null)
             : null;
 
     public async Task<Census?> Find(string? id, CancellationToken cancellation = default) =>
@@ -393,7 +393,7 @@ public sealed class CensusService(
         string[] line =
         [
             .. officer
-                .Offices.Where(o => Rights.AskOfficer(officer, o.Path) is null)
+                .Offices.Where(o => Rights.AuthorizeOfficer(officer, o.Path) is null)
                 .SelectMany(static o => NodePaths.Upwards(o.Path))
                 .Distinct(),
         ];

@@ -20,19 +20,19 @@ public sealed class CorrectionRoutes : IRoutes
             .Shows(Shown.Request);
         api.MapLazyPost(
             "/me/corrections",
-            async (FileCorrection asked, HttpContext context, CorrectionService corrections) =>
-                Done(await corrections.File(context.User.Member(), asked))
+            async (FileCorrection request, HttpContext context, CorrectionService corrections) =>
+                Done(await corrections.File(context.User.Member(), request))
         );
         api.MapLazyPost(
             "/me/corrections/{id}/withdraw",
-            async (string id, WithdrawCorrection asked, HttpContext context, CorrectionService corrections) =>
-                Done(await corrections.Withdraw(context.User.Member(), id, asked))
+            async (string id, WithdrawCorrection request, HttpContext context, CorrectionService corrections) =>
+                Done(await corrections.Withdraw(context.User.Member(), id, request))
         );
         api.MapLazyGet("/corrections", Desk).Shows(Shown.Request, CorrectionActions.Look);
         api.MapLazyPost(
             "/corrections/{id}/decide",
-            async (string id, DecideCorrection asked, Acting by, CorrectionService corrections) =>
-                Done(await corrections.Decide(by, id, asked))
+            async (string id, DecideCorrection request, Acting by, CorrectionService corrections) =>
+                Done(await corrections.Decide(by, id, request))
         );
     }
 
@@ -69,7 +69,7 @@ public sealed class CorrectionRoutes : IRoutes
                         one with
                         {
                             Overdue = one.State == CorrectionState.Open && one.DueAt < now,
-                            May = CorrectionService.Ask(by, one).LeavesOpen(),
+                            May = CorrectionService.Validate(by, one).LeavesOpen(),
                         }
                     )
             );

@@ -43,22 +43,22 @@ public sealed class CorrectionService(
     public Job Job { get; } = new("correction-reminders", "提醒处理更正申请", "Remind officers of correction requests");
 
     /// <summary>Answers the id of the new correction.</summary>
-    public Task<CommandOutcome> File(string member, FileCorrection asked) =>
-        FigureOf(asked.Field) is not null || asked.Field == CorrectionField.Attendance
-            ? Dispute(member, asked)
-            : commands.RunFor(member, asked.RequestId, $"file {asked.Field}", async now =>
+    public Task<CommandOutcome> File(string member, FileCorrection request) =>
+        FigureOf(request.Field) is not null || request.Field == CorrectionField.Attendance
+            ? Dispute(member, request)
+            : commands.RunFor(member, request.RequestId, $"file {request.Field}", async now =>
             {
-                if (CorrectionValue.Parse(asked.Field, asked.Wanted ?? "", calendar.DateOf(now)) is not { } wanted)
+                if (CorrectionValue.Parse(request.Field, request.Wanted ?? "", calendar.DateOf(now)) is not { } wanted)
                 {
                     return CorrectionRefusals.Value;
                 }
 
-                if (!IsReason(asked.Reason, needed: true))
+                if (!IsReason(request.Reason, needed: true))
                 {
                     return CorrectionRefusals.Reason;
                 }
 
-                var column = Column(asked.Field);
+                var column = Column(request.Field);
                 if (
                     await organisation.Actor(member, default) is not { } actor
                     || await database.First<string>($"select coalesce({column}, '') from member where id = {member}")
@@ -75,7 +75,7 @@ public sealed class CorrectionService(
 
                 if (
                     await database.First<long>(
-                        $"select count(*) from correction where member = {member} and field = {asked.Field} and state = 'Open'"
+                        $"select count(*) from correction where member = {member} and field = {request.Field} and state = 'Open'"
                     ) > 0
                 )
                 {
@@ -83,11 +83,11 @@ public sealed class CorrectionService(
                 }
 
                 var id = $"k-{Guid.NewGuid():N}";
-                return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {asked.Field}")
+                return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {request.Field}")
                     .Must(
                         $"""
                         insert into correction (id, member, field, was, wanted, reason, filed_at, due_at, state)
-                        values ({id}, {member}, {asked.Field}, {was}, {wanted}, {asked.Reason!.Trim()}, {now},
+                        values ({id}, {member}, {request.Field}, {was}, {wanted}, {request.Reason!.Trim()}, {now},
                             {calendar.LastMoment(now, TermDays)}, 'Open')
                         """
                     );
@@ -100,21 +100,21 @@ public sealed class CorrectionService(
             FigureDays
         );
 
-    private Task<CommandOutcome> Dispute(string member, FileCorrection asked) =>
-        commands.RunFor(member, asked.RequestId, $"file {asked.About}", async now =>
+    private Task<CommandOutcome> Dispute(string member, FileCorrection request) =>
+        commands.RunFor(member, request.RequestId, $"file {request.About}", async now =>
         {
-            if (await Disputed(member, asked) is not var (about, count, enteredBy))
+            if (await Disputed(member, request) is not var (about, count, enteredBy))
             {
                 return Rulebook.Invalid;
             }
 
-            var wanted = asked.Field == CorrectionField.Attendance ? await marks.Wanted(about, asked.Wanted) : "";
+            var wanted = request.Field == CorrectionField.Attendance ? await marks.Wanted(about, request.Wanted) : "";
             if (wanted is null || wanted == count)
             {
                 return wanted is null ? CorrectionRefusals.Value : CorrectionRefusals.Same;
             }
 
-            if (!IsReason(asked.Reason, needed: false))
+            if (!IsReason(request.Reason, needed: false))
             {
                 return CorrectionRefusals.Reason;
             }
@@ -123,7 +123,7 @@ public sealed class CorrectionService(
                 $"where c.member = {member} and c.about = {about} and c.state <> 'Withdrawn' order by c.filed_at, c.level, c.id",
                 default
             );
-            if (FigureOf(asked.Field) is { KeepsGrowing: true } && before is [.., var last])
+            if (FigureOf(request.Field) is { KeepsGrowing: true } && before is [.., var last])
             {
                 // Once the figure has changed, a dispute is a new matter and not an appeal.
                 before =
@@ -144,7 +144,7 @@ public sealed class CorrectionService(
                         late.Id,
                         member,
                         late.Node,
-                        $"{late.Id} {asked.Field}",
+                        $"{late.Id} {request.Field}",
                         await Above(late.Node)
                     )
                     .Must(
@@ -168,9 +168,9 @@ public sealed class CorrectionService(
             }
 
             var keepers = Array.FindAll(await roster.OfficersOver(actor.Path), it =>
-                Rights.AskPersonnel(it, actor.Path) is null
+                Rights.AuthorizePersonnel(it, actor.Path) is null
             );
-            if (keepers is [_, ..] && Array.TrueForAll(keepers, it => Names(asked.Reason ?? "", it)))
+            if (keepers is [_, ..] && Array.TrueForAll(keepers, it => Names(request.Reason ?? "", it)))
             {
                 return CorrectionRefusals.NamesEverybody;
             }
@@ -191,15 +191,15 @@ public sealed class CorrectionService(
                 .Intersect(NodePaths.Upwards(actor.Path))
                 .MinBy(it => Array.IndexOf(NodePaths.Upwards(actor.Path), it));
             var desk = before.Count > 0 ? await Above(decidedIn ?? actor.Node) : null;
-            return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {asked.Field}", desk)
-                .Then(Touch(asked.Field, about))
+            return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {request.Field}", desk)
+                .Then(Touch(request.Field, about))
                 .Must(
                     $"""
                     insert into correction (id, member, field, about, level, barred, decided_in, was, wanted, reason,
                         filed_at, due_at, state)
-                    values ({id}, {member}, {asked.Field}, {about}, {(before.Count > 0 ? 1 : 0)},
+                    values ({id}, {member}, {request.Field}, {about}, {(before.Count > 0 ? 1 : 0)},
                         {string.Join(' ', barred.Distinct())}, {decidedIn}, {count}, {wanted},
-                        {asked.Reason?.Trim() ?? ""}, {now}, {due}, 'Open')
+                        {request.Reason?.Trim() ?? ""}, {now}, {due}, 'Open')
                     """
                 );
         });
@@ -207,20 +207,20 @@ public sealed class CorrectionService(
     /// <summary>
     /// The figure's stored name, its value now, and the officers who entered it. Null if there is no such figure.
     /// </summary>
-    private async Task<DisputedFigure?> Disputed(string member, FileCorrection asked)
+    private async Task<DisputedFigure?> Disputed(string member, FileCorrection request)
     {
-        if (asked is { Field: CorrectionField.Attendance, About: var gathering })
+        if (request is { Field: CorrectionField.Attendance, About: var gathering })
         {
             return await marks.Of(gathering ?? "", member) is { } mark
                 ? new DisputedFigure(gathering!, $"{mark}", await marks.EnteredBy(gathering!, member))
                 : null;
         }
 
-        return await FigureOf(asked.Field)!.Find(member, asked.About);
+        return await FigureOf(request.Field)!.Find(member, request.About);
     }
 
-    public Task<CommandOutcome> Withdraw(string member, string id, WithdrawCorrection asked) =>
-        commands.RunFor(member, asked.RequestId, $"withdraw {id}", async now => await Find(id) is not { } found
+    public Task<CommandOutcome> Withdraw(string member, string id, WithdrawCorrection request) =>
+        commands.RunFor(member, request.RequestId, $"withdraw {id}", async now => await Find(id) is not { } found
             || found.MemberId != member
                 ? Rulebook.NotFound
             : found.State != CorrectionState.Open ? CorrectionRefusals.Decided
@@ -228,30 +228,30 @@ public sealed class CorrectionService(
                 .Then(Touch(found.Field, found.About))
                 .Must(Close(id, CorrectionState.Withdrawn, "", member, now)));
 
-    public Task<CommandOutcome> Decide(Actor by, string id, DecideCorrection asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"decide {id} {asked.Apply}", async now =>
+    public Task<CommandOutcome> Decide(Actor by, string id, DecideCorrection request) =>
+        commands.RunFor(by.Member, request.RequestId, $"decide {id} {request.Apply}", async now =>
         {
             if (await Find(id) is not { } found)
             {
                 return Rulebook.NotFound;
             }
 
-            if (Ask(by, found) is { } refusal)
+            if (Validate(by, found) is { } refusal)
             {
                 // To whom it is not shown it is not there.
                 return refusal == RightRefusals.DataRolls ? Rulebook.NotFound : refusal;
             }
 
             var figure = FigureOf(found.Field);
-            if (!IsReason(asked.Answer, needed: !asked.Apply || figure is not null))
+            if (!IsReason(request.Answer, needed: !request.Apply || figure is not null))
             {
                 return CorrectionRefusals.Reason;
             }
 
             if (
                 figure is not null
-                && asked.Apply
-                && !(asked.Figure is >= 0 and var value && figure.IsPossible(found.About, value))
+                && request.Apply
+                && !(request.Figure is >= 0 and var value && figure.IsPossible(found.About, value))
             )
             {
                 return CorrectionRefusals.Figure;
@@ -262,13 +262,13 @@ public sealed class CorrectionService(
                 return CorrectionRefusals.Decided;
             }
 
-            if (asked.Apply && await WouldAdmit(found))
+            if (request.Apply && await WouldAdmit(found))
             {
                 return DevelopmentRefusals.AdmissionByVote;
             }
 
             if (
-                asked.Apply
+                request.Apply
                 && found.Field == CorrectionField.Joined
                 && await database.First<string>(
                     $"select id from member where id = {found.MemberId} and confirmed_on < {found.Wanted}"
@@ -279,12 +279,12 @@ public sealed class CorrectionService(
                 return RosterChangeRefusals.DayOrder;
             }
 
-            if (asked.Apply && await IsAnOfficersPhone(by, found))
+            if (request.Apply && await IsAnOfficersPhone(by, found))
             {
                 return CorrectionRefusals.Phone;
             }
 
-            var state = asked.Apply ? CorrectionState.Applied : CorrectionState.Refused;
+            var state = request.Apply ? CorrectionState.Applied : CorrectionState.Refused;
             var changes = Change(
                     CorrectionActions.Decide,
                     id,
@@ -294,11 +294,11 @@ public sealed class CorrectionService(
                     await DeskOf(found)
                 )
                 .Then(Touch(found.Field, found.About))
-                .Must(Close(id, state, asked.Answer?.Trim() ?? "", by.Member, now));
+                .Must(Close(id, state, request.Answer?.Trim() ?? "", by.Member, now));
             if (found.Field == CorrectionField.Attendance)
             {
                 changes.May(new Word(found.MemberId, Urgency.Soon, now).Line);
-                return asked.Apply
+                return request.Apply
                     ? changes.Then(
                         await marks.Correct(
                             by,
@@ -317,19 +317,19 @@ public sealed class CorrectionService(
                 // Hours are decided as they stand now. Otherwise a check-in added to settle the dispute would count twice.
                 var was = (figure.KeepsGrowing ? await figure.Find(found.MemberId, found.About) : null)?.Count
                     ?? found.Was;
-                var wanted = asked.Apply ? asked.Figure?.ToString(CultureInfo.InvariantCulture) : found.Wanted;
+                var wanted = request.Apply ? request.Figure?.ToString(CultureInfo.InvariantCulture) : found.Wanted;
                 return changes
                     .Must($"update correction set was = {was}, wanted = {wanted} where id = {id}")
                     .May(new Word(found.MemberId, Urgency.Soon, now).Line);
             }
 
-            if (asked.Apply && found.Field == CorrectionField.Joined)
+            if (request.Apply && found.Field == CorrectionField.Joined)
             {
                 changes.Then(await probations.Redate(found.MemberId, RosterWords.ToDate(found.Wanted)));
             }
 
             var column = Column(found.Field);
-            return !asked.Apply ? changes
+            return !request.Apply ? changes
                 : !CorrectionValue.IsStanding(found.Field)
                     ? changes.Must(
                         MemberRows.Correct(
@@ -374,7 +374,7 @@ public sealed class CorrectionService(
                 ),
                 default
             )
-        ).Values.Any(other => other.Offices.Length > 0 && AccountRules.AskCode(by, other) is not null);
+        ).Values.Any(other => other.Offices.Length > 0 && AccountRules.AuthorizeCode(by, other) is not null);
 
     /// <summary>A company account can get in by these two, so the hub remembers who entered them.</summary>
     private static Sql EnteredBy(CorrectionField field, string officer, DateTimeOffset now) =>
@@ -391,16 +391,16 @@ public sealed class CorrectionService(
         && Rights.NeedsVote(standing.Category, Enum.Parse<Category>(correction.Wanted));
 
     /// <summary>Null: the officer may decide it.</summary>
-    public static Refusal? Ask(Actor by, Correction correction) =>
+    public static Refusal? Validate(Actor by, Correction correction) =>
         (CorrectionValue.IsStanding(correction.Field) ? Flow.StandingCorrection : Flow.Correction).Check(by, it =>
             Rule(it, correction)
         );
 
     private static Refusal? Rule(Actor by, Correction correction) =>
-        DataRights.AskCorrection(by, correction.MemberId, correction.Kind, correction.Path, IsAbove(correction))
+        DataRights.AuthorizeCorrection(by, correction.MemberId, correction.Kind, correction.Path, IsAbove(correction))
         ?? (Approval.Bars(by, correction.Barred.Split(' ')) ? CorrectionRefusals.Entered : null)
         ?? (correction.About.Length > 0 && Names(correction.Reason, by) ? CorrectionRefusals.Named : null)
-        ?? (correction.DecidedIn is { } path ? DataRights.AskStanding(by, NodeKind.Committee, path) : null);
+        ?? (correction.DecidedIn is { } path ? DataRights.AuthorizeStanding(by, NodeKind.Committee, path) : null);
 
     private static bool Names(string reason, Actor officer) =>
         Appellation.AnyIn(
@@ -412,14 +412,14 @@ public sealed class CorrectionService(
     /// A dispute that was taken up is shown only to those who may decide it, and none to somebody whom it names.
     /// </summary>
     public static bool Shows(Actor by, Correction correction) =>
-        Ask(by, correction) is not { GoesOutside: false } refusal
+        Validate(by, correction) is not { GoesOutside: false } refusal
         || (correction.Level == 0 && refusal != CorrectionRefusals.Named);
 
     /// <summary>
     /// An open one that the officer may decide, so that they can see what it is about; null: there is none for them.
     /// </summary>
     public async Task<Correction?> Deciding(Actor by, string id) =>
-        await Find(id) is { State: CorrectionState.Open } found && Ask(by, found).LeavesOpen() ? found : null;
+        await Find(id) is { State: CorrectionState.Open } found && Validate(by, found).LeavesOpen() ? found : null;
 
     /// <summary>The member's own, newest first.</summary>
     public async Task<IReadOnlyList<Correction>> OfMember(string member, CancellationToken cancellation = default) =>
@@ -470,7 +470,7 @@ public sealed class CorrectionService(
                 cancellation
             )
         )
-            .Where(one => Ask(officer, one).LeavesOpen())
+            .Where(one => Validate(officer, one).LeavesOpen())
             .Select(static one => new Matter(
                 MatterKind.Correction,
                 one.Id,

@@ -24,8 +24,8 @@ public sealed class RefusedCorrections(HubDatabase database) : IFeature, IAppeal
         Task.FromResult(
             (
                 officer.Member == decision.Decider
-                    ? Rights.AskPersonnel(officer, path)
-                    : DataRights.AskStanding(officer, kind, path)
+                    ? Rights.AuthorizePersonnel(officer, path)
+                    : DataRights.AuthorizeStanding(officer, kind, path)
             )
                 is null
         );

@@ -34,18 +34,18 @@ public sealed class DeclarationRoutes : IRoutes
         api.MapLazyGet("/declarations", Waiting).Shows(Shown.Request, DeclarationActions.Look, "waiting");
         api.MapLazyPost(
             "/declarations/{id}/accept",
-            async (string id, AcceptDeclaration asked, Acting by, DeclarationService declarations) =>
-                Answers.Done(await declarations.Accept(by, id, asked))
+            async (string id, AcceptDeclaration request, Acting by, DeclarationService declarations) =>
+                Answers.Done(await declarations.Accept(by, id, request))
         );
         api.MapLazyPost(
             "/declarations/{id}/answer",
-            async (string id, AnswerDeclaration asked, Acting by, DeclarationService declarations) =>
-                Answers.Done(await declarations.Answer(by, id, asked))
+            async (string id, AnswerDeclaration request, Acting by, DeclarationService declarations) =>
+                Answers.Done(await declarations.Answer(by, id, request))
         );
     }
 
     private static async Task<Answer> Declare(
-        Declare asked,
+        Declare request,
         HttpContext context,
         DeclarationThrottle throttle,
         IOrganisationStore organisation,
@@ -56,24 +56,24 @@ public sealed class DeclarationRoutes : IRoutes
         if (context.User.Identity?.IsAuthenticated == true)
         {
             return context.User.MustChange() ? AccountRefusals.PasswordMustChange
-                : Shape.ClientId(asked.RequestId)
+                : Shape.ClientId(request.RequestId)
                 && await organisation.Actor(context.User.Member(), cancellation) is { } actor
                     ? Answers.Done(
-                        await declarations.Declare(Receipt.IdOf(actor.Member, asked.RequestId), actor, asked, null)
+                        await declarations.Declare(Receipt.IdOf(actor.Member, request.RequestId), actor, request, null)
                     )
                 : Rulebook.Invalid;
         }
 
         return throttle.Count(Throttle.AddressOf(context)) is { } wait ? Answers.Refused(Rulebook.TooMany, wait)
-            : Receipt.TryRead(asked.Receipt, out var receipt)
+            : Receipt.TryRead(request.Receipt, out var receipt)
                 ? Answers.Done(
-                    await declarations.Declare(Receipt.IdOf(receipt), null, asked, InitialCode.Hash(receipt))
+                    await declarations.Declare(Receipt.IdOf(receipt), null, request, InitialCode.Hash(receipt))
                 )
             : Rulebook.Invalid;
     }
 
     private static async Task<Answer<DeclarationStatus>> Status(
-        DeclarationStatusRequest asked,
+        DeclarationStatusRequest request,
         HttpContext context,
         DeclarationThrottle throttle,
         DeclarationService declarations,
@@ -86,7 +86,7 @@ public sealed class DeclarationRoutes : IRoutes
         }
 
         return
-            Receipt.TryRead(asked.Receipt, out var receipt)
+            Receipt.TryRead(request.Receipt, out var receipt)
             && await declarations.Status(Receipt.IdOf(receipt), cancellation) is { } status
             ? status
             : Rulebook.NotFound;

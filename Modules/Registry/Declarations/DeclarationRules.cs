@@ -14,10 +14,10 @@ public static class DeclarationRules
     /// <param name="by">
     /// A member who declares: their name, category and when they joined are on record. Null for a new person.
     /// </param>
-    public static (Refusal? Refusal, Declaration Said) Check(string id, Actor? by, Declare asked, DateOnly today)
+    public static (Refusal? Refusal, Declaration Said) Check(string id, Actor? by, Declare request, DateOnly today)
     {
         DateOnly? joined = DateOnly.TryParseExact(
-            asked.Joined,
+            request.Joined,
             "yyyy-MM",
             CultureInfo.InvariantCulture,
             DateTimeStyles.None,
@@ -28,27 +28,27 @@ public static class DeclarationRules
         var said = new Declaration(
             id,
             by?.Member,
-            PlainText.Clean(by?.Name ?? asked.Name),
-            by?.Category ?? asked.Category,
+            PlainText.Clean(by?.Name ?? request.Name),
+            by?.Category ?? request.Category,
             joined,
-            asked.Region is { Length: > 0 } region ? region : null,
-            PlainText.Clean(asked.Place),
-            PlainText.Clean(asked.Employer),
-            PhoneOf(asked.Phone),
-            PlainText.Clean(asked.Note, lines: true)
+            request.Region is { Length: > 0 } region ? region : null,
+            PlainText.Clean(request.Place),
+            PlainText.Clean(request.Employer),
+            PhoneOf(request.Phone),
+            PlainText.Clean(request.Note, lines: true)
         );
         var refusal =
-            joined is null && asked.Joined is { Length: > 0 } ? Rulebook.Invalid
+            joined is null && request.Joined is { Length: > 0 } ? Rulebook.Invalid
             : PlainText.CodePoints(said.Name) is < 2 or > NameCodePoints || said.Name.Any(char.IsAsciiDigit)
                 ? DeclarationRefusals.Name
-            : Texts.Required(() => asked.Place) is null ? DeclarationRefusals.Place
-            : Texts.Optional(() => asked.Employer) is null || Texts.Optional(() => asked.Note) is null
+            : Texts.Required(() => request.Place) is null ? DeclarationRefusals.Place
+            : Texts.Optional(() => request.Employer) is null || Texts.Optional(() => request.Note) is null
                 ? DeclarationRefusals.Text
             : said.Phone is { } phone && !IsPlainPhone(phone) ? DeclarationRefusals.Phone
             : !Enum.IsDefined(said.Category) || (said.Region is not null && !IsRegion(said.Region)) ? Rulebook.Invalid
             : by is null && Rights.IsPartyMember(said.Category) && joined is null ? DeclarationRefusals.Joined
             : joined < First || joined > today ? DeclarationRefusals.Joined
-            : by is not null ? AskMember(by.Category, by.Relation)
+            : by is not null ? ValidateMember(by.Category, by.Relation)
             : null;
         return (refusal, said);
     }
@@ -65,24 +65,24 @@ public static class DeclarationRules
     /// <summary>
     /// Null: a member in this standing may declare; whose formal relation is on record asks for a transfer.
     /// </summary>
-    public static Refusal? AskMember(Category category, Relation relation) =>
+    public static Refusal? ValidateMember(Category category, Relation relation) =>
         Rights.IsPartyMember(category) && relation == Relation.Registered ? DeclarationRefusals.Registered : null;
 
     /// <summary>Null: the officer may settle the declaration.</summary>
-    public static Refusal? AskSettle(Actor by, Declaration? declaration) =>
-        declaration?.NodePath is not { } desk || Rights.AskPersonnel(by, desk) is not null ? Rulebook.NotFound
+    public static Refusal? AuthorizeSettle(Actor by, Declaration? declaration) =>
+        declaration?.NodePath is not { } desk || Rights.AuthorizePersonnel(by, desk) is not null ? Rulebook.NotFound
         : declaration.State != DeclarationState.Waiting ? DeclarationRefusals.Settled
         : null;
 
     /// <summary>Null: the officer may take the person into this branch, in this standing.</summary>
-    public static Refusal? AskAccept(Actor by, AcceptDeclaration asked, Declaration declaration, NodeRow? branch) =>
+    public static Refusal? ValidateAccept(Actor by, AcceptDeclaration request, Declaration declaration, NodeRow? branch) =>
         branch is null
-        || Rights.AskPersonnel(by, branch.Path) is not null
+        || Rights.AuthorizePersonnel(by, branch.Path) is not null
         || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch or NodeKind.Group)
             ? DeclarationRefusals.Branch
-        : !Enum.IsDefined(asked.Category) || !Enum.IsDefined(asked.Relation) ? Rulebook.Invalid
+        : !Enum.IsDefined(request.Category) || !Enum.IsDefined(request.Relation) ? Rulebook.Invalid
         // A formal relation is moved by a transfer, with both branches asked; a word of the person's own moves none.
-        : declaration.Member is null && Rights.IsPartyMember(asked.Category) && asked.Relation == Relation.Registered
+        : declaration.Member is null && Rights.IsPartyMember(request.Category) && request.Relation == Relation.Registered
             ? DeclarationRefusals.Relation
         : null;
 

@@ -133,10 +133,10 @@ public sealed class DeclarationService(
     /// </param>
     /// <param name="by">Null for a new person.</param>
     /// <param name="credential">Hash of the code that will open a new person's account.</param>
-    public async Task<Refusal?> Declare(string id, Actor? by, Declare asked, string? credential)
+    public async Task<Refusal?> Declare(string id, Actor? by, Declare request, string? credential)
     {
         var now = clock.Now();
-        var (refusal, said) = DeclarationRules.Check(id, by, asked, calendar.DateOf(now));
+        var (refusal, said) = DeclarationRules.Check(id, by, request, calendar.DateOf(now));
         if (refusal is not null)
         {
             return refusal;
@@ -161,7 +161,7 @@ public sealed class DeclarationService(
 
         // A card outlives its grid, and then opens the form like any other link.
         var grid = await database.First<string>(
-            $"select id from node where id = {asked.Grid ?? ""} and kind = 'Grid' and dissolved_at is null"
+            $"select id from node where id = {request.Grid ?? ""} and kind = 'Grid' and dissolved_at is null"
         );
         if ((grid ?? await DeskOf(said.Region)) is not { } node)
         {
@@ -195,20 +195,20 @@ public sealed class DeclarationService(
         );
     }
 
-    public Task<Refusal?> Accept(Actor by, string id, AcceptDeclaration asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{id}/accept/{asked.Branch}", async now =>
+    public Task<Refusal?> Accept(Actor by, string id, AcceptDeclaration request) =>
+        commands.Run(by.Member, request.RequestId, $"{id}/accept/{request.Branch}", async now =>
         {
-            if (!RequestId.IsValid(asked.Branch))
+            if (!RequestId.IsValid(request.Branch))
             {
                 return Rulebook.Invalid;
             }
 
             var declaration = await Find(id);
-            var branch = await organisation.Node(asked.Branch!, default);
+            var branch = await organisation.Node(request.Branch!, default);
             if (
                 (
-                    DeclarationRules.AskSettle(by, declaration)
-                    ?? DeclarationRules.AskAccept(by, asked, declaration!, branch)
+                    DeclarationRules.AuthorizeSettle(by, declaration)
+                    ?? DeclarationRules.ValidateAccept(by, request, declaration!, branch)
                 ) is
                 { } refusal
             )
@@ -218,12 +218,12 @@ public sealed class DeclarationService(
 
             if (declaration!.Member is not { } member)
             {
-                return await Begin(by, declaration, asked, branch!, now);
+                return await Begin(by, declaration, request, branch!, now);
             }
 
             return
                 await organisation.Standing(member, default) is { } standing
-                && DeclarationRules.AskMember(standing.Category, standing.Relation) is null
+                && DeclarationRules.ValidateMember(standing.Category, standing.Relation) is null
                 ? Settle(by, declaration, DeclarationState.Accepted, "", now, member, branch!.Id)
                     .Write(
                         new StandingChange(
@@ -241,12 +241,12 @@ public sealed class DeclarationService(
                 : DeclarationRefusals.Registered;
         });
 
-    public Task<Refusal?> Answer(Actor by, string id, AnswerDeclaration asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{id}/answer", async now =>
+    public Task<Refusal?> Answer(Actor by, string id, AnswerDeclaration request) =>
+        commands.Run(by.Member, request.RequestId, $"{id}/answer", async now =>
         {
             var declaration = await Find(id);
-            var text = Texts.Required(() => asked.Text);
-            return DeclarationRules.AskSettle(by, declaration) is { } refusal ? refusal
+            var text = Texts.Required(() => request.Text);
+            return DeclarationRules.AuthorizeSettle(by, declaration) is { } refusal ? refusal
                 : text is null ? DeclarationRefusals.Answer
                 : Settle(by, declaration!, DeclarationState.Answered, text, now, null, null);
         });
@@ -393,7 +393,7 @@ public sealed class DeclarationService(
     private async Task<Changes> Begin(
         Actor by,
         Declaration declaration,
-        AcceptDeclaration asked,
+        AcceptDeclaration request,
         NodeRow branch,
         DateTimeOffset now
     )
@@ -403,7 +403,7 @@ public sealed class DeclarationService(
             $"select region from node where id in {lineage} and region is not null order by length(path) desc"
         );
         var region = regions.FirstOrDefault(DeclarationRules.IsRegion) ?? declaration.Region ?? RegionUnknown;
-        var joined = Rights.IsPartyMember(asked.Category) ? declaration.Joined : null;
+        var joined = Rights.IsPartyMember(request.Category) ? declaration.Joined : null;
         var phone = RosterWords.ToTypedPhone(declaration.Phone) ?? declaration.Phone;
         var month = joined ?? calendar.DateOf(now);
         var number = (
@@ -418,8 +418,8 @@ public sealed class DeclarationService(
                         member,
                         number,
                         declaration.Name,
-                        asked.Category,
-                        asked.Relation,
+                        request.Category,
+                        request.Relation,
                         phone,
                         joined,
                         branch.Id

@@ -23,12 +23,12 @@ public sealed class RefusedDeclarations(HubDatabase database) : IFeature, IAppea
         );
 
     public Task<bool> MayWithdraw(Actor officer, Decision decision, NodeKind kind, string path) =>
-        Task.FromResult(Rights.AskPersonnel(officer, path) is null);
+        Task.FromResult(Rights.AuthorizePersonnel(officer, path) is null);
 
     /// <summary>Whoever has found a branch meanwhile has nothing left to wait for.</summary>
     public Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now) =>
         Task.FromResult(
-            DeclarationRules.AskMember(member.Category, member.Relation) is not null
+            DeclarationRules.ValidateMember(member.Category, member.Relation) is not null
                 ? new Changes()
                 : new Changes()
                     .Must(

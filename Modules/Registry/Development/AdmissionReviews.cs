@@ -47,13 +47,13 @@ public sealed class AdmissionReviews(
         );
     }
 
-    public Task<Refusal?> Introduce(Actor by, string member, NameIntroducers asked) =>
-        Change(by, member, asked.RequestId, DevelopmentActions.Introducers, async (_, _) =>
+    public Task<Refusal?> Introduce(Actor by, string member, NameIntroducers request) =>
+        Change(by, member, request.RequestId, DevelopmentActions.Introducers, async (_, _) =>
         {
             if (
-                asked.Introducers is not [{ } first, { } second]
+                request.Introducers is not [{ } first, { } second]
                 || (await organisation.Actors([first, second], default)).Values.Count(one =>
-                    one.Category == Category.Full && Rights.AskPersonnel(by, one.Path) is null
+                    one.Category == Category.Full && Rights.AuthorizePersonnel(by, one.Path) is null
                 ) != 2
             )
             {
@@ -70,29 +70,29 @@ public sealed class AdmissionReviews(
             );
         });
 
-    public Task<Refusal?> Record(Actor by, string member, RecordReview asked) =>
-        Change(by, member, asked.RequestId, DevelopmentActions.Review, async (person, now) =>
+    public Task<Refusal?> Record(Actor by, string member, RecordReview request) =>
+        Change(by, member, request.RequestId, DevelopmentActions.Review, async (person, now) =>
         {
-            if (PhonePermissions.AskAbove(by, await organisation.Node(person.Branch.Id, default)) is { } refusal)
+            if (PhonePermissions.AuthorizeAbove(by, await organisation.Node(person.Branch.Id, default)) is { } refusal)
             {
                 return refusal;
             }
 
             if (
-                asked.Day == default
-                || asked.Day > calendar.DateOf(now)
-                || asked.Day < (await development.File(member, person.Category)).Since
+                request.Day == default
+                || request.Day > calendar.DateOf(now)
+                || request.Day < (await development.File(member, person.Category)).Since
             )
             {
                 return DevelopmentRefusals.Day;
             }
 
-            return Texts.Required(() => asked.Evidence) is not { } evidence
+            return Texts.Required(() => request.Evidence) is not { } evidence
                 ? DevelopmentRefusals.Evidence
                 : (await admissions.TellBranch(person, Flow.Review, isGranted: true, by.Member, now)).Must(
                     $"""
                     insert into admission_review (member, reviewed_on, evidence)
-                        values ({member}, {asked.Day}, {evidence})
+                        values ({member}, {request.Day}, {evidence})
                     on conflict (member) do update set reviewed_on = excluded.reviewed_on, evidence = excluded.evidence
                     """
                 );
@@ -133,7 +133,7 @@ public sealed class AdmissionReviews(
         return candidates.Select(it => new OpenRequest(
             new Approval(Flow.Review, DevelopmentRefusals.Self)
             {
-                Officer = by => DataRights.AskStanding(by, it.Kind, it.Path),
+                Officer = by => DataRights.AuthorizeStanding(by, it.Kind, it.Path),
             },
             new Matter(
                 MatterKind.Review,
@@ -158,7 +158,7 @@ public sealed class AdmissionReviews(
         {
             if (
                 await organisation.Actor(member, default) is not { } person
-                || Rights.AskPersonnel(by, person.Path) is not null
+                || Rights.AuthorizePersonnel(by, person.Path) is not null
             )
             {
                 return Rulebook.NotFound;

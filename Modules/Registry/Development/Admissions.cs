@@ -109,7 +109,7 @@ public sealed class Admissions(
     public async Task<bool> SpeaksForApprover(Actor by, string path, DateOnly day)
     {
         var node = (await Approver(path, day))?.Id ?? Steps(path)[0];
-        return Rights.AskPersonnel(by with { Offices = [.. by.Offices.Where(office => office.Node == node)] }, path)
+        return Rights.AuthorizePersonnel(by with { Offices = [.. by.Offices.Where(office => office.Node == node)] }, path)
             is null;
     }
 
@@ -142,7 +142,7 @@ public sealed class Admissions(
         var matters = new List<Matter>();
         foreach (
             var office in officer
-                .Offices.Where(office => Rights.AskPersonnel(officer, office.Path) is null)
+                .Offices.Where(office => Rights.AuthorizePersonnel(officer, office.Path) is null)
                 .DistinctBy(static office => office.Node)
         )
         {

@@ -14,16 +14,16 @@ public sealed class ApprovalVotes(
 
     public bool Handles(string topic) => topic == Topic;
 
-    public async Task<Proposal> Propose(Meeting meeting, VoteRequest asked)
+    public async Task<Proposal> Propose(Meeting meeting, VoteRequest request)
     {
-        if (await Find(meeting, asked.Subject) is { } found)
+        if (await Find(meeting, request.Subject) is { } found)
         {
             if (await admissions.Approver(found.Path, meeting.Day) is { IsSure: false })
             {
                 return DevelopmentRefusals.AdmissionAuthority;
             }
 
-            if (meeting.Day > found.Due && asked.Note.Length == 0)
+            if (meeting.Day > found.Due && request.Note.Length == 0)
             {
                 return DevelopmentRefusals.AdmissionLate;
             }
@@ -36,7 +36,7 @@ public sealed class ApprovalVotes(
         }
 
         var lapsed =
-            await admissions.Of(asked.Subject, meeting.Day) is [.., { State: AdmissionState.Lapsed } last]
+            await admissions.Of(request.Subject, meeting.Day) is [.., { State: AdmissionState.Lapsed } last]
             && last.Path.StartsWith(meeting.Charter.NodePath, StringComparison.Ordinal);
         return lapsed ? DevelopmentRefusals.AdmissionLapsed : VoteRefusals.Topic;
     }

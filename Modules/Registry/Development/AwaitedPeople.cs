@@ -33,7 +33,7 @@ public sealed class AwaitedPeople(
     {
         if (
             await organisation.Node(node, default) is not { } place
-            || Rights.AskPersonnel(officer, place.Path) is not null
+            || Rights.AuthorizePersonnel(officer, place.Path) is not null
         )
         {
             return null;

@@ -32,19 +32,19 @@ public sealed class BranchVotes(
 
     public bool Handles(string topic) => Steps.ContainsKey(topic);
 
-    public async Task<Proposal> Propose(Meeting meeting, VoteRequest asked)
+    public async Task<Proposal> Propose(Meeting meeting, VoteRequest request)
     {
-        if (await database.First<string>($"select m.id {People(meeting)} and m.id = {asked.Subject}") is null)
+        if (await database.First<string>($"select m.id {People(meeting)} and m.id = {request.Subject}") is null)
         {
             return VoteRefusals.Topic;
         }
 
         var (person, step) = (
-            (await organisation.Actor(asked.Subject, default))!,
-            StepOf(meeting, asked.Topic, asked.Months)
+            (await organisation.Actor(request.Subject, default))!,
+            StepOf(meeting, request.Topic, request.Months)
         );
-        var refusal = await Ask(meeting, person, asked.Topic, step)
-            ?? (asked.Note.Length == 0 ? DevelopmentRefusals.AdmissionConduct : null);
+        var refusal = await Validate(meeting, person, request.Topic, step)
+            ?? (request.Note.Length == 0 ? DevelopmentRefusals.AdmissionConduct : null);
         return refusal is not null
             ? refusal
             : new Motion(Resolutions.Title(step.Step, person.Name, step.Months), VoteRule.Admission)
@@ -103,7 +103,7 @@ public sealed class BranchVotes(
             foreach (var (topic, step) in Steps)
             {
                 if (
-                    await Ask(meeting, person, topic, StepOf(meeting, topic, DevelopmentRules.MinExtensionMonths))
+                    await Validate(meeting, person, topic, StepOf(meeting, topic, DevelopmentRules.MinExtensionMonths))
                     is null
                 )
                 {
@@ -128,7 +128,7 @@ public sealed class BranchVotes(
     private static TakeStep StepOf(Meeting meeting, string topic, int months) =>
         TakeStep.Voted(Steps[topic], meeting.Day, topic == Extension ? months : 0);
 
-    private async Task<Refusal?> Ask(Meeting meeting, Actor person, string topic, TakeStep step)
+    private async Task<Refusal?> Validate(Meeting meeting, Actor person, string topic, TakeStep step)
     {
         var file = await development.File(person.Member, person.Category);
         if (DevelopmentRules.Decide(file, step, meeting.Day).Refusal is { } refusal)

@@ -22,29 +22,29 @@ public sealed class DevelopmentRoutes : IRoutes
         );
         api.MapLazyPost(
             "/nodes/{id}/admission-authority",
-            async (string id, StateAuthority asked, Acting by, OutsideApprovals approvals) =>
-                Answers.Done(await approvals.State(by, id, asked))
+            async (string id, StateAuthority request, Acting by, OutsideApprovals approvals) =>
+                Answers.Done(await approvals.State(by, id, request))
         );
         api.MapLazyPost(
             "/members/{id}/approval",
-            async (string id, RecordApproval asked, Acting by, OutsideApprovals approvals) =>
-                Answers.Done(await approvals.Record(by, id, asked))
+            async (string id, RecordApproval request, Acting by, OutsideApprovals approvals) =>
+                Answers.Done(await approvals.Record(by, id, request))
         );
         api.MapLazyGet("/members/{id}/development", File).Shows(Shown.Development, DevelopmentActions.Look, "file");
         api.MapLazyPost(
             "/members/{id}/development",
-            async (string id, TakeStep asked, Acting by, DevelopmentService development) =>
-                Answers.Done(await development.Take(by, id, asked))
+            async (string id, TakeStep request, Acting by, DevelopmentService development) =>
+                Answers.Done(await development.Take(by, id, request))
         );
         api.MapLazyPost(
             "/members/{id}/introducers",
-            async (string id, NameIntroducers asked, Acting by, AdmissionReviews reviews) =>
-                Answers.Done(await reviews.Introduce(by, id, asked))
+            async (string id, NameIntroducers request, Acting by, AdmissionReviews reviews) =>
+                Answers.Done(await reviews.Introduce(by, id, request))
         );
         api.MapLazyPost(
             "/members/{id}/review",
-            async (string id, RecordReview asked, Acting by, AdmissionReviews reviews) =>
-                Answers.Done(await reviews.Record(by, id, asked))
+            async (string id, RecordReview request, Acting by, AdmissionReviews reviews) =>
+                Answers.Done(await reviews.Record(by, id, request))
         );
         api.MapLazyGet("/me/development", async (Acting by, DevelopmentFiles files, CancellationToken cancellation) =>
                 Answers.Ok(await files.Read(by, by, cancellation))
@@ -68,7 +68,7 @@ public sealed class DevelopmentRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        if (Rights.AskPersonnel(place.Actor, place.Node.Path) is { } refusal)
+        if (Rights.AuthorizePersonnel(place.Actor, place.Node.Path) is { } refusal)
         {
             return refusal;
         }
@@ -98,7 +98,7 @@ public sealed class DevelopmentRoutes : IRoutes
     {
         if (
             await organisation.Actor(id, cancellation) is not { } person
-            || Rights.AskPersonnel(by, person.Path) is not null
+            || Rights.AuthorizePersonnel(by, person.Path) is not null
             || !(await names.Shows(by, id) || await awaited.WaitsFor(by, person))
         )
         {
@@ -124,7 +124,7 @@ public sealed class DevelopmentFiles(
         var (today, node) = (calendar.DateOf(clock.Now()), (await organisation.Node(person.Node, cancellation))!);
         var file = await development.File(person.Member, person.Category, cancellation);
         var dates = await development.Dates(person.Member);
-        var above = reader.Member != person.Member && DataRights.AskStanding(reader, node.Kind, node.Path) is null;
+        var above = reader.Member != person.Member && DataRights.AuthorizeStanding(reader, node.Kind, node.Path) is null;
         return new DevelopmentFileView(
             person.Member,
             person.Name,

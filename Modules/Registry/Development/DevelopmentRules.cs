@@ -34,7 +34,7 @@ public static class DevelopmentRules
                 ? DevelopmentRefusals.Evidence
             : Texts.Optional(() => step.Reason) is null ? DevelopmentRefusals.Reason
             : day > today || day < file.Since ? DevelopmentRefusals.Day
-            : AskOrder(file, step) ?? AskTime(file, step);
+            : ValidateOrder(file, step) ?? ValidateTime(file, step);
         return refusal is null
             ? (null, Next(file, step, ageFromMeeting) with { Version = file.Version + 1 })
             : (refusal, file);
@@ -44,7 +44,7 @@ public static class DevelopmentRules
     /// Null: the branch itself may take the step. Who is a member and votes is approved above it, and so is what is said to
     /// have been before the hub knew the person: nobody else could tell whether it was.
     /// </summary>
-    public static Refusal? AskBranch(DevelopmentFile file, TakeStep step, DateOnly known) =>
+    public static Refusal? ValidateBranch(DevelopmentFile file, TakeStep step, DateOnly known) =>
         step.Step == DevelopmentStep.Admitted || Rights.IsPartyMember(file.Stage) ? DevelopmentRefusals.Above
         : step.Day < known ? DevelopmentRefusals.Early
         : null;
@@ -54,7 +54,7 @@ public static class DevelopmentRules
         step == DevelopmentStep.Admitted || (file.Stage == Category.Probationary && step != DevelopmentStep.Recorded);
 
     /// <summary>A typed date must not shorten the probation that the member's file shows.</summary>
-    public static Refusal? AskJoined(DevelopmentFile file, TakeStep step, DateOnly? joined) =>
+    public static Refusal? ValidateJoined(DevelopmentFile file, TakeStep step, DateOnly? joined) =>
         (
             step.Step == DevelopmentStep.Admitted
             || (step.Step == DevelopmentStep.Recorded && file.Stage == Category.Probationary)
@@ -67,7 +67,7 @@ public static class DevelopmentRules
     /// History from paper ended before the hub knew the person, and meets the same gates and time limit as votes held
     /// here.
     /// </summary>
-    public static Refusal? AskHistory(TakeStep step, DateOnly known)
+    public static Refusal? ValidateHistory(TakeStep step, DateOnly known)
     {
         if (step.Paper is not { Branch: { } branch, Committee: { } committee, ApprovedOn: var approved })
         {
@@ -110,7 +110,7 @@ public static class DevelopmentRules
             _ => null,
         };
 
-    private static Refusal? AskOrder(DevelopmentFile file, TakeStep step) =>
+    private static Refusal? ValidateOrder(DevelopmentFile file, TakeStep step) =>
         step.Step switch
         {
             DevelopmentStep.Recorded => !Rights.IsInDevelopment(file.Stage) && file.Stage != Category.Probationary
@@ -137,7 +137,7 @@ public static class DevelopmentRules
             _ => Rulebook.Invalid,
         };
 
-    private static Refusal? AskTime(DevelopmentFile file, TakeStep step) =>
+    private static Refusal? ValidateTime(DevelopmentFile file, TakeStep step) =>
         step.Step switch
         {
             DevelopmentStep.Candidate when step.Day < file.Due => DevelopmentRefusals.Training,

@@ -179,13 +179,13 @@ public sealed class DevelopmentService(
     /// <summary>Steps that may be taken within this time are brought to mind.</summary>
     private const int DaysAhead = 30;
 
-    public Task<Refusal?> Take(Actor by, string member, TakeStep asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{member}/{asked.Step}/{asked.Day:yyyy-MM-dd}", async now =>
+    public Task<Refusal?> Take(Actor by, string member, TakeStep request) =>
+        commands.Run(by.Member, request.RequestId, $"{member}/{request.Step}/{request.Day:yyyy-MM-dd}", async now =>
         {
             if (
                 await organisation.Actor(member, default) is not { } person
                 || await organisation.Node(person.Node, default) is not { } node
-                || Rights.AskPersonnel(by, person.Path) is not null
+                || Rights.AuthorizePersonnel(by, person.Path) is not null
             )
             {
                 return Rulebook.NotFound;
@@ -196,10 +196,10 @@ public sealed class DevelopmentService(
                 return DevelopmentRefusals.Self;
             }
 
-            var step = asked with
+            var step = request with
             {
-                Evidence = PlainText.Clean(asked.Evidence),
-                Reason = PlainText.Clean(asked.Reason),
+                Evidence = PlainText.Clean(request.Evidence),
+                Reason = PlainText.Clean(request.Reason),
             };
             var file = await File(member, person.Category);
             var changes = await Apply(person, step, by.Member, now);
@@ -214,12 +214,12 @@ public sealed class DevelopmentService(
                 )
             )!;
             var known = calendar.DateOf(dates.CreatedAt);
-            if (DataRights.AskStanding(by, node.Kind, node.Path) is not null)
+            if (DataRights.AuthorizeStanding(by, node.Kind, node.Path) is not null)
             {
-                return DevelopmentRules.AskBranch(file, step, known) ?? changes;
+                return DevelopmentRules.ValidateBranch(file, step, known) ?? changes;
             }
 
-            return DevelopmentRules.AskJoined(file, step, dates.JoinedOn)
+            return DevelopmentRules.ValidateJoined(file, step, dates.JoinedOn)
                 ?? (
                     DevelopmentRules.NeedsVote(file, step.Step)
                         ? changes.Then(await History(by, person, file, step, known, now))
@@ -304,7 +304,7 @@ public sealed class DevelopmentService(
             return DevelopmentRefusals.AdmissionDecided;
         }
 
-        return DevelopmentRules.AskHistory(step, known)
+        return DevelopmentRules.ValidateHistory(step, known)
             ?? Admissions.Store(
                 file,
                 step,

@@ -41,10 +41,10 @@ public sealed class OutsideApprovals(
             )
             : null;
 
-    public Task<Refusal?> State(Actor by, string node, StateAuthority asked) =>
-        commands.Run(by.Member, asked.RequestId, $"authority {node}", async _ => await Authority(by, node) is null
+    public Task<Refusal?> State(Actor by, string node, StateAuthority request) =>
+        commands.Run(by.Member, request.RequestId, $"authority {node}", async _ => await Authority(by, node) is null
                 ? Rulebook.NotFound
-            : asked.Approves is not { } approves ? Rulebook.Invalid
+            : request.Approves is not { } approves ? Rulebook.Invalid
             : new Changes()
                 .Must(
                     $"""
@@ -56,12 +56,12 @@ public sealed class OutsideApprovals(
                 .TellPage(node, NoticeKinds.Development, node)
                 .TellDesk(node));
 
-    public Task<Refusal?> Record(Actor by, string member, RecordApproval asked) =>
-        commands.Run(by.Member, asked.RequestId, $"approval {member}", async now =>
+    public Task<Refusal?> Record(Actor by, string member, RecordApproval request) =>
+        commands.Run(by.Member, request.RequestId, $"approval {member}", async now =>
         {
             if (
                 await organisation.Actor(member, default) is not { } person
-                || Rights.AskPersonnel(by, person.Path) is not null
+                || Rights.AuthorizePersonnel(by, person.Path) is not null
             )
             {
                 return Rulebook.NotFound;
@@ -79,8 +79,8 @@ public sealed class OutsideApprovals(
             }
 
             if (
-                asked is not { Approved: { } isApproved, Day: { } day }
-                || Texts.Required(() => asked.Reference) is not { } reference
+                request is not { Approved: { } isApproved, Day: { } day }
+                || Texts.Required(() => request.Reference) is not { } reference
             )
             {
                 return FlowRefusals.OutsideDecision;
@@ -97,7 +97,7 @@ public sealed class OutsideApprovals(
                 return DevelopmentRefusals.AdmissionDay;
             }
 
-            if (Texts.Read(() => asked.Reason, required: day > found.Due) is not { } reason)
+            if (Texts.Read(() => request.Reason, required: day > found.Due) is not { } reason)
             {
                 return DevelopmentRefusals.AdmissionLate;
             }

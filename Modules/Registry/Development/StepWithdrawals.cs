@@ -20,7 +20,7 @@ public sealed class StepWithdrawals(
     public async Task<IEnumerable<Withdrawal>> Withdrawals(Actor officer, Actor member)
     {
         if (
-            Rights.AskPersonnel(officer, member.Path) is not null
+            Rights.AuthorizePersonnel(officer, member.Path) is not null
             || await Steps(member.Member) is not [.., var last] steps
         )
         {
@@ -82,12 +82,12 @@ public sealed class StepWithdrawals(
     private async Task<bool> CouldEnter(Actor officer, Actor member, DevelopmentFile before, StepRow step)
     {
         var node = (await organisation.Node(member.Node, default))!;
-        if (DataRights.AskStanding(officer, node.Kind, node.Path) is not null)
+        if (DataRights.AuthorizeStanding(officer, node.Kind, node.Path) is not null)
         {
             var known = await database.First<DateTimeOffset>(
                 $"select created_at from member where id = {member.Member}"
             );
-            return DevelopmentRules.AskBranch(before, new TakeStep(null, step.Step, step.Day), calendar.DateOf(known))
+            return DevelopmentRules.ValidateBranch(before, new TakeStep(null, step.Step, step.Day), calendar.DateOf(known))
                 is null;
         }
 

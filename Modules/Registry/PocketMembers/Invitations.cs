@@ -50,8 +50,8 @@ public sealed class Invitations(
 {
     internal const string Notice = "transfer";
 
-    public Task<Refusal?> Invite(Actor by, string member, InviteMember asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{member}/invite", async now =>
+    public Task<Refusal?> Invite(Actor by, string member, InviteMember request) =>
+        commands.Run(by.Member, request.RequestId, $"{member}/invite", async now =>
         {
             if (
                 await organisation.Actor(member, default) is not { } it
@@ -62,7 +62,7 @@ public sealed class Invitations(
                 return Rulebook.NotFound;
             }
 
-            var target = await organisation.Node(asked.Target ?? it.Branch.Id, default);
+            var target = await organisation.Node(request.Target ?? it.Branch.Id, default);
             return !Rights.IsPartyMember(it.Category) || !PocketService.Relations.Contains(it.Relation)
                     ? TransferRefusals.Pocket
                 : target is null || !TreeRules.TakesMembers(target.Kind) || !TransferRights.Covers(by, target.Path)
@@ -73,7 +73,7 @@ public sealed class Invitations(
                     .Must(
                         PocketService.Sought(
                             by,
-                            asked.RequestId!,
+                            request.RequestId!,
                             OutreachWay.Invitation,
                             "",
                             Ids.New("t-"),
@@ -88,27 +88,27 @@ public sealed class Invitations(
                     .Tell(member, Notice, member);
         });
 
-    public async Task<Refusal?> Answer(Actor by, string transfer, AnswerInvitation asked, DateTimeOffset now)
+    public async Task<Refusal?> Answer(Actor by, string transfer, AnswerInvitation request, DateTimeOffset now)
     {
-        if (asked.Answer == InvitationAnswer.Accept)
+        if (request.Answer == InvitationAnswer.Accept)
         {
             // A second tap finds the case that the first one opened.
             return (await Open(by.Member, now) is { } open && open.Transfer == transfer ? open.Target : null)
                     is { } target
                     ? await transfers.Begin(
                         by,
-                        new BeginTransfer(asked.RequestId, transfer, target, "", TransferReason.Work, "", true, null)
+                        new BeginTransfer(request.RequestId, transfer, target, "", TransferReason.Work, "", true, null)
                     )
                 : (await cases.Find(transfer))?.Member == by.Member
-                    ? await commands.DoneBefore(by.Member, asked.RequestId)
+                    ? await commands.DoneBefore(by.Member, request.RequestId)
                 : Rulebook.NotFound;
         }
 
-        return await commands.Run(by.Member, asked.RequestId, $"{transfer}/{asked.Answer}", async at =>
+        return await commands.Run(by.Member, request.RequestId, $"{transfer}/{request.Answer}", async at =>
         {
-            var place = asked.Answer == InvitationAnswer.Elsewhere ? Texts.Optional(() => asked.Place) : "";
+            var place = request.Answer == InvitationAnswer.Elsewhere ? Texts.Optional(() => request.Place) : "";
             return await Open(by.Member, at) is not { } it || it.Transfer != transfer ? Rulebook.NotFound
-                : asked.Answer is not { } answer || !Enum.IsDefined(answer) ? Rulebook.Invalid
+                : request.Answer is not { } answer || !Enum.IsDefined(answer) ? Rulebook.Invalid
                 : place is null ? TransferRefusals.Text
                 : new Changes()
                     .Must(

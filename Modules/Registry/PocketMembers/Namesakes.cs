@@ -43,12 +43,12 @@ public sealed class Namesakes(
     IEnumerable<Tally> ITallies.Ready(DateOnly today) => [Any];
 
     /// <summary>Holds for both of a pair, so it takes an officer who keeps the files of one of them.</summary>
-    public Task<Refusal?> TellApart(Actor by, string member, TellApart asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{member}/apart", async now =>
+    public Task<Refusal?> TellApart(Actor by, string member, TellApart request) =>
+        commands.Run(by.Member, request.RequestId, $"{member}/apart", async now =>
         {
             if (
                 await organisation.Actor(member, default) is not { } it
-                || Rights.AskPersonnel(by, it.Path) is not null
+                || Rights.AuthorizePersonnel(by, it.Path) is not null
                 || member == by.Member
             )
             {
@@ -73,7 +73,7 @@ public sealed class Namesakes(
     {
         var id = member.Member;
         if (
-            Rights.AskPersonnel(officer, member.Path) is not null
+            Rights.AuthorizePersonnel(officer, member.Path) is not null
             || await database.First<DateTimeOffset?>($"select max(at) from namesake where member = {id}") is not { } at
         )
         {

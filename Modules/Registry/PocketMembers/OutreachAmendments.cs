@@ -19,8 +19,8 @@ public sealed class OutreachAmendments(
     NameRule names
 ) : IFeature
 {
-    public Task<Refusal?> Withdraw(Actor by, string member, WithdrawOutreach asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{member}/withdraw-outreach {asked.At}", async now =>
+    public Task<Refusal?> Withdraw(Actor by, string member, WithdrawOutreach request) =>
+        commands.Run(by.Member, request.RequestId, $"{member}/withdraw-outreach {request.At}", async now =>
         {
             if (
                 await organisation.Actor(member, default) is not { } it
@@ -39,7 +39,7 @@ public sealed class OutreachAmendments(
                 $"""
                 select outreach.id, outreach.way, n.path, case when {unanswered} then 1 else 0 end
                 from outreach join node n on n.id = outreach.node
-                where outreach.member = {member} and outreach.at = {asked.At}
+                where outreach.member = {member} and outreach.at = {request.At}
                 """
             );
             return found is not var (id, way, path, isOpen) ? AmendmentRefusals.Nothing
@@ -52,7 +52,7 @@ public sealed class OutreachAmendments(
                     .Then(
                         new DecisionRecord(AmendmentKind.Outreach, member) { Word = way, Members = [member] }.By(
                             by,
-                            asked.Reason,
+                            request.Reason,
                             now
                         )
                     );

@@ -16,13 +16,13 @@ public sealed class OutreachRoutes : IRoutes
     {
         api.MapLazyPost(
             "/members/{id}/invitation",
-            async (string id, InviteMember asked, Acting by, Invitations invitations) =>
-                Answers.Done(await invitations.Invite(by, id, asked))
+            async (string id, InviteMember request, Acting by, Invitations invitations) =>
+                Answers.Done(await invitations.Invite(by, id, request))
         );
         api.MapLazyPost(
             "/me/invitations/{id}",
-            async (string id, AnswerInvitation asked, Acting by, Invitations invitations, TimeProvider clock) =>
-                Answers.Done(await invitations.Answer(by, id, asked, clock.Now()))
+            async (string id, AnswerInvitation request, Acting by, Invitations invitations, TimeProvider clock) =>
+                Answers.Done(await invitations.Answer(by, id, request, clock.Now()))
         );
         api.MapLazyGet("/transfers/pocket/sought", Sought).Shows(Shown.Roster, TransferActions.PocketLook);
         api.MapLazyGet(
@@ -51,13 +51,13 @@ public sealed class OutreachRoutes : IRoutes
             )
             .Shows(Shown.Office);
         api.MapLazyGet("/transfers/pocket/namesakes", Namesakes).Shows(Shown.Roster, TransferActions.PocketLook);
-        api.MapLazyPost("/members/{id}/apart", async (string id, TellApart asked, Acting by, Namesakes namesakes) =>
-            Answers.Done(await namesakes.TellApart(by, id, asked))
+        api.MapLazyPost("/members/{id}/apart", async (string id, TellApart request, Acting by, Namesakes namesakes) =>
+            Answers.Done(await namesakes.TellApart(by, id, request))
         );
         api.MapLazyPost(
             "/members/{id}/outreach/withdraw",
-            async (string id, WithdrawOutreach asked, Acting by, OutreachAmendments amendments) =>
-                Answers.Done(await amendments.Withdraw(by, id, asked))
+            async (string id, WithdrawOutreach request, Acting by, OutreachAmendments amendments) =>
+                Answers.Done(await amendments.Withdraw(by, id, request))
         );
     }
 
@@ -100,7 +100,7 @@ public sealed class OutreachRoutes : IRoutes
                 return new NamesakesView(
                     [
                         .. lines.Select(it =>
-                            Rights.AskPersonnel(by, it.OtherPath) is not null ? it with { OtherNodeName = null } : it
+                            Rights.AuthorizePersonnel(by, it.OtherPath) is not null ? it with { OtherNodeName = null } : it
                         ),
                     ],
                     ListMark.Next(lines, static it => new ListMark(it.Path, it.Member!))

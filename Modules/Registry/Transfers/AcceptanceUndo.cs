@@ -22,20 +22,20 @@ public sealed class AcceptanceUndo(
 {
     private const int MaxDays = 30;
 
-    public Task<Refusal?> Undo(Actor by, string id, UndoAcceptance asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{id}/{nameof(UndoAcceptance)}", async now =>
+    public Task<Refusal?> Undo(Actor by, string id, UndoAcceptance request) =>
+        commands.Run(by.Member, request.RequestId, $"{id}/{nameof(UndoAcceptance)}", async now =>
         {
             if (await queries.Open(by, id, default) is not { } it)
             {
                 return Rulebook.NotFound;
             }
 
-            if (Ask(by, it, now) is { } refusal)
+            if (Validate(by, it, now) is { } refusal)
             {
                 return refusal;
             }
 
-            if (Texts.Required(() => asked.Reason) is not { } reason)
+            if (Texts.Required(() => request.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }
@@ -54,7 +54,7 @@ public sealed class AcceptanceUndo(
         });
 
     /// <summary>The receipt for somebody who left the hub is entered by the committee that issued the letter.</summary>
-    internal static Refusal? Ask(Actor by, Transfer it, DateTimeOffset now) =>
+    internal static Refusal? Validate(Actor by, Transfer it, DateTimeOffset now) =>
         Approval.Bars(by, it.Member) ? TransferRefusals.Self
         : !TransferRights.Holds(by, it.Target ?? it.SourceOffice) ? TransferRefusals.Hands
         : it.AcceptedAt is not { } accepted ? TransferRefusals.State

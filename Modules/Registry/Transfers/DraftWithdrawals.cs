@@ -20,7 +20,7 @@ public sealed class DraftWithdrawals(HubDatabase database, TransferQueries queri
 
         var opener = await database.First<string>($"select actor from transfer_step where transfer = {id} and seq = 1");
         var couldOpen =
-            DataRights.AskRolls(officer, member.Path) is null
+            DataRights.AuthorizeRolls(officer, member.Path) is null
             || (!it.IsSent && TransferRights.Holds(officer, it.Target));
         return opener != member.Member && couldOpen
             ? [new Withdrawal(RemedyKind.Draft, id, it.OpenedAt, it.TargetName, now => Drop(officer, it, now))]

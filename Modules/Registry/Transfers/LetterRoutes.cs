@@ -23,31 +23,31 @@ public sealed class LetterRoutes : IRoutes
         );
         api.MapLazyPost(
             "/transfers/{id}/letter",
-            static async (string id, AddressLetter asked, Acting by, Letters letters) =>
-                Answers.Done(await letters.Address(by, id, asked))
+            static async (string id, AddressLetter request, Acting by, Letters letters) =>
+                Answers.Done(await letters.Address(by, id, request))
         );
         api.MapLazyPost(
                 "/letters/read",
-                static async Task<Answer<LetterRead>> (ShowLetter asked, Acting by, Letters letters) =>
+                static async Task<Answer<LetterRead>> (ShowLetter request, Acting by, Letters letters) =>
                 {
-                    var (refusal, read) = await letters.Read(by, asked.Text);
+                    var (refusal, read) = await letters.Read(by, request.Text);
                     return refusal is null ? read! : refusal;
                 }
             )
             .Shows(Shown.Request);
         api.MapLazyPost(
             "/letters/take",
-            static async Task<Answer<LetterTaken>> (TakeLetter asked, Acting by, Letters letters) =>
+            static async Task<Answer<LetterTaken>> (TakeLetter request, Acting by, Letters letters) =>
             {
-                var taken = await letters.Take(by, asked);
+                var taken = await letters.Take(by, request);
                 return taken.Refusal is { } refusal ? refusal : new LetterTaken(taken.Result);
             }
         );
 
         var security = api.MapAdmin(Duty.Security);
         security.MapLazyGet("/partners", static async (Partners partners) => Answers.Ok(await partners.Read()));
-        security.MapLazyPost("/partners", static async (AddPartner asked, Operating by, Partners partners) =>
-            Answers.Done(await partners.Add(by, asked))
+        security.MapLazyPost("/partners", static async (AddPartner request, Operating by, Partners partners) =>
+            Answers.Done(await partners.Add(by, request))
         );
         security.MapLazyDelete("/partners/{id}", static async (string id, Operating by, Partners partners) =>
             Answers.Done(await partners.Remove(by, id))

@@ -107,17 +107,17 @@ public sealed class Letters(
     }
 
     /// <summary>A letter has one addressee, so that two installations can't both take the member in.</summary>
-    public Task<Refusal?> Address(Actor by, string id, AddressLetter asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{id}/letter", async _ => await queries.Open(by, id, default)
+    public Task<Refusal?> Address(Actor by, string id, AddressLetter request) =>
+        commands.Run(by.Member, request.RequestId, $"{id}/letter", async _ => await queries.Open(by, id, default)
                 is not { } it
                 ? Rulebook.NotFound
             : !it.Mine ? TransferRefusals.Hands
-            : !(await Of(it)).Partners.Any(partner => partner.Id == asked.Partner) ? TransferRefusals.State
+            : !(await Of(it)).Partners.Any(partner => partner.Id == request.Partner) ? TransferRefusals.State
             : new Changes()
-                .Audit(TransferActions.Addressed, id, asked.Partner!)
+                .Audit(TransferActions.Addressed, id, request.Partner!)
                 .Tell(it.Member!, "transfer", id)
                 .May($"delete from signed_letter where transfer = {id} and partner not in (select id from partner)")
-                .Must($"insert into signed_letter (transfer, partner, theirs) values ({id}, {asked.Partner}, '')"));
+                .Must($"insert into signed_letter (transfer, partner, theirs) values ({id}, {request.Partner}, '')"));
 
     public async Task<(Refusal? Refusal, LetterRead? Read)> Read(Actor by, string? text)
     {
@@ -136,9 +136,9 @@ public sealed class Letters(
     /// <summary>
     /// Opens the case of a letter, or ends that of a receipt. Answers the case's id; a second time changes nothing.
     /// </summary>
-    public async Task<CommandOutcome> Take(Actor by, TakeLetter asked)
+    public async Task<CommandOutcome> Take(Actor by, TakeLetter request)
     {
-        var (refusal, from, message) = await Verify(by, asked.Text);
+        var (refusal, from, message) = await Verify(by, request.Text);
         if (refusal is not null)
         {
             return new(refusal, "");
@@ -148,25 +148,25 @@ public sealed class Letters(
         return new(
             message switch
             {
-                { Letter: { } letter } => await commands.Run(by.Member, asked.RequestId, $"{id}/arrive", now =>
-                    Arrive(by, id, from, message.Case, letter, asked.Target, now)
+                { Letter: { } letter } => await commands.Run(by.Member, request.RequestId, $"{id}/arrive", now =>
+                    Arrive(by, id, from, message.Case, letter, request.Target, now)
                 ),
                 { Receipt: { Accepted: true, Day: var day } }
                     when await queries.Find(id) is { State: > TransferState.Filed } => await commands.Run(
                     by.Member,
-                    asked.RequestId,
+                    request.RequestId,
                     $"{id}/late",
                     now => Overrule(by, id, day, now)
                 ),
                 { Receipt.Accepted: true } => await transfers.Do(
                     by,
                     id,
-                    new AdvanceTransfer(asked.RequestId, TransferState.InTransit, null, null)
+                    new AdvanceTransfer(request.RequestId, TransferState.InTransit, null, null)
                 ),
                 _ => await transfers.Do(
                     by,
                     id,
-                    new ReturnTransfer(asked.RequestId, message.Receipt!.Why ?? $"{from.Name}未接收")
+                    new ReturnTransfer(request.RequestId, message.Receipt!.Why ?? $"{from.Name}未接收")
                 ),
             },
             id

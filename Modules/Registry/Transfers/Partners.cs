@@ -61,10 +61,10 @@ public sealed class Partners(
         );
     }
 
-    public async Task<Refusal?> Add(Operator by, AddPartner asked)
+    public async Task<Refusal?> Add(Operator by, AddPartner request)
     {
         if (
-            Decode<OwnCard>(asked.Card?.Trim()) is not { Name: not null, Key: not null } card
+            Decode<OwnCard>(request.Card?.Trim()) is not { Name: not null, Key: not null } card
             || !IsKey(card.Key)
             || card.Key == (await Key()).Public
             || !Uri.TryCreate(card.Url, UriKind.Absolute, out var url)

@@ -17,8 +17,8 @@ public sealed class PocketRoutes : IRoutes
     {
         api.MapLazyGet("/transfers/pocket", Read).Shows(Shown.Roster, TransferActions.PocketLook);
         api.MapLazyGet("/transfers/pocket/people", People).Shows(Shown.Roster, TransferActions.PocketLook);
-        api.MapLazyPost("/members/{id}/outreach", async (string id, ReachOut asked, Acting by, PocketService pockets) =>
-            Answers.Done(await pockets.Seek(by, id, asked))
+        api.MapLazyPost("/members/{id}/outreach", async (string id, ReachOut request, Acting by, PocketService pockets) =>
+            Answers.Done(await pockets.Seek(by, id, request))
         );
     }
 

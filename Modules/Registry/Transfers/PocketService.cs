@@ -125,8 +125,8 @@ public sealed class PocketService(
     private const int LongAwayDays = 180;
 
     /// <summary>Somebody on the list was sought, and there is no case to note it on.</summary>
-    public Task<Refusal?> Seek(Actor by, string member, ReachOut asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{member}/outreach", async now =>
+    public Task<Refusal?> Seek(Actor by, string member, ReachOut request) =>
+        commands.Run(by.Member, request.RequestId, $"{member}/outreach", async now =>
         {
             if (
                 await organisation.Standing(member, default) is not { } standing
@@ -138,14 +138,14 @@ public sealed class PocketService(
                 return Rulebook.NotFound;
             }
 
-            var note = Texts.Optional(() => asked.Note);
-            return asked.Way is not { } way || !Enum.IsDefined(way) || way == OutreachWay.Invitation ? Rulebook.Invalid
+            var note = Texts.Optional(() => request.Note);
+            return request.Way is not { } way || !Enum.IsDefined(way) || way == OutreachWay.Invitation ? Rulebook.Invalid
                 : note is null ? TransferRefusals.Text
                 : !Rights.IsPartyMember(standing.Category) || !Relations.Contains(standing.Relation)
                     ? TransferRefusals.Pocket
                 : await transfers.WasSoughtLately(member, now) ? TransferRefusals.PocketSoon
                 : new Changes()
-                    .Must(Sought(by, asked.RequestId!, way, note, null, member, node.Id, now))
+                    .Must(Sought(by, request.RequestId!, way, note, null, member, node.Id, now))
                     .Audit(TransferActions.Sought, member, $"{standing.Relation}");
         });
 

@@ -11,7 +11,7 @@ public sealed class RosterCases(HubDatabase database, TransferQueries queries, T
     : IFeature,
         IRosterFollower
 {
-    public async Task<Refusal?> AskCategory(string member, Category from, Category to) =>
+    public async Task<Refusal?> ValidateCategory(string member, Category from, Category to) =>
         Rights.NeedsVote(from, to)
         && await database.First<bool>(
             $"""

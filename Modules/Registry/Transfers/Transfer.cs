@@ -242,7 +242,7 @@ public sealed record Transfer
                 Flow.Transfer.Barred(reader) != Member
                 && (TransferRights.Holds(reader, Desk) || TransferRights.Holds(reader, Above)),
             Overdue = Deadline < now,
-            MayUndo = AcceptanceUndo.Ask(reader, this, now) is null,
+            MayUndo = AcceptanceUndo.Validate(reader, this, now) is null,
             MayWithdraw =
                 TransferPath.IsRunning(State)
                 && (

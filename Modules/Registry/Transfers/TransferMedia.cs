@@ -10,7 +10,7 @@ public sealed class TransferMedia(TransferQueries transfers, IOrganisationStore 
 {
     public bool Owns(MediaPlace place) => place.Transfer is not null;
 
-    public async Task<Refusal?> AskUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
+    public async Task<Refusal?> AuthorizeUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
         await TransferAsync(place.Id, member, cancellation) is not { } transfer ? Rulebook.NotFound
         : TransferPath.IsRunning(transfer.State) ? null
         : TransferRefusals.Closed;

@@ -22,19 +22,19 @@ public sealed class TransferRoutes : IRoutes
         api.MapLazyPost(
                 "/transfers",
                 async (
-                    BeginTransfer asked,
+                    BeginTransfer request,
                     Acting by,
                     TransferService transfers,
                     TransferQueries queries,
                     CancellationToken cancellation
-                ) => await transfers.Begin(by, asked) ?? await Opened(asked.Id!, by, queries, cancellation)
+                ) => await transfers.Begin(by, request) ?? await Opened(request.Id!, by, queries, cancellation)
             )
             .Shows(Shown.Request)
             .Creates();
         api.MapLazyPost(
             "/members/{id}/transfer",
-            async (string id, BeginTransfer asked, Acting by, TransferService transfers) =>
-                Answers.Done(await transfers.BeginFor(by, id, asked))
+            async (string id, BeginTransfer request, Acting by, TransferService transfers) =>
+                Answers.Done(await transfers.BeginFor(by, id, request))
         );
         api.MapLazyGet("/transfers/targets", Targets);
         api.MapLazyGet("/transfers/desk", Desk).Shows(Shown.Request);
@@ -42,36 +42,36 @@ public sealed class TransferRoutes : IRoutes
         api.MapLazyPost(
                 "/transfers/units",
                 async (
-                    BeginUnit asked,
+                    BeginUnit request,
                     Acting by,
                     TransferService transfers,
                     TransferQueries queries,
                     CancellationToken cancellation
-                ) => await transfers.BeginUnit(by, asked) ?? await Opened(asked.Id!, by, queries, cancellation)
+                ) => await transfers.BeginUnit(by, request) ?? await Opened(request.Id!, by, queries, cancellation)
             )
             .Shows(Shown.Request)
             .Creates();
         api.MapLazyGet("/transfers/{id}", Page).Shows(Shown.Request);
         api.MapLazyGet("/transfers/{id}/members", Members).Shows(Shown.Request, TransferActions.MembersLook);
         api.MapLazyPost("/transfers/{id}/papers", Paper).Shows(Shown.Request);
-        api.MapLazyPost("/transfers/{id}/submit", ([AsParameters] CaseCall on, SendTransfer asked) => on.Do(asked))
+        api.MapLazyPost("/transfers/{id}/submit", ([AsParameters] CaseCall on, SendTransfer request) => on.Do(request))
             .Shows(Shown.Request);
-        api.MapLazyPost("/transfers/{id}/advance", ([AsParameters] CaseCall on, AdvanceTransfer asked) => on.Do(asked))
+        api.MapLazyPost("/transfers/{id}/advance", ([AsParameters] CaseCall on, AdvanceTransfer request) => on.Do(request))
             .Shows(Shown.Request);
-        api.MapLazyPost("/transfers/{id}/return", ([AsParameters] CaseCall on, ReturnTransfer asked) => on.Do(asked))
+        api.MapLazyPost("/transfers/{id}/return", ([AsParameters] CaseCall on, ReturnTransfer request) => on.Do(request))
             .Shows(Shown.Request);
-        api.MapLazyPost("/transfers/{id}/withdraw", ([AsParameters] CaseCall on, WithdrawTransfer asked) =>
-                on.Do(asked)
+        api.MapLazyPost("/transfers/{id}/withdraw", ([AsParameters] CaseCall on, WithdrawTransfer request) =>
+                on.Do(request)
             )
             .Shows(Shown.Request);
         api.MapLazyPost(
             "/transfers/{id}/undo",
-            async (string id, UndoAcceptance asked, Acting by, AcceptanceUndo acceptance) =>
-                Answers.Done(await acceptance.Undo(by, id, asked))
+            async (string id, UndoAcceptance request, Acting by, AcceptanceUndo acceptance) =>
+                Answers.Done(await acceptance.Undo(by, id, request))
         );
-        api.MapLazyPost("/transfers/{id}/papers/check", ([AsParameters] CaseCall on, CheckPaper asked) => on.Do(asked))
+        api.MapLazyPost("/transfers/{id}/papers/check", ([AsParameters] CaseCall on, CheckPaper request) => on.Do(request))
             .Shows(Shown.Request);
-        api.MapLazyPost("/transfers/{id}/outreach", ([AsParameters] CaseCall on, ReachOut asked) => on.Do(asked))
+        api.MapLazyPost("/transfers/{id}/outreach", ([AsParameters] CaseCall on, ReachOut request) => on.Do(request))
             .Shows(Shown.Request);
     }
 
@@ -175,12 +175,12 @@ public sealed class TransferRoutes : IRoutes
 
     private static async Task<Answer<TransferPageView>> Paper(
         [AsParameters] CaseCall on,
-        PutPaper asked,
+        PutPaper request,
         TransferMedia pictures
     ) =>
-        asked.Slot is null || !Shape.Id(asked.Media) ? Rulebook.Invalid
-        : await pictures.PaperAsync(on.Id, on.By.Actor.Member, asked.Media, on.Cancellation) is { } picture
-            ? await on.Do(asked with { Sha256 = picture.Sha256 })
+        request.Slot is null || !Shape.Id(request.Media) ? Rulebook.Invalid
+        : await pictures.PaperAsync(on.Id, on.By.Actor.Member, request.Media, on.Cancellation) is { } picture
+            ? await on.Do(request with { Sha256 = picture.Sha256 })
         : await on.Transfers.Open(on.By, on.Id, on.Cancellation) is null ? Rulebook.NotFound
         : TransferRefusals.Paper;
 }
@@ -239,10 +239,10 @@ public sealed record CaseCall(
     /// Answers the case's page. A command may take the step from the reader's desk: the page is still for the side they
     /// were on.
     /// </summary>
-    public async Task<Answer<TransferPageView>> Do(TransferCommand asked) =>
+    public async Task<Answer<TransferPageView>> Do(TransferCommand request) =>
         await Transfers.Open(By, Id, Cancellation) is not { } before
             ? Rulebook.NotFound
-            : await Service.Do(By, Id, asked)
+            : await Service.Do(By, Id, request)
                 ?? Answers.Ok(
                     await TransferPageView.Of(
                         (await Transfers.Open(By, Id, Cancellation, before.As))!,

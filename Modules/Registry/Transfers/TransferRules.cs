@@ -173,7 +173,7 @@ internal sealed partial class TransferRules(
         var refusal =
             TransferPath.IsClosed(it.State) || HasExpired ? TransferRefusals.Closed
             : from != it.State ? TransferRefusals.State
-            : AskHands(by)
+            : AuthorizeHands(by)
                 ?? (Approval.Bars(by, map.Agreed) && map.HasAnother(it.Desk, it.Member) ? TransferRefusals.Twice : null)
                 ?? (
                     letter.Length > TransferLimits.LetterLength
@@ -205,7 +205,7 @@ internal sealed partial class TransferRules(
     private Changes Return(Actor by, string? why) =>
         it.State == TransferState.Returned ? new Changes()
         : !TransferPath.IsRunning(it.State) || HasExpired ? TransferRefusals.Closed
-        : AskHands(by) is { } hands ? hands
+        : AuthorizeHands(by) is { } hands ? hands
         : why is null ? TransferRefusals.Reason
         : End(TransferState.Returned, "returned", by, it.DeskName ?? "", why);
 
@@ -223,7 +223,7 @@ internal sealed partial class TransferRules(
 
     private Changes Put(Actor by, TransferPaper paper) =>
         !TransferPath.IsRunning(it.State) ? TransferRefusals.Closed
-        : by.Member != it.Member && !TransferRights.Holds(by, it.Source) && AskHands(by) is not null
+        : by.Member != it.Member && !TransferRights.Holds(by, it.Source) && AuthorizeHands(by) is not null
             ? TransferRefusals.Hands
         : papers.Any(held => held.Slot == paper.Slot && held.Accepted == true) ? TransferRefusals.Paper
         : Place(paper, by, "paper", $"{paper.Slot}");
@@ -282,7 +282,7 @@ internal sealed partial class TransferRules(
                 .Must(PocketService.Sought(by, request, way, note, it.Id, it.Member, it.Source!, now));
     }
 
-    private Refusal? AskHands(Actor by) => Flow.Transfer.Check(by, HandsRule);
+    private Refusal? AuthorizeHands(Actor by) => Flow.Transfer.Check(by, HandsRule);
 
     private Refusal? HandsRule(Actor by) =>
         Approval.Bars(by, it.Member) ? TransferRefusals.Self

@@ -30,48 +30,48 @@ public sealed class TransferService(
     public Job Job { get; } = new("transfers", "组织关系转接的催办和报备", "Follow up and file transfers");
 
     /// <summary>Opens a member's own case. Idempotent by id and by request.</summary>
-    public Task<Refusal?> Begin(Actor by, BeginTransfer asked) => Begin(by, by, asked);
+    public Task<Refusal?> Begin(Actor by, BeginTransfer request) => Begin(by, by, request);
 
     /// <summary>
     /// An officer prepares a member's case. The member is notified, and sends it off or withdraws it.
     /// </summary>
-    public Task<Refusal?> Draft(Actor officer, Actor member, BeginTransfer asked) =>
-        Begin(officer, member, asked with { Submit = false, Contact = null });
+    public Task<Refusal?> Draft(Actor officer, Actor member, BeginTransfer request) =>
+        Begin(officer, member, request with { Submit = false, Contact = null });
 
     /// <summary>
     /// An officer sends off the case of somebody who has left without doing so. The usual desks decide it, and the member can
     /// withdraw it.
     /// </summary>
-    public async Task<Refusal?> BeginFor(Actor officer, string member, BeginTransfer asked) =>
-        await organisation.Actor(member, default) is { } person && DataRights.AskRolls(officer, person.Path) is null
-            ? await Begin(officer, person, asked with { Submit = true, Contact = null })
+    public async Task<Refusal?> BeginFor(Actor officer, string member, BeginTransfer request) =>
+        await organisation.Actor(member, default) is { } person && DataRights.AuthorizeRolls(officer, person.Path) is null
+            ? await Begin(officer, person, request with { Submit = true, Contact = null })
             : Rulebook.NotFound;
 
     /// <param name="by">Whose case it is.</param>
-    private Task<Refusal?> Begin(Actor opener, Actor by, BeginTransfer asked) =>
-        commands.Run(opener.Member, asked.RequestId, $"{asked.Id}/{nameof(BeginTransfer)}", async now =>
+    private Task<Refusal?> Begin(Actor opener, Actor by, BeginTransfer request) =>
+        commands.Run(opener.Member, request.RequestId, $"{request.Id}/{nameof(BeginTransfer)}", async now =>
         {
             if (
-                !IsTransferId(asked.Id)
-                || asked.Contact?.Contains(null) == true
-                || (asked.Target is not null && !RequestId.IsValid(asked.Target))
-                || asked.Reason is not { } reason
+                !IsTransferId(request.Id)
+                || request.Contact?.Contains(null) == true
+                || (request.Target is not null && !RequestId.IsValid(request.Target))
+                || request.Reason is not { } reason
             )
             {
                 return Rulebook.Invalid;
             }
 
-            if (await queries.Find(asked.Id!) is { } held)
+            if (await queries.Find(request.Id!) is { } held)
             {
                 return held.Member != by.Member ? Rulebook.NotFound
-                    : held.Target == asked.Target
-                        ? Changes.MadeBefore(held.Reason != reason || held.Note != PlainText.Clean(asked.Note))
+                    : held.Target == request.Target
+                        ? Changes.MadeBefore(held.Reason != reason || held.Note != PlainText.Clean(request.Note))
                     : Rulebook.Conflict;
             }
 
-            var (place, note) = (Texts.Optional(() => asked.Place), Texts.Optional(() => asked.Note));
+            var (place, note) = (Texts.Optional(() => request.Place), Texts.Optional(() => request.Note));
             var contact = Array.FindAll(
-                Array.ConvertAll(asked.Contact ?? [], static line => line with { Text = PlainText.Clean(line.Text) }),
+                Array.ConvertAll(request.Contact ?? [], static line => line with { Text = PlainText.Clean(line.Text) }),
                 static line => line.Text.Length > 0
             );
             if (
@@ -98,19 +98,19 @@ public sealed class TransferService(
             if (await queries.RunningOf(by.Member) is { } running)
             {
                 // A second tap may have opened this very case meanwhile.
-                return running == asked.Id ? Changes.MadeBefore() : TransferRefusals.Running;
+                return running == request.Id ? Changes.MadeBefore() : TransferRefusals.Running;
             }
 
             var here = standing.Relation == Relation.Registered;
             var branch = here ? (await organisation.Node(standing.Node, default))?.Branch().Id : null;
             var source = await queries.Line(branch);
-            var target = await queries.Line(asked.Target);
+            var target = await queries.Line(request.Target);
             if (
-                asked.Target is null
+                request.Target is null
                     ? !here || place.Length == 0
-                    : !TakesIn(target, asked.Target)
-                        || (here && asked.Target == standing.Node)
-                        || asked.Target == branch
+                    : !TakesIn(target, request.Target)
+                        || (here && request.Target == standing.Node)
+                        || request.Target == branch
             )
             {
                 return TransferRefusals.Target;
@@ -118,9 +118,9 @@ public sealed class TransferService(
 
             var it = new Transfer
             {
-                Id = asked.Id!,
+                Id = request.Id!,
                 Kind =
-                    asked.Target is null ? TransferKind.Out
+                    request.Target is null ? TransferKind.Out
                     : here ? TransferKind.Inside
                     : TransferKind.In,
                 Member = by.Member,
@@ -128,8 +128,8 @@ public sealed class TransferService(
                 Source = branch,
                 SourceName = here ? source[0].Name : place,
                 SourceOffice = OfficeOf(source),
-                Target = asked.Target,
-                TargetName = asked.Target is null ? place : TransferMap.NameOf(target),
+                Target = request.Target,
+                TargetName = request.Target is null ? place : TransferMap.NameOf(target),
                 TargetOffice = OfficeOf(target),
                 Reason = reason,
                 Note = note,
@@ -139,7 +139,7 @@ public sealed class TransferService(
             var changes = (await Rules(it, now)).Open(
                 opener,
                 [by.Member],
-                asked.Submit == false ? [] : TransferPath.Yes(it.Kind, TransferState.Draft, paper: false)
+                request.Submit == false ? [] : TransferPath.Yes(it.Kind, TransferState.Draft, paper: false)
             );
             if (opener.Member != by.Member)
             {
@@ -157,35 +157,35 @@ public sealed class TransferService(
     /// <summary>
     /// Opens the case of a whole unit: what comes before the target's acceptance is this one click of its committee.
     /// </summary>
-    public Task<Refusal?> BeginUnit(Actor by, BeginUnit asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{asked.Id}/{nameof(BeginUnit)}", async now =>
+    public Task<Refusal?> BeginUnit(Actor by, BeginUnit request) =>
+        commands.Run(by.Member, request.RequestId, $"{request.Id}/{nameof(BeginUnit)}", async now =>
         {
-            if (!IsTransferId(asked.Id) || !RequestId.IsValid(asked.Source) || !RequestId.IsValid(asked.Target))
+            if (!IsTransferId(request.Id) || !RequestId.IsValid(request.Source) || !RequestId.IsValid(request.Target))
             {
                 return Rulebook.Invalid;
             }
 
-            if (await queries.Find(asked.Id!) is { } held)
+            if (await queries.Find(request.Id!) is { } held)
             {
-                return held.Source == asked.Source && held.Target == asked.Target
-                    ? Changes.MadeBefore(held.Note != PlainText.Clean(asked.Note))
+                return held.Source == request.Source && held.Target == request.Target
+                    ? Changes.MadeBefore(held.Note != PlainText.Clean(request.Note))
                     : Rulebook.Conflict;
             }
 
-            var note = Texts.Optional(() => asked.Note);
-            var (source, target) = (await queries.Line(asked.Source), await queries.Line(asked.Target));
-            if (source.Count == 0 || source[0].Id != asked.Source || !TransferRights.Covers(by, source[0].Path))
+            var note = Texts.Optional(() => request.Note);
+            var (source, target) = (await queries.Line(request.Source), await queries.Line(request.Target));
+            if (source.Count == 0 || source[0].Id != request.Source || !TransferRights.Covers(by, source[0].Path))
             {
                 return Rulebook.NotFound;
             }
 
-            var roster = await queries.Roster(asked.Source!);
+            var roster = await queries.Roster(request.Source!);
             var refusal =
                 !TransferRights.SendsUnits(by, source) ? TransferRefusals.Hands
                 : note is null ? TransferRefusals.Text
-                : !TakesIn(target, asked.Target) || asked.Target == asked.Source ? TransferRefusals.Target
+                : !TakesIn(target, request.Target) || request.Target == request.Source ? TransferRefusals.Target
                 : roster.Count is 0 or > TransferLimits.MaxUnit ? TransferRefusals.Unit
-                : await queries.Held(asked.Source!) > 0 ? TransferRefusals.Running
+                : await queries.Held(request.Source!) > 0 ? TransferRefusals.Running
                 : null;
             if (refusal is not null)
             {
@@ -194,12 +194,12 @@ public sealed class TransferService(
 
             var it = new Transfer
             {
-                Id = asked.Id!,
+                Id = request.Id!,
                 Kind = TransferKind.Unit,
-                Source = asked.Source,
+                Source = request.Source,
                 SourceName = TransferMap.NameOf(source),
                 SourceOffice = OfficeOf(source),
-                Target = asked.Target,
+                Target = request.Target,
                 TargetName = TransferMap.NameOf(target),
                 TargetOffice = OfficeOf(target),
                 Reason = TransferReason.Other,
@@ -219,17 +219,17 @@ public sealed class TransferService(
             );
         });
 
-    public Task<Refusal?> Do(Actor by, string id, TransferCommand asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{id}/{asked.GetType().Name}", async now =>
+    public Task<Refusal?> Do(Actor by, string id, TransferCommand request) =>
+        commands.Run(by.Member, request.RequestId, $"{id}/{request.GetType().Name}", async now =>
         {
             if (await queries.Find(id) is not { } it)
             {
                 return Rulebook.NotFound;
             }
 
-            var changes = (await Rules(it, now)).Decide(by, asked);
+            var changes = (await Rules(it, now)).Decide(by, request);
             if (
-                asked is AdvanceTransfer { From: TransferState.InTransit }
+                request is AdvanceTransfer { From: TransferState.InTransit }
                 && it is { Kind: TransferKind.Out, State: TransferState.InTransit }
                 && changes.Refusal is null
             )
@@ -237,15 +237,15 @@ public sealed class TransferService(
                 changes.Then(dues.Keep(id, it.Member!));
             }
 
-            return asked is WithdrawTransfer
+            return request is WithdrawTransfer
                 && by.Member == it.Member
                 && TransferPath.IsRunning(it.State)
                 && await queries.HasLeft(id)
                     ? TransferRefusals.LetterOut
-                : asked is ReachOut && changes.Refusal is null && await queries.WasSoughtLately(it.Member!, now)
+                : request is ReachOut && changes.Refusal is null && await queries.WasSoughtLately(it.Member!, now)
                     ? TransferRefusals.PocketSoon
                 // A move to another job would end a secretary's post, so it waits for the answer to a filed change of contract.
-                : asked is AdvanceTransfer && changes.Refusal is null && it.Reason == TransferReason.Work
+                : request is AdvanceTransfer && changes.Refusal is null && it.Reason == TransferReason.Work
                     ? changes.Then(await guard.BeforeEnd(it.Member, otherCause: false))
                 : changes;
         });

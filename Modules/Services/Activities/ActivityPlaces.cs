@@ -39,8 +39,8 @@ public sealed class ActivityPlaces(
     ActivityNotices notices
 ) : IFeature
 {
-    public Task<Refusal?> Join(Actor by, string id, JoinActivity asked) =>
-        commands.Run(by.Member, asked.RequestId, $"join {id} {asked.Option}", async now =>
+    public Task<Refusal?> Join(Actor by, string id, JoinActivity request) =>
+        commands.Run(by.Member, request.RequestId, $"join {id} {request.Option}", async now =>
         {
             if (await store.Visible(by, id) is not { } row)
             {
@@ -51,7 +51,7 @@ public sealed class ActivityPlaces(
             var refusal =
                 row.State != ActivityState.Open ? ActivityRefusals.NotOpen
                 : row.MembersOnly && !Rights.IsPartyMember(by.Category) ? ActivityRefusals.MembersOnly
-                : (await Options(id)).FirstOrDefault(it => it.Nth == asked.Option) is not { } option
+                : (await Options(id)).FirstOrDefault(it => it.Nth == request.Option) is not { } option
                     ? ActivityRefusals.Options
                 : option.EndsAt <= now ? ActivityRefusals.Over
                 : null;
@@ -60,21 +60,21 @@ public sealed class ActivityPlaces(
                 : row.Lock()
                     .Must($"update activity set version = version where id = {id} and revision = {row.Revision}")
                     .Then(
-                        own is null || own.Option == asked.Option ? new Changes() : await Drop(row, by.Member, own, now)
+                        own is null || own.Option == request.Option ? new Changes() : await Drop(row, by.Member, own, now)
                     )
                     .May(
                         $"""
                         insert into activity_place (activity, member, choice, nth, placed, at)
-                        values ({id}, {by.Member}, {asked.Option}, (select coalesce(max(nth), 0) + 1 from activity_place
+                        values ({id}, {by.Member}, {request.Option}, (select coalesce(max(nth), 0) + 1 from activity_place
                             where activity = {id}),
-                            case when {Free(id, asked.Option)} > 0 then 1 else 0 end, {now})
+                            case when {Free(id, request.Option)} > 0 then 1 else 0 end, {now})
                         on conflict do nothing
                         """
                     );
         });
 
-    public Task<Refusal?> Leave(Actor by, string id, ActivityRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"leave {id}", async now => await store.Visible(by, id) is not { } row
+    public Task<Refusal?> Leave(Actor by, string id, ActivityRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"leave {id}", async now => await store.Visible(by, id) is not { } row
                 ? Rulebook.NotFound
             : await Of(by.Member, id) is not { } own ? new Changes()
             : !row.Runs(now) || (await Options(id))[own.Option].EndsAt <= now ? ActivityRefusals.Over

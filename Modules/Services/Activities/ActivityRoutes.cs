@@ -17,8 +17,8 @@ public sealed class ActivityRoutes : IRoutes
         api.MapLazyGet("/activities", async (Acting by, ActivityQueries activities) =>
             Answers.Ok(await activities.List(by))
         );
-        api.MapLazyPost("/activities", async (ProposeActivity asked, Acting by, ActivityService activities) =>
-                Made(await activities.Propose(by, asked))
+        api.MapLazyPost("/activities", async (ProposeActivity request, Acting by, ActivityService activities) =>
+                Made(await activities.Propose(by, request))
             )
             .Creates();
         api.MapLazyGet("/activities/units", async (string? q, Acting by, Hosts hosts) =>
@@ -32,11 +32,11 @@ public sealed class ActivityRoutes : IRoutes
             .Shows(Shown.Published);
         api.MapLazyPost(
             "/activities/{id}",
-            async (string id, ChangeActivity asked, Acting by, ActivityService activities) =>
-                Answers.Done(await activities.Change(by, id, asked))
+            async (string id, ChangeActivity request, Acting by, ActivityService activities) =>
+                Answers.Done(await activities.Change(by, id, request))
         );
-        one.MapLazyPost("/cancel", async (string id, ReasonedRequest asked, Acting by, ActivityService activities) =>
-            Answers.Done(await activities.Cancel(by, id, asked))
+        one.MapLazyPost("/cancel", async (string id, ReasonedRequest request, Acting by, ActivityService activities) =>
+            Answers.Done(await activities.Cancel(by, id, request))
         );
         one.MapLazyPost("/restore", async (string id, TakeStepBack request, Acting by, ActivityAmendments amendments) =>
             Answers.Done(await amendments.Restore(by, id, request))
@@ -46,11 +46,11 @@ public sealed class ActivityRoutes : IRoutes
             async (string id, TakeStepBack request, Acting by, ActivityAmendments amendments) =>
                 Answers.Done(await amendments.WithdrawAward(by, id, request))
         );
-        one.MapLazyPost("/join", async (string id, JoinActivity asked, Acting by, ActivityPlaces places) =>
-            Answers.Done(await places.Join(by, id, asked))
+        one.MapLazyPost("/join", async (string id, JoinActivity request, Acting by, ActivityPlaces places) =>
+            Answers.Done(await places.Join(by, id, request))
         );
-        one.MapLazyPost("/leave", async (string id, ActivityRequest asked, Acting by, ActivityPlaces places) =>
-            Answers.Done(await places.Leave(by, id, asked))
+        one.MapLazyPost("/leave", async (string id, ActivityRequest request, Acting by, ActivityPlaces places) =>
+            Answers.Done(await places.Leave(by, id, request))
         );
         one.MapLazyGet("/roster", async (string id, Acting by, ActivityPlaces places, Showing showing) =>
                 Looked(await places.Roster(by, id), id, showing)
@@ -59,37 +59,37 @@ public sealed class ActivityRoutes : IRoutes
         one.MapLazyPost("/room", async (string id, Acting by, ActivityRooms rooms) => Made(await rooms.Open(by, id)))
             .Creates();
 
-        one.MapLazyPost("/seek", async (string id, SeekHost asked, Acting by, HostSearch hosting) =>
-            Answers.Done(await hosting.Seek(by, id, asked))
+        one.MapLazyPost("/seek", async (string id, SeekHost request, Acting by, HostSearch hosting) =>
+            Answers.Done(await hosting.Seek(by, id, request))
         );
-        one.MapLazyPost("/rethink", async (string id, ActivityRequest asked, Acting by, HostSearch hosting) =>
-            Answers.Done(await hosting.Rethink(by, id, asked))
+        one.MapLazyPost("/rethink", async (string id, ActivityRequest request, Acting by, HostSearch hosting) =>
+            Answers.Done(await hosting.Rethink(by, id, request))
         );
-        one.MapLazyPost("/host", async (string id, UnitRequest asked, Acting by, HostSearch hosting) =>
-            Answers.Done(await hosting.Accept(by, id, asked))
+        one.MapLazyPost("/host", async (string id, UnitRequest request, Acting by, HostSearch hosting) =>
+            Answers.Done(await hosting.Accept(by, id, request))
         );
-        one.MapLazyPost("/decline", async (string id, DeclineHosting asked, Acting by, HostSearch hosting) =>
-            Answers.Done(await hosting.Decline(by, id, asked))
+        one.MapLazyPost("/decline", async (string id, DeclineHosting request, Acting by, HostSearch hosting) =>
+            Answers.Done(await hosting.Decline(by, id, request))
         );
 
-        one.MapLazyPost("/bid", async (string id, PlaceBid asked, Acting by, Bidding bidding) =>
-            Answers.Done(await bidding.Bid(by, id, asked))
+        one.MapLazyPost("/bid", async (string id, PlaceBid request, Acting by, Bidding bidding) =>
+            Answers.Done(await bidding.Bid(by, id, request))
         );
         one.MapLazyGet("/jurors", async (string id, string? q, Acting by, Jury jury) =>
                 Answers.Found(await jury.Choices(by, id, q) is { } people ? new JurorChoicesView(people) : null)
             )
             .Shows(Shown.Office);
-        one.MapLazyPost("/jury", async (string id, NameJury asked, Acting by, Jury jury) =>
-            Answers.Done(await jury.Name(by, id, asked))
+        one.MapLazyPost("/jury", async (string id, NameJury request, Acting by, Jury jury) =>
+            Answers.Done(await jury.Name(by, id, request))
         );
-        one.MapLazyPost("/marks", async (string id, MarkBid asked, Acting by, Jury jury) =>
-            Answers.Done(await jury.Mark(by, id, asked))
+        one.MapLazyPost("/marks", async (string id, MarkBid request, Acting by, Jury jury) =>
+            Answers.Done(await jury.Mark(by, id, request))
         );
-        one.MapLazyPost("/count", async (string id, ActivityRequest asked, Acting by, Jury jury) =>
-            Answers.Done(await jury.Count(by, id, asked))
+        one.MapLazyPost("/count", async (string id, ActivityRequest request, Acting by, Jury jury) =>
+            Answers.Done(await jury.Count(by, id, request))
         );
-        one.MapLazyPost("/award", async (string id, AwardBid asked, Acting by, Bidding bidding) =>
-            Answers.Done(await bidding.Award(by, id, asked))
+        one.MapLazyPost("/award", async (string id, AwardBid request, Acting by, Bidding bidding) =>
+            Answers.Done(await bidding.Award(by, id, request))
         );
     }
 

@@ -22,19 +22,19 @@ public sealed class ActivityService(
     private const int MaxProposals = 5;
 
     /// <summary>Answers the activity's id.</summary>
-    public Task<CommandOutcome> Propose(Actor by, ProposeActivity asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"propose activity {asked.Node}", async now =>
+    public Task<CommandOutcome> Propose(Actor by, ProposeActivity request) =>
+        commands.RunFor(by.Member, request.RequestId, $"propose activity {request.Node}", async now =>
         {
             var organises =
                 await database.First<string>(
-                    $"select n.id from node n where n.id = {asked.Node ?? ""} and n.dissolved_at is null and {Hosts.Organised(by)}"
+                    $"select n.id from node n where n.id = {request.Node ?? ""} and n.dissolved_at is null and {Hosts.Organised(by)}"
                 )
                 is not null;
-            var (plan, refusal) = ActivityRules.Check(asked.Plan, now);
+            var (plan, refusal) = ActivityRules.Check(request.Plan, now);
             Sql waiting =
                 $"select count(*) from activity where proposer = {by.Member} and state = {ActivityState.Proposed} and ends_at > {now}";
             refusal =
-                !organises && (await hosts.Over(by)).All(it => it.Id != asked.Node)
+                !organises && (await hosts.Over(by)).All(it => it.Id != request.Node)
                     ? Rulebook.NotFound
                     : refusal
                         ?? (
@@ -48,9 +48,9 @@ public sealed class ActivityService(
             }
 
             var id = Ids.New("ac-");
-            var changes = Insert(id, asked.Node!, plan, by.Member, now)
+            var changes = Insert(id, request.Node!, plan, by.Member, now)
                 .Answer(id)
-                .TellDesk(asked.Node!)
+                .TellDesk(request.Node!)
                 .TellOpenPages(ActivityNotices.Activity, id);
             return organises
                 ? changes
@@ -59,25 +59,25 @@ public sealed class ActivityService(
                     .Then(
                         await notices.Send(
                             new ActivityNotice(ActivityNews.Proposed, id, plan.Title, "", now),
-                            Hosts.Officers($"{asked.Node}")
+                            Hosts.Officers($"{request.Node}")
                         )
                     );
         });
 
-    public Task<Refusal?> Change(Actor by, string id, ChangeActivity asked) =>
-        commands.Run(by.Member, asked.RequestId, $"change {id} {asked.Revision}", async now =>
+    public Task<Refusal?> Change(Actor by, string id, ChangeActivity request) =>
+        commands.Run(by.Member, request.RequestId, $"change {id} {request.Revision}", async now =>
         {
             if (await Managed(by, id) is not { } row)
             {
                 return Rulebook.NotFound;
             }
 
-            var (plan, refusal) = ActivityRules.Check(asked.Plan, now);
+            var (plan, refusal) = ActivityRules.Check(request.Plan, now);
             var before = await places.Options(id);
             // Nobody loses a place, or the task that they chose.
             refusal =
                 !row.Runs(now) ? ActivityRefusals.Over
-                : row.Revision != asked.Revision ? ActivityRefusals.Changed
+                : row.Revision != request.Revision ? ActivityRefusals.Changed
                 : refusal
                     ?? (
                         before.Any(it => it.Taken > (plan.Options.ElementAtOrDefault(it.Nth)?.Places ?? 0))
@@ -120,8 +120,8 @@ public sealed class ActivityService(
         });
 
     /// <summary>Somebody else's proposal is declined; anything else is cancelled.</summary>
-    public Task<Refusal?> Cancel(Actor by, string id, ReasonedRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now =>
+    public Task<Refusal?> Cancel(Actor by, string id, ReasonedRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"cancel {id}", async now =>
         {
             if (await Managed(by, id) is not { } row)
             {
@@ -131,7 +131,7 @@ public sealed class ActivityService(
             var declines = row.State == ActivityState.Proposed && row.Proposer != by.Member;
             Sql involved = $"select id from member where id <> {by.Member} and id in ({Involved(id)})";
             return !row.Runs(now) ? ActivityRefusals.Over
-                : Texts.Required(() => asked.Reason) is not { } reason ? ActivityRefusals.Reason
+                : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
                 : row.Becomes(declines ? ActivityState.Declined : ActivityState.Cancelled)
                     .Must($"update activity set reason = {reason}, called_off_at = {now} where id = {id}")
                     .Audit(ActivityActions.Cancel, row.Node, id)

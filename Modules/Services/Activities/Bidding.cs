@@ -25,12 +25,12 @@ public sealed class Bidding(
     public Job Job { get; } = new("activity-bids", "活动竞办到期开标", "Open bids for activities");
 
     /// <summary>Neither the audit nor other people's pages learn of it: the organisers read both.</summary>
-    public Task<Refusal?> Bid(Actor by, string id, PlaceBid asked) =>
-        commands.Run(by.Member, asked.RequestId, $"bid {id} {asked.Unit}", async now =>
+    public Task<Refusal?> Bid(Actor by, string id, PlaceBid request) =>
+        commands.Run(by.Member, request.RequestId, $"bid {id} {request.Unit}", async now =>
         {
             if (
                 await store.Visible(by, id) is not { } row
-                || (await hosts.Below(by, row.Node)).All(it => it.Id != asked.Unit)
+                || (await hosts.Below(by, row.Node)).All(it => it.Id != request.Unit)
             )
             {
                 return Rulebook.NotFound;
@@ -40,18 +40,18 @@ public sealed class Bidding(
                 .Must(
                     $"update activity set version = version + 1 where id = {id} and state = {ActivityState.Seeking} and way = {HostingWay.Bid} and due_at > {now}"
                 )
-                .May($"delete from activity_bid where activity = {id} and node = {asked.Unit}");
+                .May($"delete from activity_bid where activity = {id} and node = {request.Unit}");
             return row is not { State: ActivityState.Seeking, Way: HostingWay.Bid } || row.DueAt <= now
                     ? ActivityRefusals.BidClosed
-                : asked.Text is null ? changes
-                : Texts.Required(() => asked.Text) is not { } text ? ActivityRefusals.Text
+                : request.Text is null ? changes
+                : Texts.Required(() => request.Text) is not { } text ? ActivityRefusals.Text
                 : changes.Must(
-                    $"insert into activity_bid (activity, node, text, at) values ({id}, {asked.Unit}, {text}, {now})"
+                    $"insert into activity_bid (activity, node, text, at) values ({id}, {request.Unit}, {text}, {now})"
                 );
         });
 
-    public Task<Refusal?> Award(Actor by, string id, AwardBid asked) =>
-        commands.Run(by.Member, asked.RequestId, $"award {id} {asked.Unit}", async now =>
+    public Task<Refusal?> Award(Actor by, string id, AwardBid request) =>
+        commands.Run(by.Member, request.RequestId, $"award {id} {request.Unit}", async now =>
         {
             if (await store.Organised(by, id) is not { } row)
             {
@@ -59,19 +59,19 @@ public sealed class Bidding(
             }
 
             var standing = await database.First<long?>(
-                $"select standing from activity_bid where activity = {id} and node = {asked.Unit ?? ""}"
+                $"select standing from activity_bid where activity = {id} and node = {request.Unit ?? ""}"
             );
-            var reason = Texts.Read(() => asked.Reason, required: standing != 1);
+            var reason = Texts.Read(() => request.Reason, required: standing != 1);
             Sql bidders = $"select node from activity_bid where activity = {id}";
             return !row.Runs(now) ? ActivityRefusals.Over
                 : row.State != ActivityState.Judged ? ActivityRefusals.Changed
-                : standing is null || !await hosts.Exist(asked.Unit!) ? ActivityRefusals.BidUnknown
+                : standing is null || !await hosts.Exist(request.Unit!) ? ActivityRefusals.BidUnknown
                 : reason is null ? ActivityRefusals.BidReason
                 : row.Becomes(ActivityState.Open)
                     .Must($"update activity set reason = {reason} where id = {id}")
-                    .Audit(ActivityActions.Award, row.Node, $"{id} {asked.Unit}")
+                    .Audit(ActivityActions.Award, row.Node, $"{id} {request.Unit}")
                     .Then(new DecisionRecord(AmendmentKind.Award, id, row.Title).Store(by, reason, now))
-                    .Then(HostSearch.Insert(id, asked.Unit!, HostState.Agreed, now))
+                    .Then(HostSearch.Insert(id, request.Unit!, HostState.Agreed, now))
                     .Then(await hosting.OpenIfAgreed(row, by, now))
                     .Then(
                         await notices.Send(
@@ -94,7 +94,7 @@ public sealed class Bidding(
                 await database.First<string>($"select node from activity_bid where activity = {row.Id}", cancellation)
                     is not null
                     ? row.Becomes(ActivityState.Judging)
-                : await hosting.AskNext(row, [], now) is { } next
+                : await hosting.InviteNext(row, [], now) is { } next
                     ? row.Becomes(ActivityState.Seeking)
                         .Must($"update activity set way = {HostingWay.Rota} where id = {row.Id}")
                         .Then(next)
@@ -103,12 +103,12 @@ public sealed class Bidding(
         });
     }
 
-    internal static Changes Call(ActivityRow row, SeekHost asked, DateTimeOffset now) =>
-        asked.Criteria is not { } criteria
+    internal static Changes Call(ActivityRow row, SeekHost request, DateTimeOffset now) =>
+        request.Criteria is not { } criteria
         || criteria.Any(static it => Texts.Required(() => it.Name) is null)
         || !BidRules.AreSound(criteria)
             ? ActivityRefusals.BidCriteria
-        : asked.Deadline is not { } deadline
+        : request.Deadline is not { } deadline
         || !Moments.Is(deadline)
         || deadline <= now.Ms()
         || deadline >= row.StartsAt.Ms()

@@ -27,42 +27,42 @@ public sealed class HostSearch(
     private const int MinJoint = 2;
     private const int MaxJoint = 6;
 
-    public Task<Refusal?> Seek(Actor by, string id, SeekHost asked) =>
-        commands.Run(by.Member, asked.RequestId, $"seek {id} {asked.Way}", async now => await store.Organised(by, id)
+    public Task<Refusal?> Seek(Actor by, string id, SeekHost request) =>
+        commands.Run(by.Member, request.RequestId, $"seek {id} {request.Way}", async now => await store.Organised(by, id)
                 is not { } row
                 ? Rulebook.NotFound
             : !row.Runs(now) ? ActivityRefusals.Over
             : row.State != ActivityState.Proposed ? ActivityRefusals.Changed
             : row.Becomes(ActivityState.Seeking)
                 .Audit(ActivityActions.Seek, row.Node, id)
-                .Must($"update activity set way = {asked.Way}, due_at = null, reason = '' where id = {id}")
+                .Must($"update activity set way = {request.Way}, due_at = null, reason = '' where id = {id}")
                 .May($"delete from activity_host where activity = {id}")
                 .Then(Bidding.Forget(id))
                 .Then(
-                    asked.Way switch
+                    request.Way switch
                     {
                         HostingWay.Own => Insert(id, row.Node, HostState.Agreed, now)
                             .Then(await OpenIfAgreed(row, by, now)),
-                        HostingWay.Rota => await AskNext(row, [], now) ?? (Changes)ActivityRefusals.NoUnits,
-                        HostingWay.Joint => await AskAll(row, by, asked.Hosts ?? [], now),
-                        HostingWay.Bid => Bidding.Call(row, asked, now),
+                        HostingWay.Rota => await InviteNext(row, [], now) ?? (Changes)ActivityRefusals.NoUnits,
+                        HostingWay.Joint => await InviteAll(row, by, request.Hosts ?? [], now),
+                        HostingWay.Bid => Bidding.Call(row, request, now),
                         _ => new Changes(),
                     }
                 ));
 
     /// <summary>The organisers give up a way that leads nowhere. Sealed bids are owed their deadline.</summary>
-    public Task<Refusal?> Rethink(Actor by, string id, ActivityRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"rethink {id}", async _ => await store.Organised(by, id)
+    public Task<Refusal?> Rethink(Actor by, string id, ActivityRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"rethink {id}", async _ => await store.Organised(by, id)
                 is not { } row
                 ? Rulebook.NotFound
             : row is not { State: ActivityState.Seeking, Way: not HostingWay.Bid } ? ActivityRefusals.Changed
             : Back(row).Audit(ActivityActions.Seek, row.Node, id));
 
     /// <summary>A unit claims the activity, or agrees where it was asked.</summary>
-    public Task<Refusal?> Accept(Actor by, string id, UnitRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"host {id} {asked.Unit}", async now =>
+    public Task<Refusal?> Accept(Actor by, string id, UnitRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"host {id} {request.Unit}", async now =>
         {
-            if (await store.Visible(by, id) is not { } row || asked.Unit is not { } unit || !Hosts.ActsFor(by, unit))
+            if (await store.Visible(by, id) is not { } row || request.Unit is not { } unit || !Hosts.ActsFor(by, unit))
             {
                 return Rulebook.NotFound;
             }
@@ -89,20 +89,20 @@ public sealed class HostSearch(
     /// A unit declines or backs out; the organisers do so, under their own name, for one that does not answer. That is no turn, so on the rota it stays
     /// first in line, and the next one is asked. Otherwise the organisers choose again. People who have signed up keep their places.
     /// </summary>
-    public Task<Refusal?> Decline(Actor by, string id, DeclineHosting asked) =>
-        commands.Run(by.Member, asked.RequestId, $"decline {id} {asked.Unit}", async now =>
+    public Task<Refusal?> Decline(Actor by, string id, DeclineHosting request) =>
+        commands.Run(by.Member, request.RequestId, $"decline {id} {request.Unit}", async now =>
         {
             var all = await store.HostsOf(id);
             if (
                 await store.Visible(by, id) is not { } row
-                || all.FirstOrDefault(it => it.Node == asked.Unit) is not { } host
+                || all.FirstOrDefault(it => it.Node == request.Unit) is not { } host
                 || !(Hosts.ActsFor(by, host.Node) || (host.State == HostState.Asked && row.IsOrganiser(by)))
             )
             {
                 return Rulebook.NotFound;
             }
 
-            var reason = Texts.Required(() => asked.Reason);
+            var reason = Texts.Required(() => request.Reason);
             if (
                 (
                     !row.Runs(now) ? ActivityRefusals.Over
@@ -117,7 +117,7 @@ public sealed class HostSearch(
             }
 
             var next =
-                row.Way == HostingWay.Rota ? await AskNext(row, [.. all.Select(static it => it.Node)], now) : null;
+                row.Way == HostingWay.Rota ? await InviteNext(row, [.. all.Select(static it => it.Node)], now) : null;
             return new Changes()
                 .TellDesk(host.Node)
                 .Audit(ActivityActions.Decline, host.Node, id)
@@ -167,9 +167,9 @@ public sealed class HostSearch(
     }
 
     /// <summary>Null where no unit is left to ask.</summary>
-    internal async Task<Changes?> AskNext(ActivityRow row, string[] passed, DateTimeOffset now) =>
+    internal async Task<Changes?> InviteNext(ActivityRow row, string[] passed, DateTimeOffset now) =>
         (await Line(row.Node, row.Path, now)).FirstOrDefault(it => !passed.Contains(it.Id)) is { } unit
-            ? await Ask(row, unit.Id, now, byRota: true)
+            ? await Invite(row, unit.Id, now, byRota: true)
             : null;
 
     /// <summary>
@@ -206,12 +206,12 @@ public sealed class HostSearch(
             $"insert into activity_host (activity, node, state, by_rota, at) values ({id}, {unit}, {state}, {byRota}, {now})"
         );
 
-    private async Task<Changes> Ask(ActivityRow row, string unit, DateTimeOffset now, bool byRota = false) =>
+    private async Task<Changes> Invite(ActivityRow row, string unit, DateTimeOffset now, bool byRota = false) =>
         Insert(row.Id, unit, HostState.Asked, now, byRota)
             .TellDesk(unit)
             .Then(await notices.Send(ActivityNews.Asked, row, Hosts.Officers($"{unit}"), now));
 
-    private async Task<Changes> AskAll(ActivityRow row, Actor by, string[] units, DateTimeOffset now)
+    private async Task<Changes> InviteAll(ActivityRow row, Actor by, string[] units, DateTimeOffset now)
     {
         if (units.Length is < MinJoint or > MaxJoint || !await hosts.Exist(units))
         {
@@ -222,7 +222,7 @@ public sealed class HostSearch(
         foreach (var unit in units)
         {
             changes.Then(
-                Hosts.ActsFor(by, unit) ? Insert(row.Id, unit, HostState.Agreed, now) : await Ask(row, unit, now)
+                Hosts.ActsFor(by, unit) ? Insert(row.Id, unit, HostState.Agreed, now) : await Invite(row, unit, now)
             );
         }
 

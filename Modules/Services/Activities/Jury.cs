@@ -37,8 +37,8 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
                 """
             );
 
-    public Task<Refusal?> Name(Actor by, string id, NameJury asked) =>
-        commands.Run(by.Member, asked.RequestId, $"jury {id} {asked.Until}", async now =>
+    public Task<Refusal?> Name(Actor by, string id, NameJury request) =>
+        commands.Run(by.Member, request.RequestId, $"jury {id} {request.Until}", async now =>
         {
             if (await store.Organised(by, id) is not { } row)
             {
@@ -46,7 +46,7 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
             }
 
             var contest = await Contest.Read(database, id);
-            string[] added = [.. (asked.Jurors ?? []).Except(contest.Jurors.Select(static it => it.Member))];
+            string[] added = [.. (request.Jurors ?? []).Except(contest.Jurors.Select(static it => it.Member))];
             Sql fit = $"""
                 select m.id from member m
                 where m.id in {added}
@@ -59,13 +59,13 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
                 || !added.All(RequestId.IsValid)
                 || (await database.Query<string>(fit)).Count < added.Length
                     ? ActivityRefusals.BidJurors
-                : asked.Until <= now.Ms() || asked.Until > row.EndsAt.Ms() || asked.Until < row.DueAt.Ms()
+                : request.Until <= now.Ms() || request.Until > row.EndsAt.Ms() || request.Until < row.DueAt.Ms()
                     ? ActivityRefusals.BidDeadline
                 : added
                     .Aggregate(row.Becomes(row.State), (changes, juror) =>
                         changes.Tell(juror, NoticeKinds.Desk, row.Node)
                     )
-                    .Must($"update activity set due_at = {asked.Until} where id = {id}")
+                    .Must($"update activity set due_at = {request.Until} where id = {id}")
                     .Audit(ActivityActions.Jury, row.Node, id)
                     .Insert($"activity_juror (activity, member)", added, juror => $"{id}, {juror}")
                     .Then(
@@ -73,31 +73,31 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
                     );
         });
 
-    public Task<Refusal?> Mark(Actor by, string id, MarkBid asked) =>
-        commands.Run(by.Member, asked.RequestId, $"mark {id} {asked.Unit}", async now =>
+    public Task<Refusal?> Mark(Actor by, string id, MarkBid request) =>
+        commands.Run(by.Member, request.RequestId, $"mark {id} {request.Unit}", async now =>
         {
             var contest = await Contest.Read(database, id);
             return await store.Visible(by, id) is not { } row || !contest.Sitting.Contains(by.Member)
                     ? Rulebook.NotFound
                 : row.State != ActivityState.Judging || row.DueAt <= now ? ActivityRefusals.BidClosed
-                : contest.Bids.All(it => it.Node != asked.Unit) ? ActivityRefusals.BidUnknown
-                : contest.Marks.Any(it => it.Unit == asked.Unit && it.Juror == by.Member) ? ActivityRefusals.BidMarked
-                : asked.Marks?.Length != contest.Criteria.Count
-                || asked.Marks.Any(static it => it is < 0 or > BidRules.MaxMark)
+                : contest.Bids.All(it => it.Node != request.Unit) ? ActivityRefusals.BidUnknown
+                : contest.Marks.Any(it => it.Unit == request.Unit && it.Juror == by.Member) ? ActivityRefusals.BidMarked
+                : request.Marks?.Length != contest.Criteria.Count
+                || request.Marks.Any(static it => it is < 0 or > BidRules.MaxMark)
                     ? ActivityRefusals.BidMarkRange
                 : row.Lock()
                     .TellDesk(row.Node)
                     .Tell(by.Member, NoticeKinds.Desk, row.Node)
                     .Must(
-                        $"insert into activity_mark (activity, node, member, marks, at) values ({id}, {asked.Unit}, {by.Member}, {string.Join(' ', asked.Marks)}, {now})"
+                        $"insert into activity_mark (activity, node, member, marks, at) values ({id}, {request.Unit}, {by.Member}, {string.Join(' ', request.Marks)}, {now})"
                     );
         });
 
     /// <summary>
     /// Not before everybody has marked or the time is up, so that nobody can be left out for the marks they gave.
     /// </summary>
-    public Task<Refusal?> Count(Actor by, string id, ActivityRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"count {id}", async now =>
+    public Task<Refusal?> Count(Actor by, string id, ActivityRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"count {id}", async now =>
         {
             if (await store.Organised(by, id) is not { } row)
             {

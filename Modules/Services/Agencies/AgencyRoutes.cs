@@ -18,43 +18,43 @@ public sealed class AgencyRoutes : IRoutes
             Answers.Ok(await directory.For(by, cancellation))
         );
         api.MapLazyPost("/agencies", Add);
-        api.MapLazyPost("/agencies/{id}", async (string id, ChangeAgency asked, Acting by, AgencyService agencies) =>
-            Answers.Done(await agencies.Change(by, id, asked))
+        api.MapLazyPost("/agencies/{id}", async (string id, ChangeAgency request, Acting by, AgencyService agencies) =>
+            Answers.Done(await agencies.Change(by, id, request))
         );
         api.MapLazyPost(
             "/agencies/{id}/services",
-            async (string id, SetAgencyService asked, Acting by, AgencyService agencies) =>
-                Answers.Done(await agencies.SetService(by, id, asked))
+            async (string id, SetAgencyService request, Acting by, AgencyService agencies) =>
+                Answers.Done(await agencies.SetService(by, id, request))
         );
         api.MapLazyPost(
             "/agencies/{id}/contacts",
-            async (string id, SetAgencyContact asked, Acting by, AgencyService agencies) =>
-                Answers.Done(await agencies.SetContact(by, id, asked))
+            async (string id, SetAgencyContact request, Acting by, AgencyService agencies) =>
+                Answers.Done(await agencies.SetContact(by, id, request))
         );
         api.MapLazyPost(
             "/agencies/{id}/links",
-            async (string id, LinkContact asked, Acting by, AgencyService agencies) =>
+            async (string id, LinkContact request, Acting by, AgencyService agencies) =>
                 Answers.Done(
-                    CaseCodes.SecretOf(asked.Code) is var secret && secret is null && asked.Code is not null
+                    CaseCodes.SecretOf(request.Code) is var secret && secret is null && request.Code is not null
                         ? Rulebook.Invalid
-                        : await agencies.Link(by, id, asked.RequestId, asked.Contact, secret)
+                        : await agencies.Link(by, id, request.RequestId, request.Contact, secret)
                 )
         );
         api.MapLazyPost(
                 "/agency-link/replace",
-                (ReplaceCode asked, HttpContext context, AgencyDoor door, AgencyLinks links) =>
-                    door.Act(context, asked.Code, async contact =>
-                        CaseCodes.SecretOf(asked.Next) is { } secret
-                            ? await links.Replace(contact, asked.RequestId, CaseCodes.SecretOf(asked.Code)!, secret)
+                (ReplaceCode request, HttpContext context, AgencyDoor door, AgencyLinks links) =>
+                    door.Act(context, request.Code, async contact =>
+                        CaseCodes.SecretOf(request.Next) is { } secret
+                            ? await links.Replace(contact, request.RequestId, CaseCodes.SecretOf(request.Code)!, secret)
                             : Rulebook.Invalid
                     )
             )
             .AllowAnonymous();
     }
 
-    private static async Task<Answer<AddedAgency>> Add(AddAgency asked, Acting by, AgencyService agencies)
+    private static async Task<Answer<AddedAgency>> Add(AddAgency request, Acting by, AgencyService agencies)
     {
-        var outcome = await agencies.Add(by, asked);
+        var outcome = await agencies.Add(by, request);
         return outcome.Refusal ?? Answers.Ok(new AddedAgency(outcome.Result));
     }
 }

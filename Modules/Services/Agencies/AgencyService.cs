@@ -50,76 +50,76 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
     private const int MaxPapers = 20;
     private const int MaxDays = 365;
 
-    public Task<CommandOutcome> Add(Actor by, AddAgency asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"agency {asked.Node}", async now =>
+    public Task<CommandOutcome> Add(Actor by, AddAgency request) =>
+        commands.RunFor(by.Member, request.RequestId, $"agency {request.Node}", async now =>
         {
-            if (!AgencyDirectory.KeptBy(by).Contains(asked.Node))
+            if (!AgencyDirectory.KeptBy(by).Contains(request.Node))
             {
                 return AgencyRefusals.Keeper;
             }
 
-            if (asked.Kind is not { } kind || !Enum.IsDefined(kind) || Texts.Required(() => asked.Name) is not { } name)
+            if (request.Kind is not { } kind || !Enum.IsDefined(kind) || Texts.Required(() => request.Name) is not { } name)
             {
                 return AgencyRefusals.Values;
             }
 
             var id = Ids.New("ag-");
-            Sql listed = $"select count(*) from agency where node = {asked.Node} and removed_at is null";
+            Sql listed = $"select count(*) from agency where node = {request.Node} and removed_at is null";
             return await database.First<long>(listed) >= Max
                 ? AgencyRefusals.Full
                 : new Changes()
                     .Answer(id)
-                    .Audit(AgencyActions.Change, asked.Node!, id)
+                    .Audit(AgencyActions.Change, request.Node!, id)
                     .Must(
                         $"""
                         insert into agency (id, node, kind, name, position, created_at)
-                        select {id}, {asked.Node}, {kind}, {name}, (select coalesce(max(position), 0) + 1 from agency
-                            where node = {asked.Node}), {now} where ({listed}) < {Max}
+                        select {id}, {request.Node}, {kind}, {name}, (select coalesce(max(position), 0) + 1 from agency
+                            where node = {request.Node}), {now} where ({listed}) < {Max}
                         """
                     );
         });
 
-    public Task<Refusal?> Change(Actor by, string id, ChangeAgency asked) =>
-        Keep(by, id, asked.RequestId, AgencyActions.Change, async (agency, now) => asked.Removed
+    public Task<Refusal?> Change(Actor by, string id, ChangeAgency request) =>
+        Keep(by, id, request.RequestId, AgencyActions.Change, async (agency, now) => request.Removed
                 ? new Changes()
                     .Must($"update agency set removed_at = {now} where id = {id}")
                     .May($"delete from agency_contact where agency = {id}")
-            : asked.MovesUp ? await MoveUp(agency)
-            : Edits.Merge(asked, asked with { Name = agency.Name }, out var edit) is { } clash ? clash
+            : request.MovesUp ? await MoveUp(agency)
+            : Edits.Merge(request, request with { Name = agency.Name }, out var edit) is { } clash ? clash
             : Texts.Required(() => edit.Name) is { } name
                 ? new Changes().Must($"update agency set name = {name} where id = {id} and name = {agency.Name}")
             : AgencyRefusals.Values);
 
     /// <summary>A service that is removed stays readable in the cases that asked for it.</summary>
-    public Task<Refusal?> SetService(Actor by, string id, SetAgencyService asked) =>
-        Keep(by, id, asked.RequestId, AgencyActions.Change, async (agency, now) =>
+    public Task<Refusal?> SetService(Actor by, string id, SetAgencyService request) =>
+        Keep(by, id, request.RequestId, AgencyActions.Change, async (agency, now) =>
         {
-            var service = Array.Find(agency.Services, it => it.Id == asked.Id);
-            if (asked.Id is not null && service is null)
+            var service = Array.Find(agency.Services, it => it.Id == request.Id);
+            if (request.Id is not null && service is null)
             {
                 return Rulebook.NotFound;
             }
 
-            if (asked.Removed && asked.Id is not null)
+            if (request.Removed && request.Id is not null)
             {
-                return new Changes().Must($"update agency_service set removed_at = {now} where id = {asked.Id}");
+                return new Changes().Must($"update agency_service set removed_at = {now} where id = {request.Id}");
             }
 
             // The directory leaves out partners that have been removed.
             var allPartners = await database.First<string>(
-                $"select partners from agency_service where id = {asked.Id ?? ""}"
+                $"select partners from agency_service where id = {request.Id ?? ""}"
             ) ?? "";
             var serving = (await directory.Serving(agency.Node)).Select(static it => it.Id).ToArray();
             var stored = service is null
-                ? asked
-                : asked with
+                ? request
+                : request with
                 {
                     Name = service.Name,
                     Papers = service.Papers,
                     UsualDays = service.UsualDays,
                     Partners = [.. allPartners.Split('\n').Intersect(serving)],
                 };
-            if (Edits.Merge(asked, stored, out var edit) is { } clash)
+            if (Edits.Merge(request, stored, out var edit) is { } clash)
             {
                 return clash;
             }
@@ -137,12 +137,12 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
                 return AgencyRefusals.Values;
             }
 
-            return asked.Id is null && agency.Services.Length >= Max
+            return request.Id is null && agency.Services.Length >= Max
                 ? AgencyRefusals.Full
                 : new Changes().Must(
                     $"""
                     insert into agency_service (id, agency, name, papers, usual_days, partners, created_at)
-                    values ({asked.Id ?? Ids.New("sv-")}, {id}, {name}, {string.Join('\n', papers)},
+                    values ({request.Id ?? Ids.New("sv-")}, {id}, {name}, {string.Join('\n', papers)},
                         {edit.UsualDays}, {string.Join('\n', partners)}, {now})
                     on conflict (id) do update set name = excluded.name, papers = excluded.papers,
                         usual_days = excluded.usual_days, partners = excluded.partners
@@ -154,28 +154,28 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
         });
 
     /// <summary>A link is personal, so it ends when the contact gets another name.</summary>
-    public Task<Refusal?> SetContact(Actor by, string id, SetAgencyContact asked) =>
-        Keep(by, id, asked.RequestId, AgencyActions.Change, (agency, now) =>
+    public Task<Refusal?> SetContact(Actor by, string id, SetAgencyContact request) =>
+        Keep(by, id, request.RequestId, AgencyActions.Change, (agency, now) =>
         {
-            var contact = Array.Find(agency.Contacts, it => it.Id == asked.Id);
+            var contact = Array.Find(agency.Contacts, it => it.Id == request.Id);
             return Task.FromResult(
-                asked.Id is not null && contact is null ? Rulebook.NotFound
-                : asked.Removed && asked.Id is not null
-                    ? new Changes().Must($"delete from agency_contact where id = {asked.Id}")
-                : Edits.Merge(asked, asked with { Name = contact?.Name, Phone = contact?.Phone }, out var edit)
+                request.Id is not null && contact is null ? Rulebook.NotFound
+                : request.Removed && request.Id is not null
+                    ? new Changes().Must($"delete from agency_contact where id = {request.Id}")
+                : Edits.Merge(request, request with { Name = contact?.Name, Phone = contact?.Phone }, out var edit)
                     is { } clash
                     ? clash
                 : (Texts.Required(() => edit.Name), Texts.Optional(() => edit.Phone)) is not ({ } name, { } phone)
                     ? AgencyRefusals.Values
-                : asked.Id is null && agency.Contacts.Length >= Max ? AgencyRefusals.Full
+                : request.Id is null && agency.Contacts.Length >= Max ? AgencyRefusals.Full
                 : new Changes()
                     .May(
-                        $"update agency_contact set secret = null, linked_at = null, linked_by = null where id = {asked.Id ?? ""} and name <> {name}"
+                        $"update agency_contact set secret = null, linked_at = null, linked_by = null where id = {request.Id ?? ""} and name <> {name}"
                     )
                     .Must(
                         $"""
                         insert into agency_contact (id, agency, name, phone, created_at)
-                        values ({asked.Id ?? Ids.New("ap-")}, {id}, {name}, {phone}, {now})
+                        values ({request.Id ?? Ids.New("ap-")}, {id}, {name}, {phone}, {now})
                         on conflict (id) do update set name = excluded.name, phone = excluded.phone
                         where agency_contact.name = {contact?.Name ?? ""} and agency_contact.phone = {contact?.Phone
                             ?? ""}

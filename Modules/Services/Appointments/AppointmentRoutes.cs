@@ -22,29 +22,29 @@ public sealed class AppointmentRoutes : IRoutes
             .Shows(Shown.SignUp);
         api.MapLazyPost(
                 "/duty-days/{id}/book",
-                async (string id, BookSlot asked, Acting by, AppointmentService slots) =>
-                    ActivityRoutes.Made(await slots.Book(by, id, asked))
+                async (string id, BookSlot request, Acting by, AppointmentService slots) =>
+                    ActivityRoutes.Made(await slots.Book(by, id, request))
             )
             .Creates();
         api.MapLazyPost(
             "/duty-days/{id}/wait",
-            async (string id, WaitForSlot asked, Acting by, AppointmentService slots) =>
-                Answers.Done(await slots.Wait(by, id, asked))
+            async (string id, WaitForSlot request, Acting by, AppointmentService slots) =>
+                Answers.Done(await slots.Wait(by, id, request))
         );
         api.MapLazyPost(
             "/appointments/{id}/cancel",
-            async (string id, ActivityRequest asked, Acting by, AppointmentService slots) =>
-                Answers.Done(await slots.Cancel(by, id, asked))
+            async (string id, ActivityRequest request, Acting by, AppointmentService slots) =>
+                Answers.Done(await slots.Cancel(by, id, request))
         );
         api.MapLazyPost(
             "/appointments/{id}/papers",
-            async (string id, TickPapers asked, Acting by, AppointmentService slots) =>
-                Answers.Done(await slots.Tick(by, id, asked))
+            async (string id, TickPapers request, Acting by, AppointmentService slots) =>
+                Answers.Done(await slots.Tick(by, id, request))
         );
         api.MapLazyPost(
             "/appointments/{id}/dispute",
-            async (string id, DisputeNoShow asked, Acting by, NoShows noShows) =>
-                Answers.Done(await noShows.Dispute(by, id, asked))
+            async (string id, DisputeNoShow request, Acting by, NoShows noShows) =>
+                Answers.Done(await noShows.Dispute(by, id, request))
         );
     }
 }

@@ -29,22 +29,22 @@ public sealed class AppointmentService(
     private static readonly TimeSpan RingsEvery = TimeSpan.FromMinutes(10);
 
     /// <summary>Answers the appointment's id.</summary>
-    public async Task<CommandOutcome> Book(Actor by, string duty, BookSlot asked) =>
+    public async Task<CommandOutcome> Book(Actor by, string duty, BookSlot request) =>
         // Most taps of a rush end after this one read.
         await database.First<string>(
             $"""
             select a.node from appointment p join agency a on a.id = p.agency where p.duty = {duty}
-                and p.starts_at = {asked.At} and p.{DutyDayRow.Holds} and p.member <> {by.Member}
+                and p.starts_at = {request.At} and p.{DutyDayRow.Holds} and p.member <> {by.Member}
             """
         )
             is { } node
         && by.Path.Contains($"/{node}/", StringComparison.Ordinal)
             ? new CommandOutcome(AppointmentRefusals.SlotTaken, "")
-            : await Take(by, duty, asked);
+            : await Take(by, duty, request);
 
     /// <summary>Everybody who waits is told, and nothing is kept for them: the first tap wins.</summary>
-    public Task<Refusal?> Cancel(Actor by, string id, ActivityRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now =>
+    public Task<Refusal?> Cancel(Actor by, string id, ActivityRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"cancel {id}", async now =>
         {
             if (await appointments.Read($"p.id = {id} and p.member = {by.Member}") is not [var row])
             {
@@ -81,26 +81,26 @@ public sealed class AppointmentService(
                 .Then(await notices.Send(notice, waiting, urgency: hasRung ? Urgency.Soon : Urgency.Alarm));
         });
 
-    public Task<Refusal?> Wait(Actor by, string duty, WaitForSlot asked) =>
-        commands.Run(by.Member, asked.RequestId, $"wait {duty} {asked.Waits}", async now => await appointments.Visible(
+    public Task<Refusal?> Wait(Actor by, string duty, WaitForSlot request) =>
+        commands.Run(by.Member, request.RequestId, $"wait {duty} {request.Waits}", async now => await appointments.Visible(
                 by,
                 duty
             )
                 is not { } day
                 ? Rulebook.NotFound
-            : !asked.Waits
+            : !request.Waits
                 ? new Changes().May($"delete from appointment_wait where duty = {duty} and member = {by.Member}")
             : !day.IsOpenAt(now) ? AppointmentRefusals.DutyOver
             : new Changes().May(
                 $"insert into appointment_wait (duty, member, at) values ({duty}, {by.Member}, {now}) on conflict do nothing"
             ));
 
-    public Task<Refusal?> Tick(Actor by, string id, TickPapers asked) =>
-        commands.Run(by.Member, asked.RequestId, $"tick {id}", async _ =>
+    public Task<Refusal?> Tick(Actor by, string id, TickPapers request) =>
+        commands.Run(by.Member, request.RequestId, $"tick {id}", async _ =>
             await appointments.Read($"p.id = {id} and p.member = {by.Member}") is not [var row]
                 ? Rulebook.NotFound
                 : new Changes().Must(
-                    $"update appointment set ticked = {string.Join('\n', row.PaperList.Intersect(asked.Papers ?? []))} where id = {id}"
+                    $"update appointment set ticked = {string.Join('\n', row.PaperList.Intersect(request.Papers ?? []))} where id = {id}"
                 )
         );
 
@@ -131,22 +131,22 @@ public sealed class AppointmentService(
             """
         );
 
-    private Task<CommandOutcome> Take(Actor by, string duty, BookSlot asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"book {duty} {asked.At}", async now =>
+    private Task<CommandOutcome> Take(Actor by, string duty, BookSlot request) =>
+        commands.RunFor(by.Member, request.RequestId, $"book {duty} {request.At}", async now =>
         {
             if (await appointments.Visible(by, duty) is not { } day)
             {
                 return Rulebook.NotFound;
             }
 
-            if (day.CancelledAt is not null || asked.At <= now.Ms() || day.Slots.All(it => it.Ms() != asked.At))
+            if (day.CancelledAt is not null || request.At <= now.Ms() || day.Slots.All(it => it.Ms() != request.At))
             {
                 return AppointmentRefusals.DutyOver;
             }
 
             if (
                 await database.First<(string Id, string Member)?>(
-                    $"select id, member from appointment where duty = {duty} and starts_at = {asked.At} and {DutyDayRow.Holds}"
+                    $"select id, member from appointment where duty = {duty} and starts_at = {request.At} and {DutyDayRow.Holds}"
                 )
                 is var (had, holder)
             )
@@ -156,7 +156,7 @@ public sealed class AppointmentService(
 
             var (id, own) = (Ids.New("ap-"), await appointments.Of(by.Member, now));
             var (time, max) = (
-                new TimeRange(asked.At.Moment(), asked.At.Moment().AddMinutes(day.SlotMinutes)),
+                new TimeRange(request.At.Moment(), request.At.Moment().AddMinutes(day.SlotMinutes)),
                 Allowance.Of(appointments.LimitedUntil(own, now))
             );
             TimeRange[] open =
@@ -177,13 +177,13 @@ public sealed class AppointmentService(
                     ? max == 1 ? AppointmentRefusals.AppointmentsLimited
                         : AppointmentRefusals.AppointmentsOpen
                 : open.Any(time.Overlaps) ? AppointmentRefusals.Overlaps
-                : asked.Service is not null
-                && (await appointments.Services([day.Agency]))[day.Agency].All(it => it.Id != asked.Service)
+                : request.Service is not null
+                && (await appointments.Services([day.Agency]))[day.Agency].All(it => it.Id != request.Service)
                     ? AppointmentRefusals.Service
                 // The person is locked too, so that their taps on different days are counted one after the other.
                 : day.Lock()
                     .Must($"update member set version = version where id = {by.Member}")
-                    .Then(Insert(id, duty, day.Agency, by.Member, asked.Service, time, now))
+                    .Then(Insert(id, duty, day.Agency, by.Member, request.Service, time, now))
                     .Must(
                         $"update appointment set at = at where id = {id} and (select count(*) {others}) < {max} and not exists (select 1 {others} and starts_at < {time.To} and ends_at > {time.From})"
                     )

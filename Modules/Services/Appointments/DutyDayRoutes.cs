@@ -21,17 +21,17 @@ public sealed class DutyDayRoutes : IRoutes
     {
         api.MapLazyGet("/rotas", async (Acting by, RotaQueries duties) => Answers.Ok(await duties.Boards(by)))
             .Shows(Shown.Office);
-        api.MapLazyPost("/nodes/{id}/rota", async (string id, SetRota asked, Acting by, DutyRota rota) =>
-            Answers.Done(await rota.Set(by, id, asked))
+        api.MapLazyPost("/nodes/{id}/rota", async (string id, SetRota request, Acting by, DutyRota rota) =>
+            Answers.Done(await rota.Set(by, id, request))
         );
-        api.MapLazyPost("/duty-days", async (AddDutyDay asked, Acting by, DutyDays days) =>
-            Answers.Done(await days.Add(DutyCaller.Of(by), asked))
+        api.MapLazyPost("/duty-days", async (AddDutyDay request, Acting by, DutyDays days) =>
+            Answers.Done(await days.Add(DutyCaller.Of(by), request))
         );
-        api.MapLazyPost("/duty-days/{id}/cancel", async (string id, ReasonedRequest asked, Acting by, DutyDays days) =>
-            Answers.Done(await days.Cancel(DutyCaller.Of(by), id, asked))
+        api.MapLazyPost("/duty-days/{id}/cancel", async (string id, ReasonedRequest request, Acting by, DutyDays days) =>
+            Answers.Done(await days.Cancel(DutyCaller.Of(by), id, request))
         );
-        api.MapLazyPost("/duty-days/{id}/swap", async (string id, SwapDuty asked, Acting by, DutyDays days) =>
-            Answers.Done(await days.Swap(DutyCaller.Of(by), id, asked))
+        api.MapLazyPost("/duty-days/{id}/swap", async (string id, SwapDuty request, Acting by, DutyDays days) =>
+            Answers.Done(await days.Swap(DutyCaller.Of(by), id, request))
         );
         api.MapLazyGet("/duty-days/{id}/visitors", async (string id, Acting by, NoShows noShows, Looks looks) =>
                 Answers.Found(await Visitors(DutyCaller.Of(by), id, noShows, looks))
@@ -39,25 +39,25 @@ public sealed class DutyDayRoutes : IRoutes
             .Shows(Shown.SignUp);
         api.MapLazyPost(
             "/appointments/{id}/no-show",
-            async (string id, EnterNoShow asked, Acting by, NoShows noShows) =>
-                Answers.Done(await noShows.Enter(DutyCaller.Of(by), id, asked))
+            async (string id, EnterNoShow request, Acting by, NoShows noShows) =>
+                Answers.Done(await noShows.Enter(DutyCaller.Of(by), id, request))
         );
 
         var linked = api.MapGroup("/agency-duty").AllowAnonymous();
         linked
-            .MapLazyPost("/read", (ReadDuty asked, AgencyDoor door, RotaQueries duties, HttpContext context) =>
-                door.Read<DutyBoard>(context, asked.Code, async contact => await duties.Board(contact))
+            .MapLazyPost("/read", (ReadDuty request, AgencyDoor door, RotaQueries duties, HttpContext context) =>
+                door.Read<DutyBoard>(context, request.Code, async contact => await duties.Board(contact))
             )
             .Shows(Shown.Office);
         linked.MapLazyPost(
             "/visitors",
-            (ReadDuty asked, AgencyDoor door, NoShows noShows, Looks looks, HttpContext context) =>
-                door.Read(context, asked.Code, contact =>
-                    Visitors(DutyCaller.Of(contact), asked.Id ?? "", noShows, looks)
+            (ReadDuty request, AgencyDoor door, NoShows noShows, Looks looks, HttpContext context) =>
+                door.Read(context, request.Code, contact =>
+                    Visitors(DutyCaller.Of(contact), request.Id ?? "", noShows, looks)
                 )
         );
         linked.MapLazyPost("/add", (ByLink<AddDutyDay> sent, AgencyDoor door, DutyDays days, HttpContext context) =>
-            Act(sent, door, context, (by, _, asked) => days.Add(by, asked))
+            Act(sent, door, context, (by, _, request) => days.Add(by, request))
         );
         linked.MapLazyPost(
             "/cancel",
@@ -81,7 +81,7 @@ public sealed class DutyDayRoutes : IRoutes
         Func<DutyCaller, string, T, Task<Refusal?>> act
     ) =>
         door.Act(context, sent.Code, async contact =>
-            sent.Asked is { } asked ? await act(DutyCaller.Of(contact), sent.Id ?? "", asked) : Rulebook.Invalid
+            sent.Asked is { } requested ? await act(DutyCaller.Of(contact), sent.Id ?? "", requested) : Rulebook.Invalid
         );
 
     /// <summary>No names are shown unless the look is on record.</summary>

@@ -90,22 +90,22 @@ public sealed class NoShows(
     }
 
     /// <summary>The row keeps who entered it. A line in the audit would let an officer guess whose it is.</summary>
-    public Task<Refusal?> Enter(DutyCaller by, string id, EnterNoShow asked) =>
-        commands.Run(by.Id, asked.RequestId, $"no-show {id} {asked.Missed}", async now => await appointments.Read(
+    public Task<Refusal?> Enter(DutyCaller by, string id, EnterNoShow request) =>
+        commands.Run(by.Id, request.RequestId, $"no-show {id} {request.Missed}", async now => await appointments.Read(
                 $"p.id = {id} and p.{DutyDayRow.Holds} and {SeenBy(by)}"
             )
                 is not [var row]
             || !by.SpeaksFor(row.Agency, row.Node)
                 ? Rulebook.NotFound
-            : (await Names(by, [row.Member])).Count == 0 ? await EnterUnseen(by, row, asked.Missed, now)
-            : asked.Missed == (row.State == AppointmentState.NoShow) ? new Changes()
-            : asked.Missed && (row.State != AppointmentState.Booked || !IsToday(row, now))
+            : (await Names(by, [row.Member])).Count == 0 ? await EnterUnseen(by, row, request.Missed, now)
+            : request.Missed == (row.State == AppointmentState.NoShow) ? new Changes()
+            : request.Missed && (row.State != AppointmentState.Booked || !IsToday(row, now))
                 ? AppointmentRefusals.NoShowDay
-            : await Record(by, row, asked.Missed, now));
+            : await Record(by, row, request.Missed, now));
 
     /// <summary>有误, as a case at the directory's desk, because a correction would go to the person's branch.</summary>
-    public Task<Refusal?> Dispute(Actor by, string id, DisputeNoShow asked) =>
-        commands.Run(by.Member, asked.RequestId, $"dispute {id}", async now =>
+    public Task<Refusal?> Dispute(Actor by, string id, DisputeNoShow request) =>
+        commands.Run(by.Member, request.RequestId, $"dispute {id}", async now =>
         {
             if (await appointments.Read($"p.id = {id} and p.member = {by.Member}") is not [var row])
             {
@@ -134,7 +134,7 @@ public sealed class NoShows(
                     row.Node,
                     DecidedWithin,
                     TitleOf(row),
-                    asked.Reason ?? "",
+                    request.Reason ?? "",
                     [CaseParty.Of(by), .. barred.Select(CaseParty.Barred)]
                 ),
                 now,

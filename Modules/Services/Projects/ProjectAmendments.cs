@@ -24,15 +24,15 @@ public sealed class ProjectAmendments(
     HubCalendar calendar
 ) : IFeature
 {
-    public Task<Refusal?> Correct(Actor by, string id, CorrectProject asked) =>
-        commands.Run(by.Member, asked.RequestId, $"correct {id}", async now => await projects.Visible(by, id)
+    public Task<Refusal?> Correct(Actor by, string id, CorrectProject request) =>
+        commands.Run(by.Member, request.RequestId, $"correct {id}", async now => await projects.Visible(by, id)
                 is not { } row
             || !Hosts.ActsFor(by, row.Node)
                 ? Rulebook.NotFound
             : row.State == ProjectState.Withdrawn ? ProjectRefusals.Changed
             : Edits.Merge(
-                asked,
-                asked with
+                request,
+                request with
                 {
                     Title = row.Title,
                     About = row.About,
@@ -77,12 +77,12 @@ public sealed class ProjectAmendments(
                     {
                         Was = string.Join('\n', was).Trim(),
                         Node = row.Unit,
-                    }.By(by, asked.Reason, now)
+                    }.By(by, request.Reason, now)
                 ));
 
     /// <summary>One that was withdrawn is free to claim again. One that was reported done runs on with its unit.</summary>
-    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack asked) =>
-        commands.Run(by.Member, asked.RequestId, $"reopen {id}", async now =>
+    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack request) =>
+        commands.Run(by.Member, request.RequestId, $"reopen {id}", async now =>
         {
             if (
                 await projects.Visible(by, id) is not { } row
@@ -98,7 +98,7 @@ public sealed class ProjectAmendments(
             return row.State is not (ProjectState.Done or ProjectState.Withdrawn) ? AmendmentRefusals.Nothing
                 : !row.MayReopen(by) ? ProjectRefusals.UnitOnly
                 : await database.First<long>(ended) > 0 ? ProjectRefusals.NodeEnded
-                : note.By(by, asked.Reason, now)
+                : note.By(by, request.Reason, now)
                     .Audit(ProjectActions.Reopen, row.Unit ?? row.Node, id)
                     .Then(
                         row.State == ProjectState.Done
@@ -106,7 +106,7 @@ public sealed class ProjectAmendments(
                             : row.Becomes(
                                 ProjectState.Free,
                                 ProjectEntryKind.Freed,
-                                PlainText.Clean(asked.Reason, lines: true),
+                                PlainText.Clean(request.Reason, lines: true),
                                 now
                             )
                     );
@@ -122,7 +122,7 @@ public sealed class ProjectAmendments(
                             await due.RunOn(
                                 done,
                                 ProjectEntryKind.Progress,
-                                PlainText.Clean(asked.Reason, lines: true),
+                                PlainText.Clean(request.Reason, lines: true),
                                 calendar.DateOf(at),
                                 at
                             )

@@ -23,13 +23,13 @@ public sealed class ProjectClock(
     public async Task RecountDeadlines()
     {
         Sql last = $"(select max(e.at) from project_entry e where e.project = project.id)";
-        Sql asked = $"{last} - case when step is null then {(long)Night.TotalMilliseconds} else 0 end";
+        Sql requested = $"{last} - case when step is null then {(long)Night.TotalMilliseconds} else 0 end";
         await new StoredDeadline($"project", $"due_at", last, $"state = 'Running' and step is null").Recount(
             database,
             workingDays,
             QuietDays
         );
-        await new StoredDeadline($"project", $"due_at", asked, $"state = 'Asked'").Recount(
+        await new StoredDeadline($"project", $"due_at", requested, $"state = 'Asked'").Recount(
             database,
             workingDays,
             GraceDays
@@ -42,7 +42,7 @@ public sealed class ProjectClock(
         await JobTurn.Each(due, async row =>
         {
             // The days count from the asking, however late that is. Asked in the night after the tenth day, the unit has all of the next one.
-            var asked = row.Step is null && now - row.DueAt < Night ? row.DueAt!.Value.AddMilliseconds(-1) : now;
+            var requested = row.Step is null && now - row.DueAt < Night ? row.DueAt!.Value.AddMilliseconds(-1) : now;
             await commands.Run(
                 row.State == ProjectState.Running
                     ? row.Becomes(
@@ -50,7 +50,7 @@ public sealed class ProjectClock(
                             ProjectEntryKind.Asked,
                             "",
                             now,
-                            workingDays.EndOf(asked, GraceDays),
+                            workingDays.EndOf(requested, GraceDays),
                             row.Step
                         )
                         .Then(await Tell(row, ActivityNews.ProgressAsked, now))

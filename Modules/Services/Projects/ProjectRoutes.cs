@@ -19,8 +19,8 @@ public sealed class ProjectRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/projects", async (Acting by, ProjectQueries projects) => Answers.Ok(await projects.List(by)));
-        api.MapLazyPost("/projects", async (OfferProject asked, Acting by, ProjectService projects) =>
-                ActivityRoutes.Made(await projects.Offer(by, asked))
+        api.MapLazyPost("/projects", async (OfferProject request, Acting by, ProjectService projects) =>
+                ActivityRoutes.Made(await projects.Offer(by, request))
             )
             .Creates();
         api.MapLazyGet("/projects/{id}", async (string id, Acting by, ProjectQueries projects) =>
@@ -29,23 +29,23 @@ public sealed class ProjectRoutes : IRoutes
             .Shows(Shown.SignUp);
 
         var one = api.MapGroup("/projects/{id}");
-        one.MapLazyPost("/claim", async (string id, UnitRequest asked, Acting by, ProjectService projects) =>
-            Answers.Done(await projects.Claim(by, id, asked))
+        one.MapLazyPost("/claim", async (string id, UnitRequest request, Acting by, ProjectService projects) =>
+            Answers.Done(await projects.Claim(by, id, request))
         );
-        one.MapLazyPost("/report", async (string id, ReportProgress asked, Acting by, ProjectService projects) =>
-            Answers.Done(await projects.Report(by, id, asked))
+        one.MapLazyPost("/report", async (string id, ReportProgress request, Acting by, ProjectService projects) =>
+            Answers.Done(await projects.Report(by, id, request))
         );
-        one.MapLazyPost("/return", async (string id, ReasonedRequest asked, Acting by, ProjectService projects) =>
-            Answers.Done(await projects.Return(by, id, asked))
+        one.MapLazyPost("/return", async (string id, ReasonedRequest request, Acting by, ProjectService projects) =>
+            Answers.Done(await projects.Return(by, id, request))
         );
-        one.MapLazyPost("/decide", async (string id, DecideProject asked, Acting by, ProjectService projects) =>
-            Answers.Done(await projects.Decide(by, id, asked))
+        one.MapLazyPost("/decide", async (string id, DecideProject request, Acting by, ProjectService projects) =>
+            Answers.Done(await projects.Decide(by, id, request))
         );
-        one.MapLazyPost("/withdraw", async (string id, ReasonedRequest asked, Acting by, ProjectService projects) =>
-            Answers.Done(await projects.Withdraw(by, id, asked))
+        one.MapLazyPost("/withdraw", async (string id, ReasonedRequest request, Acting by, ProjectService projects) =>
+            Answers.Done(await projects.Withdraw(by, id, request))
         );
-        one.MapLazyPost("/join", async (string id, JoinProject asked, Acting by, ProjectService projects) =>
-            Answers.Done(await projects.Join(by, id, asked))
+        one.MapLazyPost("/join", async (string id, JoinProject request, Acting by, ProjectService projects) =>
+            Answers.Done(await projects.Join(by, id, request))
         );
         one.MapLazyGet("/roster", async (string id, Acting by, ProjectQueries projects, Showing showing) =>
                 ActivityRoutes.Looked(await projects.Roster(by, id), id, showing)
@@ -55,13 +55,13 @@ public sealed class ProjectRoutes : IRoutes
         one.MapLazyGet("/pictures/{picture}", Download).Produces<Stream>(contentType: Bytes);
         api.MapLazyPost(
             "/projects/{id}/correct",
-            async (string id, CorrectProject asked, Acting by, ProjectAmendments amendments) =>
-                Answers.Done(await amendments.Correct(by, id, asked))
+            async (string id, CorrectProject request, Acting by, ProjectAmendments amendments) =>
+                Answers.Done(await amendments.Correct(by, id, request))
         );
         api.MapLazyPost(
             "/projects/{id}/reopen",
-            async (string id, TakeStepBack asked, Acting by, ProjectAmendments amendments) =>
-                Answers.Done(await amendments.Reopen(by, id, asked))
+            async (string id, TakeStepBack request, Acting by, ProjectAmendments amendments) =>
+                Answers.Done(await amendments.Reopen(by, id, request))
         );
     }
 
@@ -93,7 +93,7 @@ public sealed class ProjectRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        using var turn = await allowance.AskAsync(
+        using var turn = await allowance.ReserveAsync(
             by.Actor.Member,
             context.Request.ContentLength ?? MediaStore.MaxBytes,
             ownLimit: false,

@@ -38,13 +38,13 @@ public sealed class ProjectService(
     private const int MaxPictures = 9;
 
     /// <summary>Answers the project's id.</summary>
-    public Task<CommandOutcome> Offer(Actor by, OfferProject asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"offer project {asked.Node}", now =>
+    public Task<CommandOutcome> Offer(Actor by, OfferProject request) =>
+        commands.RunFor(by.Member, request.RequestId, $"offer project {request.Node}", now =>
         {
             var (id, today) = (Ids.New("pj-"), calendar.DateOf(now));
             return Task.FromResult(
-                !Hosts.ActsFor(by, asked.Node) ? Rulebook.NotFound
-                : asked.Plan is not { Steps: { } steps } plan
+                !Hosts.ActsFor(by, request.Node) ? Rulebook.NotFound
+                : request.Plan is not { Steps: { } steps } plan
                 || Texts.Required(() => plan.Title) is not { } title
                 || Texts.Required(() => plan.About) is not { } about
                 || Texts.Optional(() => plan.Sites) is not { } sites
@@ -59,7 +59,7 @@ public sealed class ProjectService(
                     ? ProjectRefusals.Steps
                 : Insert(
                         id,
-                        asked.Node!,
+                        request.Node!,
                         new ProjectPlan(
                             title,
                             about,
@@ -71,33 +71,33 @@ public sealed class ProjectService(
                         now
                     )
                     .Answer(id)
-                    .Audit(ProjectActions.Offer, asked.Node!, id)
+                    .Audit(ProjectActions.Offer, request.Node!, id)
                     .TellOpenPages(ActivityNotices.Project, id)
             );
         });
 
-    public Task<Refusal?> Claim(Actor by, string id, UnitRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"claim {id} {asked.Unit}", async now =>
+    public Task<Refusal?> Claim(Actor by, string id, UnitRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"claim {id} {request.Unit}", async now =>
         {
-            Sql open = $"select count(*) from project where unit = {asked.Unit ?? ""} and state in {ProjectRow.Held}";
+            Sql open = $"select count(*) from project where unit = {request.Unit ?? ""} and state in {ProjectRow.Held}";
             return await projects.Visible(by, id) is not { } row
-                || (await hosts.Below(by, row.Node)).All(it => it.Id != asked.Unit)
+                || (await hosts.Below(by, row.Node)).All(it => it.Id != request.Unit)
                     ? Rulebook.NotFound
-                : row.IsHeld && row.Unit == asked.Unit ? new Changes()
+                : row.IsHeld && row.Unit == request.Unit ? new Changes()
                 : row.State != ProjectState.Free
                     ? row.IsHeld ? ProjectRefusals.Claimed
                         : ProjectRefusals.Changed
                 : await database.First<long>(open) >= MaxOpen ? ProjectRefusals.ProjectsOpen
                 // Locks the unit, so that its claims of different projects are counted one after the other.
                 : new Changes()
-                    .Must($"update node set name = name where id = {asked.Unit} and dissolved_at is null")
-                    .Then(await RunOn(row with { Unit = asked.Unit }, ProjectEntryKind.Claimed, "", now))
+                    .Must($"update node set name = name where id = {request.Unit} and dissolved_at is null")
+                    .Then(await RunOn(row with { Unit = request.Unit }, ProjectEntryKind.Claimed, "", now))
                     .Must($"update project set version = version where id = {id} and ({open}) <= {MaxOpen}")
-                    .Audit(ProjectActions.Claim, asked.Unit!, id);
+                    .Audit(ProjectActions.Claim, request.Unit!, id);
         });
 
-    public Task<Refusal?> Report(Actor by, string id, ReportProgress asked) =>
-        commands.Run(by.Member, asked.RequestId, $"report {id}", async now =>
+    public Task<Refusal?> Report(Actor by, string id, ReportProgress request) =>
+        commands.Run(by.Member, request.RequestId, $"report {id}", async now =>
         {
             if (await projects.Visible(by, id) is not { } row || !row.IsHeldBy(by))
             {
@@ -110,9 +110,9 @@ public sealed class ProjectService(
                 return ProjectRefusals.Changed;
             }
 
-            var (today, pictures) = (calendar.DateOf(now), asked.Pictures ?? []);
+            var (today, pictures) = (calendar.DateOf(now), request.Pictures ?? []);
             if (
-                Texts.Required(() => asked.Text) is not { } text
+                Texts.Required(() => request.Text) is not { } text
                 || pictures.Length is 0 or > MaxPictures
                 || !pictures.All(RequestId.IsValid)
                 || pictures.Length
@@ -127,9 +127,9 @@ public sealed class ProjectService(
                 return ProjectRefusals.Report;
             }
 
-            var upTo = asked.Step && row.Step > today ? row.Step.Value : today;
+            var upTo = request.Step && row.Step > today ? row.Step.Value : today;
             return (
-                asked.Done
+                request.Done
                     ? row.Becomes(ProjectState.Done, ProjectEntryKind.Done, text, now)
                     : await due.RunOn(row, ProjectEntryKind.Progress, text, upTo, now)
             )
@@ -142,18 +142,18 @@ public sealed class ProjectService(
                 .Audit(ProjectActions.Report, row.Unit!, id);
         });
 
-    public Task<Refusal?> Return(Actor by, string id, ReasonedRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"return {id}", async now => await projects.Visible(by, id)
+    public Task<Refusal?> Return(Actor by, string id, ReasonedRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"return {id}", async now => await projects.Visible(by, id)
                 is not { } row
             || !row.IsHeldBy(by)
                 ? Rulebook.NotFound
-            : Texts.Required(() => asked.Reason) is not { } reason ? ActivityRefusals.Reason
+            : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
             : row.Becomes(ProjectState.Free, ProjectEntryKind.Returned, reason, now)
                 .Audit(ProjectActions.Return, row.Unit!, id)
                 .Then(await due.Tell(row, ActivityNews.ProjectReturned, now, reason)));
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideProject asked) =>
-        commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.Free}", async now => await projects.Visible(
+    public Task<Refusal?> Decide(Actor by, string id, DecideProject request) =>
+        commands.Run(by.Member, request.RequestId, $"decide {id} {request.Free}", async now => await projects.Visible(
                 by,
                 id
             )
@@ -161,9 +161,9 @@ public sealed class ProjectService(
             || !row.IsAbove(by)
                 ? Rulebook.NotFound
             : row.State != ProjectState.Overdue ? ProjectRefusals.Changed
-            : Texts.Required(() => asked.Reason) is not { } reason ? ActivityRefusals.Reason
+            : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
             : (
-                asked.Free
+                request.Free
                     ? row.Becomes(ProjectState.Free, ProjectEntryKind.Freed, reason, now)
                         .Then(await due.Tell(row, ActivityNews.ProjectFreed, now, reason))
                     : await RunOn(row, ProjectEntryKind.Kept, reason, now)
@@ -171,24 +171,24 @@ public sealed class ProjectService(
                 .TellDesk(row.Node)
                 .Audit(ProjectActions.Decide, row.Node, id));
 
-    public Task<Refusal?> Withdraw(Actor by, string id, ReasonedRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async now => await projects.Visible(by, id)
+    public Task<Refusal?> Withdraw(Actor by, string id, ReasonedRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"withdraw {id}", async now => await projects.Visible(by, id)
                 is not { } row
             || !Hosts.Organises(by, row.Path)
                 ? Rulebook.NotFound
             : row.State is ProjectState.Done or ProjectState.Withdrawn ? ProjectRefusals.Changed
-            : Texts.Required(() => asked.Reason) is not { } reason ? ActivityRefusals.Reason
+            : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
             : row.Becomes(ProjectState.Withdrawn, ProjectEntryKind.Withdrawn, reason, now)
                 .Audit(ProjectActions.Withdraw, row.Node, id)
                 .Then(await due.Tell(row, ActivityNews.ProjectWithdrawn, now, reason)));
 
     /// <summary>The places are counted inside the transaction.</summary>
-    public Task<Refusal?> Join(Actor by, string id, JoinProject asked) =>
-        commands.Run(by.Member, asked.RequestId, $"join {id} {asked.Joins}", async now =>
+    public Task<Refusal?> Join(Actor by, string id, JoinProject request) =>
+        commands.Run(by.Member, request.RequestId, $"join {id} {request.Joins}", async now =>
         {
             var changes = new Changes().TellOpenPages(ActivityNotices.Project, id);
             return await projects.Visible(by, id) is not { } row ? Rulebook.NotFound
-                : !asked.Joins ? changes.May($"delete from project_place where project = {id} and member = {by.Member}")
+                : !request.Joins ? changes.May($"delete from project_place where project = {id} and member = {by.Member}")
                 : await projects.HasPlace(by.Member, id) ? new Changes()
                 : !row.IsHeld ? ActivityRefusals.NotOpen
                 : row.Taken >= row.Places ? ProjectRefusals.Full

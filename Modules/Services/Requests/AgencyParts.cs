@@ -57,31 +57,31 @@ public sealed class AgencyParts(HubDatabase database, CaseService cases, CaseSto
         return new AgencyPartsView(contact.Name, contact.AgencyName, Array.ConvertAll(files, PartOf));
     }
 
-    public async Task<Refusal?> Answer(LinkedContact contact, AnswerPart asked)
+    public async Task<Refusal?> Answer(LinkedContact contact, AnswerPart request)
     {
         await Turn.WaitAsync();
         try
         {
             return await cases.Act(
                 CallerOf(contact),
-                asked.Case ?? "",
-                asked.RequestId,
+                request.Case ?? "",
+                request.RequestId,
                 $"part {contact.Agency}",
                 file =>
                     Task.FromResult(
                         (
-                            asked.Answer is null
+                            request.Answer is null
                                 ? file.Take(
                                     new TakeCaseStep(
-                                        asked.RequestId,
+                                        request.RequestId,
                                         CaseStep.Write,
-                                        asked.Text,
+                                        request.Text,
                                         contact.Agency,
                                         null,
                                         null
                                     )
                                 )
-                                : Parts.Answer(file, file.Me!, asked.Answer, () => asked.Text)
+                                : Parts.Answer(file, file.Me!, request.Answer, () => request.Text)
                         ) ?? new Changes()
                     )
             );

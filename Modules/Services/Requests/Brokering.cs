@@ -50,7 +50,7 @@ public sealed class Brokering(
         }
 
         var agencies =
-            file.Row.IsRunning && file.AskHandle() is null ? await directory.Serving(request.Node, cancellation) : null;
+            file.Row.IsRunning && file.AuthorizeHandle() is null ? await directory.Serving(request.Node, cancellation) : null;
         return new ServiceRequestView(
             AgencyDirectory.Lines(request.Papers),
             !file.Party(CaseParty.Filer)!.IsUnnamed,
@@ -70,17 +70,17 @@ public sealed class Brokering(
     }
 
     /// <summary>An agency that has answered is asked anew. One that is being waited for keeps its clock.</summary>
-    public Task<Refusal?> Send(Actor by, string id, SendParts asked) =>
-        Broker(by, id, asked.RequestId, "send", async (file, node) =>
+    public Task<Refusal?> Send(Actor by, string id, SendParts request) =>
+        Broker(by, id, request.RequestId, "send", async (file, node) =>
         {
-            var wanted = (asked.Agencies ?? []).Distinct().ToArray();
+            var wanted = (request.Agencies ?? []).Distinct().ToArray();
             var agencies = Array.FindAll(await directory.Serving(node), it => wanted.Contains(it.Id));
             if (wanted is [] || agencies.Length < wanted.Length)
             {
                 return ServiceRefusals.PartAgencies;
             }
 
-            if (Texts.Required(() => asked.Text) is not { } text)
+            if (Texts.Required(() => request.Text) is not { } text)
             {
                 return CaseRefusals.Text;
             }
@@ -93,41 +93,41 @@ public sealed class Brokering(
 
             return Parts.Counted(file).Count() > Parts.Max
                 ? ServiceRefusals.PartAgencies
-                : ServiceKind.AskUnnamed(file, text);
+                : ServiceKind.ValidateUnnamed(file, text);
         });
 
-    public Task<Refusal?> Enter(Actor by, string id, EnterPartAnswer asked) =>
-        OnPart(by, id, asked.RequestId, "enter", asked.Agency, (file, part) =>
+    public Task<Refusal?> Enter(Actor by, string id, EnterPartAnswer request) =>
+        OnPart(by, id, request.RequestId, "enter", request.Agency, (file, part) =>
         {
             // Forms know minutes only. An answer older than the last one must not replace it.
             var since = Parts.Answers(file, part).Select(static it => it.Entry).LastOrDefault()?.At ?? file.Row.FiledAt;
             if (
-                Texts.Required(() => asked.Who) is not { } who
-                || asked.At > file.Now.ToUnixTimeMilliseconds()
-                || asked.At < since.Ms() - (since.Ms() % TimeSpan.MillisecondsPerMinute)
+                Texts.Required(() => request.Who) is not { } who
+                || request.At > file.Now.ToUnixTimeMilliseconds()
+                || request.At < since.Ms() - (since.Ms() % TimeSpan.MillisecondsPerMinute)
             )
             {
                 return ServiceRefusals.PartCall;
             }
 
-            var at = DateTimeOffset.FromUnixTimeMilliseconds(asked.At);
+            var at = DateTimeOffset.FromUnixTimeMilliseconds(request.At);
             file.Note(
                 "call",
                 Readers.All,
                 FormattableString.Invariant($"{part.Name} {who}，{at.ToOffset(days.Calendar.Offset):yyyy-MM-dd HH:mm}")
             );
-            return Parts.Answer(file, part, asked.Answer, () => asked.Text);
+            return Parts.Answer(file, part, request.Answer, () => request.Text);
         });
 
-    public Task<Refusal?> Drop(Actor by, string id, DropPart asked) =>
-        OnPart(by, id, asked.RequestId, "drop", asked.Agency, (file, part) =>
+    public Task<Refusal?> Drop(Actor by, string id, DropPart request) =>
+        OnPart(by, id, request.RequestId, "drop", request.Agency, (file, part) =>
         {
             if (!Parts.MayDrop(file, part))
             {
                 return ServiceRefusals.PartAnswered;
             }
 
-            if (Texts.Required(() => asked.Reason) is not { } reason)
+            if (Texts.Required(() => request.Reason) is not { } reason)
             {
                 return CaseRefusals.Text;
             }
@@ -137,18 +137,18 @@ public sealed class Brokering(
         });
 
     /// <summary>Only the filer decides about their name.</summary>
-    public Task<Refusal?> Name(CaseCaller by, string id, NameFiler asked) =>
-        cases.Act(by, id, asked.RequestId, "name", async file =>
+    public Task<Refusal?> Name(CaseCaller by, string id, NameFiler request) =>
+        cases.Act(by, id, request.RequestId, "name", async file =>
         {
             var refusal =
                 await Find(id) is null ? Rulebook.NotFound
                 : file.Me?.Role != PartyRole.Owner ? CaseRefusals.FilerOnly
                 : file.Row.IsRunning ? null
                 : CaseRefusals.MovedOn;
-            if (refusal is null && file.Me!.IsUnnamed == asked.Named)
+            if (refusal is null && file.Me!.IsUnnamed == request.Named)
             {
-                file.Join(file.Me with { IsUnnamed = !asked.Named });
-                file.Note(asked.Named ? "named" : "unnamed", Readers.All);
+                file.Join(file.Me with { IsUnnamed = !request.Named });
+                file.Note(request.Named ? "named" : "unnamed", Readers.All);
             }
 
             return refusal ?? new Changes();

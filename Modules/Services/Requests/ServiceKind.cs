@@ -19,14 +19,14 @@ public sealed partial class ServiceKind(HubDatabase database) : IFeature, ICaseK
         {
             CaseStep.Answer => await Quote(file),
             CaseStep.Write when file.AtDesk && file.Party(file.Entries[^1].Readers) is { Role: PartyRole.Consulted } =>
-                AskUnnamed(file, file.Entries[^1].Text),
+                ValidateUnnamed(file, file.Entries[^1].Text),
             _ => null,
         } ?? new Changes();
 
     /// <summary>
     /// What is written for an agency is often copied from the request, and may still have the name in it.
     /// </summary>
-    internal static Refusal? AskUnnamed(CaseFile file, string text) =>
+    internal static Refusal? ValidateUnnamed(CaseFile file, string text) =>
         file.Party(CaseParty.Filer) is { IsUnnamed: true } filer && Folded.Names(text, filer.Name)
             ? ServiceRefusals.PartNamed
             : null;

@@ -48,29 +48,29 @@ public sealed class ServiceRequests(
     /// <summary>Who would read the request as it is written now.</summary>
     public async Task<(Refusal?, CaseReadership?)> Preview(
         Actor by,
-        FileServiceRequest asked,
+        FileServiceRequest request,
         CancellationToken cancellation = default
     )
     {
-        var (refusal, filing) = await Plan(by, asked, clock.Now());
+        var (refusal, filing) = await Plan(by, request, clock.Now());
         return refusal is not null ? (refusal, null)
             : await cases.Preview(by, filing!, cancellation) is { } readership ? (null, readership)
             : (CaseRefusals.NoDesk, null);
     }
 
     /// <summary>Answers the id of the case. A question or a code that comes again gives the same one.</summary>
-    public async Task<CommandOutcome> File(Actor by, FileServiceRequest asked)
+    public async Task<CommandOutcome> File(Actor by, FileServiceRequest request)
     {
         var outcome = await commands.RunFor(
             by.Member,
-            asked.RequestId,
-            $"service {asked.Service} {asked.Question}",
-            now => Decide(by, asked, now)
+            request.RequestId,
+            $"service {request.Service} {request.Question}",
+            now => Decide(by, request, now)
         );
         // The question has a log of its own. Where this fails the filer sends again, and only this is left to do.
         return
             outcome.Refusal is null
-            && asked.Question is { } question
+            && request.Question is { } question
             && (await grains.GetGrain<IConsultationGrain>(question).Submit(new GoOnAsRequest(by))).Refusal
                 is { } refusal
             && refusal != ConsultationRefusals.Moved
@@ -78,14 +78,14 @@ public sealed class ServiceRequests(
             : outcome;
     }
 
-    private async Task<Changes> Decide(Actor by, FileServiceRequest asked, DateTimeOffset now)
+    private async Task<Changes> Decide(Actor by, FileServiceRequest request, DateTimeOffset now)
     {
-        var (refusal, filing) = await Plan(by, asked, now);
-        var (filer, phone) = (filing?.Parties[0], Texts.Optional(() => asked.Visitor!.Phone));
+        var (refusal, filing) = await Plan(by, request, now);
+        var (filer, phone) = (filing?.Parties[0], Texts.Optional(() => request.Visitor!.Phone));
         refusal ??=
-            Texts.Required(() => asked.Text) is null ? CaseRefusals.Text
-            : asked.Visitor is not null
-            && (filer!.Secret is null || phone is null || Texts.Required(() => asked.Visitor.Name) is null)
+            Texts.Required(() => request.Text) is null ? CaseRefusals.Text
+            : request.Visitor is not null
+            && (filer!.Secret is null || phone is null || Texts.Required(() => request.Visitor.Name) is null)
                 ? ServiceRefusals.Visitor
             : null;
         if (refusal is not null)
@@ -97,7 +97,7 @@ public sealed class ServiceRequests(
             await database.First<(string File, string? Author)?>(
                 $"""
                 select file, author from case_entry where seq = 1 and file in (
-                    select file from service_request where question = {asked.Question ?? ""} union all select file
+                    select file from service_request where question = {request.Question ?? ""} union all select file
                     from case_party where secret = {filer!.Secret ?? ""})
                 """
             )
@@ -117,26 +117,26 @@ public sealed class ServiceRequests(
             return new Changes().Must(
                 $"""
                 insert into service_request (file, service, node, visitor, question, filed_at)
-                values ({file.Id}, {asked.Service}, {filing!.Node},
-                    {(asked.Visitor is null ? null : CaseCaller.SecretOf($"{filer.Name} {phone}"))},
-                    {asked.Question}, {now})
+                values ({file.Id}, {request.Service}, {filing!.Node},
+                    {(request.Visitor is null ? null : CaseCaller.SecretOf($"{filer.Name} {phone}"))},
+                    {request.Question}, {now})
                 """
             );
         });
     }
 
-    private async Task<(Refusal?, NewCase?)> Plan(Actor by, FileServiceRequest asked, DateTimeOffset now)
+    private async Task<(Refusal?, NewCase?)> Plan(Actor by, FileServiceRequest request, DateTimeOffset now)
     {
         var listed = await directory.For(by);
-        var agency = Array.Find(listed.Agencies, it => it.Services.Any(service => service.Id == asked.Service));
-        var unit = agency?.Units.FirstOrDefault(it => it.Id == (asked.Unit ?? it.Id));
+        var agency = Array.Find(listed.Agencies, it => it.Services.Any(service => service.Id == request.Service));
+        var unit = agency?.Units.FirstOrDefault(it => it.Id == (request.Unit ?? it.Id));
         var refusal =
-            asked.Visitor is not null && listed.Keeps is [] ? ServiceRefusals.Counter
-            : asked.Service is not null && agency is null ? Rulebook.NotFound
-            : agency?.Kind == AgencyKind.Unit && (unit is null || asked.Visitor is not null) ? ServiceRefusals.Unit
-            : asked.Question is { } question
+            request.Visitor is not null && listed.Keeps is [] ? ServiceRefusals.Counter
+            : request.Service is not null && agency is null ? Rulebook.NotFound
+            : agency?.Kind == AgencyKind.Unit && (unit is null || request.Visitor is not null) ? ServiceRefusals.Unit
+            : request.Question is { } question
             && (
-                asked.Visitor is not null
+                request.Visitor is not null
                 || await database.First<string>(
                     $"select id from consultation where id = {question} and member = {by.Member} and head > 0"
                 )
@@ -151,14 +151,14 @@ public sealed class ServiceRequests(
 
         // What the directory does not list goes to the nearest committee that has a service desk.
         var node = (agency ?? Array.Find(listed.Agencies, static it => it.Kind != AgencyKind.Unit))?.Node
-            ?? (asked.Visitor is null ? await Home(by) : listed.Keeps[0].Id);
-        var name = agency?.Services.First(it => it.Id == asked.Service).Name ?? asked.Subject ?? "";
+            ?? (request.Visitor is null ? await Home(by) : listed.Keeps[0].Id);
+        var name = agency?.Services.First(it => it.Id == request.Service).Name ?? request.Subject ?? "";
         var subject = string.Concat(
             (unit is null ? name : $"{name} · {unit.Name}")
                 .EnumerateRunes()
                 .Take(unit is null ? int.MaxValue : CaseFile.MaxName)
         );
-        var filer = asked.Visitor is { } visitor
+        var filer = request.Visitor is { } visitor
             ? new CaseParty(CaseParty.Filer, PartyRole.Owner, PlainText.Clean(visitor.Name)) { Secret = visitor.Secret }
             : CaseParty.Of(by);
         return (
@@ -168,15 +168,15 @@ public sealed class ServiceRequests(
                 node,
                 await limits.Of(CaseLimit.Service, now),
                 subject,
-                asked.Text ?? "",
+                request.Text ?? "",
                 filer with
                 {
-                    IsUnnamed = !asked.Named,
+                    IsUnnamed = !request.Named,
                 }
             )
             {
                 // An officer cannot have their own request handled by themselves by way of the counter.
-                Names = asked.Visitor?.Name ?? "",
+                Names = request.Visitor?.Name ?? "",
             }
         );
     }

@@ -16,13 +16,13 @@ public sealed class ServiceRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyPost("/service-requests", async (FileServiceRequest asked, Acting by, ServiceRequests requests) =>
+        api.MapLazyPost("/service-requests", async (FileServiceRequest request, Acting by, ServiceRequests requests) =>
             CaseRoutes.Filed(
                 await requests.File(
                     by,
-                    asked with
+                    request with
                     {
-                        Visitor = asked.Visitor is { } visitor
+                        Visitor = request.Visitor is { } visitor
                             ? visitor with
                             {
                                 Secret = CaseCodes.SecretOf(visitor.Code),
@@ -40,44 +40,44 @@ public sealed class ServiceRoutes : IRoutes
         );
         api.MapLazyPost(
             "/service-requests/{id}/parts",
-            async (string id, SendParts asked, Acting by, Brokering brokering) =>
-                Answers.Done(await brokering.Send(by, id, asked))
+            async (string id, SendParts request, Acting by, Brokering brokering) =>
+                Answers.Done(await brokering.Send(by, id, request))
         );
         api.MapLazyPost(
             "/service-requests/{id}/calls",
-            async (string id, EnterPartAnswer asked, Acting by, Brokering brokering) =>
-                Answers.Done(await brokering.Enter(by, id, asked))
+            async (string id, EnterPartAnswer request, Acting by, Brokering brokering) =>
+                Answers.Done(await brokering.Enter(by, id, request))
         );
         api.MapLazyPost(
             "/service-requests/{id}/drop",
-            async (string id, DropPart asked, Acting by, Brokering brokering) =>
-                Answers.Done(await brokering.Drop(by, id, asked))
+            async (string id, DropPart request, Acting by, Brokering brokering) =>
+                Answers.Done(await brokering.Drop(by, id, request))
         );
         api.MapLazyPost(
             "/service-requests/{id}/name",
-            async (string id, NameFiler asked, Acting by, Brokering brokering) =>
-                Answers.Done(await brokering.Name(CaseCaller.Of(by), id, asked))
+            async (string id, NameFiler request, Acting by, Brokering brokering) =>
+                Answers.Done(await brokering.Name(CaseCaller.Of(by), id, request))
         );
 
         api.MapLazyPost(
                 "/case-code/service",
-                (CaseCode asked, HttpContext context, CaseCodes codes, Brokering brokering) =>
-                    codes.Read(context, asked.Code, (id, by) => brokering.Read(by, id, context.RequestAborted))
+                (CaseCode request, HttpContext context, CaseCodes codes, Brokering brokering) =>
+                    codes.Read(context, request.Code, (id, by) => brokering.Read(by, id, context.RequestAborted))
             )
             .AllowAnonymous();
         api.MapLazyPost(
                 "/case-code/service/name",
-                (NameByCode asked, HttpContext context, CaseCodes codes, Brokering brokering) =>
-                    codes.Act(context, asked.Code, (id, by) =>
-                        brokering.Name(by, id, new NameFiler(asked.RequestId, asked.Named))
+                (NameByCode request, HttpContext context, CaseCodes codes, Brokering brokering) =>
+                    codes.Act(context, request.Code, (id, by) =>
+                        brokering.Name(by, id, new NameFiler(request.RequestId, request.Named))
                     )
             )
             .AllowAnonymous();
 
         api.MapLazyPost(
                 "/agency-link/parts",
-                (CaseCode asked, HttpContext context, AgencyDoor door, AgencyParts parts) =>
-                    door.Read<AgencyPartsView>(context, asked.Code, async contact =>
+                (CaseCode request, HttpContext context, AgencyDoor door, AgencyParts parts) =>
+                    door.Read<AgencyPartsView>(context, request.Code, async contact =>
                         await parts.Of(contact, context.RequestAborted)
                     )
             )
@@ -85,9 +85,9 @@ public sealed class ServiceRoutes : IRoutes
             .AllowAnonymous();
         api.MapLazyPost(
                 "/agency-link/answers",
-                (AnswerByLink asked, HttpContext context, AgencyDoor door, AgencyParts parts) =>
-                    door.Act(context, asked.Code, async contact =>
-                        asked.Part is null ? Rulebook.Invalid : await parts.Answer(contact, asked.Part)
+                (AnswerByLink request, HttpContext context, AgencyDoor door, AgencyParts parts) =>
+                    door.Act(context, request.Code, async contact =>
+                        request.Part is null ? Rulebook.Invalid : await parts.Answer(contact, request.Part)
                     )
             )
             .AllowAnonymous();
@@ -95,19 +95,19 @@ public sealed class ServiceRoutes : IRoutes
         api.MapLazyGet("/service-pools", async (Acting by, Pools pools, CancellationToken cancellation) =>
             Answers.Ok(new PoolsView(await pools.Of(by, cancellation)))
         );
-        api.MapLazyPost("/service-pools/{id}/settle", async (string id, SettlePool asked, Acting by, Pools pools) =>
-            Answers.Done(await pools.Settle(by, id, asked.RequestId))
+        api.MapLazyPost("/service-pools/{id}/settle", async (string id, SettlePool request, Acting by, Pools pools) =>
+            Answers.Done(await pools.Settle(by, id, request.RequestId))
         );
     }
 
     private static async Task<Answer<CaseReadership>> Preview(
-        FileServiceRequest asked,
+        FileServiceRequest request,
         Acting by,
         ServiceRequests requests,
         CancellationToken cancellation
     )
     {
-        var (refusal, readership) = await requests.Preview(by, asked, cancellation);
+        var (refusal, readership) = await requests.Preview(by, request, cancellation);
         return refusal ?? Answers.Ok(readership!);
     }
 }

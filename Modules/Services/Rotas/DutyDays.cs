@@ -31,15 +31,15 @@ public sealed class DutyDays(
 {
     private const int DaysAhead = 90;
 
-    public Task<Refusal?> Add(DutyCaller by, AddDutyDay asked) =>
-        commands.Run(by.Id, asked.RequestId, $"add duty {asked.Agency} {asked.Day.Text()}", async now =>
+    public Task<Refusal?> Add(DutyCaller by, AddDutyDay request) =>
+        commands.Run(by.Id, request.RequestId, $"add duty {request.Agency} {request.Day.Text()}", async now =>
         {
             if (
                 await database.First<string>(
-                    $"select node from agency where id = {asked.Agency ?? ""} and kind <> 'Unit' and removed_at is null"
+                    $"select node from agency where id = {request.Agency ?? ""} and kind <> 'Unit' and removed_at is null"
                 )
                     is not { } node
-                || !by.SpeaksFor(asked.Agency!, node)
+                || !by.SpeaksFor(request.Agency!, node)
             )
             {
                 return Rulebook.NotFound;
@@ -47,49 +47,49 @@ public sealed class DutyDays(
 
             var (id, today) = (Ids.New("dd-"), calendar.DateOf(now));
             if (
-                DutyHours.Clean(asked.Hours) is not { } hours
-                || asked.Day < today
-                || asked.Day > today.AddDays(DaysAhead)
+                DutyHours.Clean(request.Hours) is not { } hours
+                || request.Day < today
+                || request.Day > today.AddDays(DaysAhead)
             )
             {
                 return RotaRefusals.Hours;
             }
 
-            var midnight = calendar.At(asked.Day, TimeOnly.MinValue);
+            var midnight = calendar.At(request.Day, TimeOnly.MinValue);
             Sql overlapping = $"""
                 select count(*) from duty_day
-                where agency = {asked.Agency} and cancelled_at is null
+                where agency = {request.Agency} and cancelled_at is null
                     and starts_at < {midnight.AddMinutes(hours.Ends)}
                     and ends_at > {midnight.AddMinutes(hours.Starts)}
                 """;
             return midnight.AddMinutes(hours.Ends) <= now ? RotaRefusals.Hours
                 : await database.First<long>(overlapping) > 0 ? RotaRefusals.Twice
                 : new Changes()
-                    .Must($"update agency set name = name where id = {asked.Agency}")
-                    .Then(Insert(id, asked.Agency!, midnight, hours, byRota: false))
+                    .Must($"update agency set name = name where id = {request.Agency}")
+                    .Then(Insert(id, request.Agency!, midnight, hours, byRota: false))
                     .Must($"update duty_day set entered_at = {now} where id = {id} and ({overlapping}) = 1")
                     .Audit(RotaActions.Add, node, id)
                     .Then(by.LinkUsed())
                     .TellOpenPages(DutyDayRow.Notice, id);
         });
 
-    public Task<Refusal?> Cancel(DutyCaller by, string id, ReasonedRequest asked) =>
-        commands.Run(by.Id, asked.RequestId, $"cancel {id}", async now => await duties.SpokenFor(by, id) is not { } row
+    public Task<Refusal?> Cancel(DutyCaller by, string id, ReasonedRequest request) =>
+        commands.Run(by.Id, request.RequestId, $"cancel {id}", async now => await duties.SpokenFor(by, id) is not { } row
                 ? Rulebook.NotFound
             : !row.IsOpenAt(now) ? AppointmentRefusals.DutyOver
-            : Texts.Required(() => asked.Reason) is not { } reason ? ActivityRefusals.Reason
+            : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
             : (await Cancel(row, reason, now)).Audit(RotaActions.Cancel, row.Node, id).Then(by.LinkUsed()));
 
     /// <summary>
     /// Each agency says it for its own day, and the second consent makes the swap. People had booked the agency, so
     /// their appointments are called off.
     /// </summary>
-    public Task<Refusal?> Swap(DutyCaller by, string id, SwapDuty asked) =>
-        commands.Run(by.Id, asked.RequestId, $"swap {id} {asked.With} {asked.Agrees}", async now =>
+    public Task<Refusal?> Swap(DutyCaller by, string id, SwapDuty request) =>
+        commands.Run(by.Id, request.RequestId, $"swap {id} {request.With} {request.Agrees}", async now =>
         {
             if (
                 await duties.SpokenFor(by, id) is not { } own
-                || await duties.Read($"d.id = {asked.With ?? ""} and a.node = {own.Node}") is not [var other]
+                || await duties.Read($"d.id = {request.With ?? ""} and a.node = {own.Node}") is not [var other]
             )
             {
                 return Rulebook.NotFound;
@@ -99,7 +99,7 @@ public sealed class DutyDays(
             var changes = new[] { own, other }
                 .OrderBy(static it => it.Id, StringComparer.Ordinal)
                 .Aggregate(new Changes(), static (all, it) => all.Then(it.Lock()));
-            if (!asked.Agrees)
+            if (!request.Agrees)
             {
                 return changes.May(
                     $"""
@@ -117,7 +117,7 @@ public sealed class DutyDays(
                 return RotaRefusals.Swap;
             }
 
-            return (by.Contact?.Name ?? Texts.Required(() => asked.Who)) is not { } who ? RotaRefusals.Who
+            return (by.Contact?.Name ?? Texts.Required(() => request.Who)) is not { } who ? RotaRefusals.Who
                 : other.SwapWith != own.Id
                     ? changes
                         .Must(

@@ -24,8 +24,8 @@ public sealed class DutyRota(
     public Job Job { get; } = new("duty-rota", "安排值班", "Plan the duty rota");
 
     /// <summary>The coming days that nobody has booked, swapped or cancelled are dealt anew.</summary>
-    public Task<Refusal?> Set(Actor by, string node, SetRota asked) =>
-        commands.Run(by.Member, asked.RequestId, $"rota {node} {asked.Version}", async now =>
+    public Task<Refusal?> Set(Actor by, string node, SetRota request) =>
+        commands.Run(by.Member, request.RequestId, $"rota {node} {request.Version}", async now =>
         {
             if (!Hosts.ActsFor(by, node))
             {
@@ -33,9 +33,9 @@ public sealed class DutyRota(
             }
 
             if (
-                asked.Plan is not { Weekdays: { } weekdays }
+                request.Plan is not { Weekdays: { } weekdays }
                 || weekdays.Any(static it => it is < 0 or > 6)
-                || DutyHours.Clean(asked.Plan.Hours) is not { } hours
+                || DutyHours.Clean(request.Plan.Hours) is not { } hours
             )
             {
                 return RotaRefusals.Hours;
@@ -43,7 +43,7 @@ public sealed class DutyRota(
 
             if (
                 (
-                    asked.Version != ((await duties.RotaOf(node))?.Version ?? 0) ? VenueRefusals.Changed
+                    request.Version != ((await duties.RotaOf(node))?.Version ?? 0) ? VenueRefusals.Changed
                     : weekdays.Length > 0 && (await Members(node)).Count == 0 ? RotaRefusals.Empty
                     : null
                 ) is
@@ -60,7 +60,7 @@ public sealed class DutyRota(
                 $"a.node = {node} and d.starts_at >= {Midnight(today.AddDays(1))} and {unused}"
             );
             return untouched
-                .Aggregate(Save(node, new RotaPlan(weekdays, hours), asked.Version, today), static (all, it) =>
+                .Aggregate(Save(node, new RotaPlan(weekdays, hours), request.Version, today), static (all, it) =>
                     all.Then(it.Lock())
                         .Must(
                             $"delete from duty_day where id = {it.Id} and not exists (select 1 from appointment where duty = {it.Id})"

@@ -116,7 +116,7 @@ public sealed class Circle(
                     .Take(Paging.Max),
             ],
             policies,
-            Rights.AskPolicy(by) is null
+            Rights.AuthorizePolicy(by) is null
         );
 
         long Members(Func<CircleUnit, bool> which) => units.Where(which).Sum(static it => it.Members);
@@ -136,8 +136,8 @@ public sealed class Circle(
         }
     }
 
-    public Task<Refusal?> Set(Actor by, string node, SetRegisteredPlace asked) =>
-        commands.Run(by.Member, asked.RequestId, $"registered place {node}", async _ =>
+    public Task<Refusal?> Set(Actor by, string node, SetRegisteredPlace request) =>
+        commands.Run(by.Member, request.RequestId, $"registered place {node}", async _ =>
         {
             if (await organisation.Node(node, default) is not { } unit || !Hosts.Organises(by, unit.Path))
             {
@@ -151,7 +151,7 @@ public sealed class Circle(
             var position = known is null
                 ? null
                 : new Coordinates(CoordinateSystem.Wgs84, place.Latitude, place.Longitude);
-            if (Edits.Merge(asked, asked with { Address = known, Position = position }, out var edit) is { } clash)
+            if (Edits.Merge(request, request with { Address = known, Position = position }, out var edit) is { } clash)
             {
                 return clash;
             }
@@ -169,20 +169,20 @@ public sealed class Circle(
         });
 
     /// <summary>It applies from the first day of the next month.</summary>
-    public Task<Refusal?> Set(Actor by, SetCirclePolicy asked) =>
-        commands.Run(by.Member, asked.RequestId, $"circle-policy {asked.Version}", async now => Rights.AskPolicy(by)
+    public Task<Refusal?> Set(Actor by, SetCirclePolicy request) =>
+        commands.Run(by.Member, request.RequestId, $"circle-policy {request.Version}", async now => Rights.AuthorizePolicy(by)
                 is { } refusal
                 ? refusal
-            : asked.Metres is < MinMetres or > MaxMetres || Texts.Required(() => asked.Source) is not { } source
+            : request.Metres is < MinMetres or > MaxMetres || Texts.Required(() => request.Source) is not { } source
                 ? VenueRefusals.Circle
-            : asked.Version != (await Policies()).Count ? VenueRefusals.Changed
+            : request.Version != (await Policies()).Count ? VenueRefusals.Changed
             : new Changes()
                 .Audit(VenueActions.Policy, by.Offices.First(static it => Rights.IsRoot(it.Path)).Node)
                 .Must(
                     $"""
                     insert into circle_policy (version, day, metres, source)
-                    values ({asked.Version + 1},
-                        {calendar.DateOf(now).AddDays(1 - calendar.DateOf(now).Day).AddMonths(1)}, {asked.Metres},
+                    values ({request.Version + 1},
+                        {calendar.DateOf(now).AddDays(1 - calendar.DateOf(now).Day).AddMonths(1)}, {request.Metres},
                         {source})
                     """
                 ));

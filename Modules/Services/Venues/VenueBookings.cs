@@ -52,20 +52,20 @@ public sealed class VenueBookings(
     public Job Job { get; } = new("venue-bookings", "释放超时未确认的场地", "Release unconfirmed venue bookings");
 
     /// <summary>Answers the booking's id. A series is one booking.</summary>
-    public Task<CommandOutcome> Book(Actor by, string id, BookVenue asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"book {id}", async now =>
+    public Task<CommandOutcome> Book(Actor by, string id, BookVenue request) =>
+        commands.RunFor(by.Member, request.RequestId, $"book {id}", async now =>
         {
             if (
                 await venues.Visible(by, id) is not { } venue
-                || (await venues.UnitsFor(by)).All(it => it.Id != asked.Unit)
+                || (await venues.UnitsFor(by)).All(it => it.Id != request.Unit)
             )
             {
                 return Rulebook.NotFound;
             }
 
-            if ((Texts.Required(() => asked.Purpose), TimesOf(asked, now)) is not ({ } purpose, { } times))
+            if ((Texts.Required(() => request.Purpose), TimesOf(request, now)) is not ({ } purpose, { } times))
             {
-                return Texts.Required(() => asked.Purpose) is null ? VenueRefusals.Purpose : VenueRefusals.Time;
+                return Texts.Required(() => request.Purpose) is null ? VenueRefusals.Purpose : VenueRefusals.Time;
             }
 
             // A second tap under another request id asks for what the person has already.
@@ -73,7 +73,7 @@ public sealed class VenueBookings(
                 await database.First<string>(
                     $"""
                     select b.id from venue_booking b join venue_time t on t.booking = b.id
-                    where b.member = {by.Member} and b.venue = {id} and b.unit = {asked.Unit}
+                    where b.member = {by.Member} and b.venue = {id} and b.unit = {request.Unit}
                         and b.ends_at = {times[^1].To} and t.starts_at = {times[0].From} and t.holds = 1
                         and (select count(*) from venue_time where booking = b.id and holds = 1) = {times.Length}
                     """
@@ -85,7 +85,7 @@ public sealed class VenueBookings(
             }
 
             Sql open =
-                $"select count(*) from venue_booking b where b.unit = {asked.Unit} and b.ends_at > {now} and exists (select 1 from venue_time where booking = b.id and holds = 1 and ends_at > {now})";
+                $"select count(*) from venue_booking b where b.unit = {request.Unit} and b.ends_at > {now} and exists (select 1 from venue_time where booking = b.id and holds = 1 and ends_at > {now})";
             if (
                 (
                     await Conflicts(venue, times)
@@ -105,46 +105,46 @@ public sealed class VenueBookings(
                 : times[0].From;
             var changes = venue
                 .Lock()
-                .Must($"update node set name = name where id = {asked.Unit} and dissolved_at is null")
-                .Then(Insert(booking, id, asked.Unit!, by.Member, purpose, times, heldUntil, now))
+                .Must($"update node set name = name where id = {request.Unit} and dissolved_at is null")
+                .Then(Insert(booking, id, request.Unit!, by.Member, purpose, times, heldUntil, now))
                 .Must($"update venue_booking set version = version where id = {booking} and ({open}) <= {MaxOpen}")
                 .Answer(booking);
             return heldUntil is null ? changes : changes.TellDesk(venue.Node);
         });
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideBooking asked) =>
-        commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.Approve}", async now => await venues.Bookings(
+    public Task<Refusal?> Decide(Actor by, string id, DecideBooking request) =>
+        commands.Run(by.Member, request.RequestId, $"decide {id} {request.Approve}", async now => await venues.Bookings(
                 $"b.id = {id}"
             )
                 is not [var row]
                 ? Rulebook.NotFound
             : row.Approval.Check(by) is { } refusal ? refusal
             : row.State != BookingState.Held || row.HeldUntil <= now ? VenueRefusals.Decided.After(row.DeciderName)
-            : Texts.Read(() => asked.Reason, required: !asked.Approve) is not { } reason ? ActivityRefusals.Reason
-            : row.Becomes(asked.Approve ? BookingState.Booked : BookingState.Declined, by.Member, reason)
+            : Texts.Read(() => request.Reason, required: !request.Approve) is not { } reason ? ActivityRefusals.Reason
+            : row.Becomes(request.Approve ? BookingState.Booked : BookingState.Declined, by.Member, reason)
                 .Audit(VenueActions.Decide, row.Node, row.Venue)
                 .Then(
                     await Tell(
                         row,
-                        asked.Approve ? ActivityNews.VenueApproved : ActivityNews.VenueDeclined,
+                        request.Approve ? ActivityNews.VenueApproved : ActivityNews.VenueDeclined,
                         await venues.TimesOf(id),
                         reason,
                         now
                     )
                 ));
 
-    public Task<Refusal?> Cancel(Actor by, string id, CancelBooking asked) =>
-        commands.Run(by.Member, asked.RequestId, $"cancel {id} {asked.From}", async now =>
+    public Task<Refusal?> Cancel(Actor by, string id, CancelBooking request) =>
+        commands.Run(by.Member, request.RequestId, $"cancel {id} {request.From}", async now =>
         {
             if (await venues.Bookings($"b.id = {id}") is not [var row] || !(row.IsOurs(by) || row.Approval.Admits(by)))
             {
                 return Rulebook.NotFound;
             }
 
-            return Texts.Read(() => asked.Reason, required: !row.IsOurs(by)) is not { } reason ? ActivityRefusals.Reason
+            return Texts.Read(() => request.Reason, required: !row.IsOurs(by)) is not { } reason ? ActivityRefusals.Reason
                 : await Release(
                     row,
-                    it => it.From > now && it.From.Ms() == (asked.From ?? it.From.Ms()),
+                    it => it.From > now && it.From.Ms() == (request.From ?? it.From.Ms()),
                     by,
                     reason,
                     now
@@ -236,16 +236,16 @@ public sealed class VenueBookings(
             : changes.Then(await Tell(row, ActivityNews.VenueCancelled, lost, reason, now));
     }
 
-    private TimeRange[]? TimesOf(BookVenue asked, DateTimeOffset now)
+    private TimeRange[]? TimesOf(BookVenue request, DateTimeOffset now)
     {
         if (
-            !Moments.Is(asked.From)
-            || !Moments.Is(asked.To)
-            || asked.Times is < 1 or > DaysAhead + 1
-            || asked.EveryDays is < 1 or > DaysAhead
-            || asked.From <= now.Ms()
-            || asked.From > now.AddDays(DaysAhead + 1).Ms()
-            || (asked.To.Moment() - asked.From.Moment()).TotalMinutes is < MinMinutes or > VenueService.DayMinutes
+            !Moments.Is(request.From)
+            || !Moments.Is(request.To)
+            || request.Times is < 1 or > DaysAhead + 1
+            || request.EveryDays is < 1 or > DaysAhead
+            || request.From <= now.Ms()
+            || request.From > now.AddDays(DaysAhead + 1).Ms()
+            || (request.To.Moment() - request.From.Moment()).TotalMinutes is < MinMinutes or > VenueService.DayMinutes
         )
         {
             return null;
@@ -254,10 +254,10 @@ public sealed class VenueBookings(
         TimeRange[] times =
         [
             .. Enumerable
-                .Range(0, asked.Times)
+                .Range(0, request.Times)
                 .Select(nth => new TimeRange(
-                    asked.From.Moment().AddDays(nth * asked.EveryDays),
-                    asked.To.Moment().AddDays(nth * asked.EveryDays)
+                    request.From.Moment().AddDays(nth * request.EveryDays),
+                    request.To.Moment().AddDays(nth * request.EveryDays)
                 )),
         ];
         return times[^1].From < days.EndOf(now, Limit.CalendarDays(DaysAhead)) ? times : null;

@@ -15,21 +15,21 @@ public sealed class VenueRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/venues", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.List(by)));
-        api.MapLazyPost("/venues", async (AddVenue asked, Acting by, VenueService venues) =>
-                ActivityRoutes.Made(await venues.Add(by, asked))
+        api.MapLazyPost("/venues", async (AddVenue request, Acting by, VenueService venues) =>
+                ActivityRoutes.Made(await venues.Add(by, request))
             )
             .Creates();
         api.MapLazyGet("/venues/{id}", async (string id, Acting by, VenueQueries venues) =>
             Answers.Found(await venues.View(by, id))
         );
-        api.MapLazyPost("/venues/{id}", async (string id, ChangeVenue asked, Acting by, VenueService venues) =>
-            Answers.Done(await venues.Change(by, id, asked))
+        api.MapLazyPost("/venues/{id}", async (string id, ChangeVenue request, Acting by, VenueService venues) =>
+            Answers.Done(await venues.Change(by, id, request))
         );
-        api.MapLazyPost("/venues/{id}/close", async (string id, CloseVenue asked, Acting by, VenueService venues) =>
-            Answers.Done(await venues.Close(by, id, asked))
+        api.MapLazyPost("/venues/{id}/close", async (string id, CloseVenue request, Acting by, VenueService venues) =>
+            Answers.Done(await venues.Close(by, id, request))
         );
-        api.MapLazyPost("/venues/{id}/book", async (string id, BookVenue asked, Acting by, VenueBookings bookings) =>
-                ActivityRoutes.Made(await bookings.Book(by, id, asked))
+        api.MapLazyPost("/venues/{id}/book", async (string id, BookVenue request, Acting by, VenueBookings bookings) =>
+                ActivityRoutes.Made(await bookings.Book(by, id, request))
             )
             .Creates();
 
@@ -37,13 +37,13 @@ public sealed class VenueRoutes : IRoutes
         api.MapLazyGet("/venue-bookings", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.Own(by)));
         api.MapLazyPost(
             "/venue-bookings/{id}/decide",
-            async (string id, DecideBooking asked, Acting by, VenueBookings bookings) =>
-                Answers.Done(await bookings.Decide(by, id, asked))
+            async (string id, DecideBooking request, Acting by, VenueBookings bookings) =>
+                Answers.Done(await bookings.Decide(by, id, request))
         );
         api.MapLazyPost(
             "/venue-bookings/{id}/cancel",
-            async (string id, CancelBooking asked, Acting by, VenueBookings bookings) =>
-                Answers.Done(await bookings.Cancel(by, id, asked))
+            async (string id, CancelBooking request, Acting by, VenueBookings bookings) =>
+                Answers.Done(await bookings.Cancel(by, id, request))
         );
 
         api.MapLazyPost("/nodes/{id}/venues", Import).TakesTable();
@@ -52,11 +52,11 @@ public sealed class VenueRoutes : IRoutes
         );
         api.MapLazyPost(
             "/nodes/{id}/registered-place",
-            async (string id, SetRegisteredPlace asked, Acting by, Circle circle) =>
-                Answers.Done(await circle.Set(by, id, asked))
+            async (string id, SetRegisteredPlace request, Acting by, Circle circle) =>
+                Answers.Done(await circle.Set(by, id, request))
         );
-        api.MapLazyPost("/circle-policy", async (SetCirclePolicy asked, Acting by, Circle circle) =>
-            Answers.Done(await circle.Set(by, asked))
+        api.MapLazyPost("/circle-policy", async (SetCirclePolicy request, Acting by, Circle circle) =>
+            Answers.Done(await circle.Set(by, request))
         );
     }
 
@@ -73,7 +73,7 @@ public sealed class VenueRoutes : IRoutes
         CoordinateSystem? named = Enum.GetValues<CoordinateSystem>()
             .Cast<CoordinateSystem?>()
             .FirstOrDefault(it => $"{it}".Equals(system, StringComparison.OrdinalIgnoreCase));
-        return VenueSheet.Ask(by, id, named)
+        return VenueSheet.Validate(by, id, named)
             ?? await TableUpload.Take<VenuesImported>(context, MaxFile, VenueRefusals.File, async (file, choices) =>
                 Answers.Either(await sheet.Import(by, requestId, id, named!.Value, file, choices, write: check != true))
             );

@@ -39,33 +39,33 @@ public sealed class VenueService(
     private const int IdLength = 13;
 
     /// <summary>Answers the venue's id.</summary>
-    public Task<CommandOutcome> Add(Actor by, AddVenue asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"add venue {asked.Node}", _ =>
+    public Task<CommandOutcome> Add(Actor by, AddVenue request) =>
+        commands.RunFor(by.Member, request.RequestId, $"add venue {request.Node}", _ =>
         {
             var id = NewId();
             return Task.FromResult(
-                !Hosts.ActsFor(by, asked.Node) ? Rulebook.NotFound
-                : Clean(asked.Plan) is not { } plan ? VenueRefusals.Plan
-                : Insert(id, asked.Node!, plan)
+                !Hosts.ActsFor(by, request.Node) ? Rulebook.NotFound
+                : Clean(request.Plan) is not { } plan ? VenueRefusals.Plan
+                : Insert(id, request.Node!, plan)
                     .Answer(id)
-                    .Audit(VenueActions.Save, asked.Node!, id)
+                    .Audit(VenueActions.Save, request.Node!, id)
                     .TellOpenPages(VenueRow.Notice, id)
             );
         });
 
     /// <summary>Bookings that were made stay, also outside the new hours.</summary>
-    public Task<Refusal?> Change(Actor by, string id, ChangeVenue asked) =>
-        commands.Run(by.Member, asked.RequestId, $"change {id} {asked.Version}", async _ => await venues.Visible(by, id)
+    public Task<Refusal?> Change(Actor by, string id, ChangeVenue request) =>
+        commands.Run(by.Member, request.RequestId, $"change {id} {request.Version}", async _ => await venues.Visible(by, id)
                 is not { } row
             || !row.IsKeptBy(by)
                 ? Rulebook.NotFound
-            : Clean(asked.Plan) is not { } plan ? VenueRefusals.Plan
-            : asked.Version != row.Version ? VenueRefusals.Changed
+            : Clean(request.Plan) is not { } plan ? VenueRefusals.Plan
+            : request.Version != row.Version ? VenueRefusals.Changed
             : Update(row, plan).Audit(VenueActions.Save, row.Node, id).TellOpenPages(VenueRow.Notice, id));
 
     /// <summary>Cancels what is booked for those days in the same commit. Other closures stay.</summary>
-    public Task<Refusal?> Close(Actor by, string id, CloseVenue asked) =>
-        commands.Run(by.Member, asked.RequestId, $"close {id}", async now =>
+    public Task<Refusal?> Close(Actor by, string id, CloseVenue request) =>
+        commands.Run(by.Member, request.RequestId, $"close {id}", async now =>
         {
             if (await venues.Visible(by, id) is not { } row || !row.IsKeptBy(by))
             {
@@ -73,12 +73,12 @@ public sealed class VenueService(
             }
 
             var (today, changes) = (calendar.DateOf(now), row.Lock().Audit(VenueActions.Close, row.Node, id));
-            var (first, last) = asked.ForGood ? (today, null) : (asked.From, asked.Until);
+            var (first, last) = request.ForGood ? (today, null) : (request.From, request.Until);
             if (first is null)
             {
                 return changes
                     .May(
-                        $"delete from venue_closure where venue = {id} and ({asked.Lifts is null} = 1 or id = {asked.Lifts ?? ""})"
+                        $"delete from venue_closure where venue = {id} and ({request.Lifts is null} = 1 or id = {request.Lifts ?? ""})"
                     )
                     .Must($"update venue set version = version + 1 where id = {id}");
             }
@@ -87,7 +87,7 @@ public sealed class VenueService(
                 first < today
                 || last < first
                 || (last ?? first) > today.AddYears(MaxClosedYears)
-                || Texts.Required(() => asked.Reason) is not { } reason
+                || Texts.Required(() => request.Reason) is not { } reason
             )
             {
                 return VenueRefusals.Closure;
@@ -113,7 +113,7 @@ public sealed class VenueService(
             // Finds no row if somebody has booked meanwhile, who has to be told too.
             return changes.Must(
                 $"""
-                update venue set removed_at = {(asked.ForGood ? now : (DateTimeOffset?)null)}, version = version + 1
+                update venue set removed_at = {(request.ForGood ? now : (DateTimeOffset?)null)}, version = version + 1
                 where id = {id} and not exists (select 1 from venue_time where venue = {id} and holds = 1
                     and ends_at > {lost.From} and starts_at < {lost.To})
                 """

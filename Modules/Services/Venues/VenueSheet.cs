@@ -105,7 +105,7 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
     };
 
     /// <summary>What can be refused before the file is read.</summary>
-    public static Refusal? Ask(Actor by, string node, CoordinateSystem? system) =>
+    public static Refusal? Validate(Actor by, string node, CoordinateSystem? system) =>
         !Hosts.ActsFor(by, node) ? Rulebook.NotFound
         : system is null ? VenueRefusals.System
         : null;
@@ -122,7 +122,7 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
         bool write = true
     )
     {
-        if (Ask(by, node, system) is { } refused)
+        if (Validate(by, node, system) is { } refused)
         {
             return (refused, null);
         }

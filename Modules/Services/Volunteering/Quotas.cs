@@ -66,19 +66,19 @@ public sealed class Quotas(
             ),
             await PolicyOf(int.MaxValue),
             await Units(by, word),
-            Rights.AskPolicy(by) is null
+            Rights.AuthorizePolicy(by) is null
         );
 
     /// <summary>
     /// The level above sets it. A quota changes from the next year; only where there is none yet may it begin with this
     /// one.
     /// </summary>
-    public Task<Refusal?> Set(Actor by, SetQuota asked) =>
-        commands.Run(by.Member, asked.RequestId, $"quota {asked.Node} {asked.Version}", async now =>
+    public Task<Refusal?> Set(Actor by, SetQuota request) =>
+        commands.Run(by.Member, request.RequestId, $"quota {request.Node} {request.Version}", async now =>
         {
             if (
-                await organisation.Node(asked.Node ?? "", default) is not { Kind: not NodeKind.Group } node
-                || (Rights.IsRoot(node.Path) ? Rights.AskPersonnel(by, node.Path) : Rights.AskSuperior(by, node.Path))
+                await organisation.Node(request.Node ?? "", default) is not { Kind: not NodeKind.Group } node
+                || (Rights.IsRoot(node.Path) ? Rights.AuthorizePersonnel(by, node.Path) : Rights.AuthorizeSuperior(by, node.Path))
                     is not null
             )
             {
@@ -87,10 +87,10 @@ public sealed class Quotas(
 
             var year = calendar.DateOf(now).Year;
             var first = QuotaOf(node.Path, await InForce(year)) is null ? year : year + 1;
-            return asked.Stints is < 0 or > MaxStints || Texts.Required(() => asked.Source) is not { } source
+            return request.Stints is < 0 or > MaxStints || Texts.Required(() => request.Source) is not { } source
                     ? StintRefusals.QuotaFigures
-                : asked.Year < first || asked.Year > year + 1 ? StintRefusals.QuotaYear
-                : asked.Version
+                : request.Year < first || request.Year > year + 1 ? StintRefusals.QuotaYear
+                : request.Version
                 != await database.First<long>($"select count(*) from volunteer_quota where node = {node.Id}")
                     ? StintRefusals.QuotaChanged
                 : new Changes()
@@ -98,23 +98,23 @@ public sealed class Quotas(
                     .Must(
                         $"""
                         insert into volunteer_quota (node, version, year, stints, source)
-                        values ({node.Id}, {asked.Version + 1}, {asked.Year}, {asked.Stints}, {source})
+                        values ({node.Id}, {request.Version + 1}, {request.Year}, {request.Stints}, {source})
                         """
                     );
         });
 
-    public Task<Refusal?> Set(Actor by, SetStintPolicy asked) =>
-        commands.Run(by.Member, asked.RequestId, $"stint-policy {asked.Version}", async now => Rights.AskPolicy(by)
+    public Task<Refusal?> Set(Actor by, SetStintPolicy request) =>
+        commands.Run(by.Member, request.RequestId, $"stint-policy {request.Version}", async now => Rights.AuthorizePolicy(by)
                 is { } refusal
                 ? refusal
-            : asked.Minutes is < MinMinutes or > MaxMinutes || Texts.Required(() => asked.Source) is not { } source
+            : request.Minutes is < MinMinutes or > MaxMinutes || Texts.Required(() => request.Source) is not { } source
                 ? StintRefusals.QuotaFigures
-            : asked.Year != calendar.DateOf(now).Year + 1 ? StintRefusals.QuotaYear
-            : asked.Version != (await PolicyOf(int.MaxValue)).Version ? StintRefusals.QuotaChanged
+            : request.Year != calendar.DateOf(now).Year + 1 ? StintRefusals.QuotaYear
+            : request.Version != (await PolicyOf(int.MaxValue)).Version ? StintRefusals.QuotaChanged
             : new Changes()
                 .Audit(VolunteeringActions.Policy, by.Offices.First(static it => Rights.IsRoot(it.Path)).Node)
                 .Must(
-                    $"insert into volunteer_policy (version, year, minutes, source) values ({asked.Version + 1}, {asked.Year}, {asked.Minutes}, {source})"
+                    $"insert into volunteer_policy (version, year, minutes, source) values ({request.Version + 1}, {request.Year}, {request.Minutes}, {source})"
                 ));
 
     /// <summary>
@@ -153,7 +153,7 @@ public sealed class Quotas(
     {
         string[] posts =
         [
-            .. by.Offices.Where(it => Rights.AskPersonnel(by, it.Path) is null).Select(static it => it.Node),
+            .. by.Offices.Where(it => Rights.AuthorizePersonnel(by, it.Path) is null).Select(static it => it.Node),
         ];
         return database.Query<HostUnit>(
             $"""

@@ -51,9 +51,9 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
     private DateOnly Today => calendar.DateOf(clock.Now());
 
     /// <summary>Null for a year in which nothing can have been.</summary>
-    public async Task<VolunteerYear?> Of(Actor by, int? asked = null)
+    public async Task<VolunteerYear?> Of(Actor by, int? requested = null)
     {
-        var (member, year) = (by.Member, asked ?? Today.Year);
+        var (member, year) = (by.Member, requested ?? Today.Year);
         if (year < 2000 || year > Today.Year)
         {
             return null;

@@ -86,32 +86,32 @@ public sealed class Stints(
     private const int MaxReported = 5;
     private const int MaxMinutes = 16 * 60;
 
-    public Task<Refusal?> Report(Actor by, ReportStint asked) =>
-        commands.Run(by.Member, asked.RequestId, $"stint {asked.Host}", async now =>
+    public Task<Refusal?> Report(Actor by, ReportStint request) =>
+        commands.Run(by.Member, request.RequestId, $"stint {request.Host}", async now =>
         {
             Sql waiting = $"select count(*) from stint where member = {by.Member} and state = {StintState.Reported}";
             var id = Ids.New("st-");
-            return Checked(asked.Facts, now) is not { } facts ? StintRefusals.Facts
-                : !await hosts.Exist(asked.Host ?? "") ? StintRefusals.Host
-                : (await Entered([by.Member], asked.Host!, facts)).Count > 0 ? StintRefusals.Twice
+            return Checked(request.Facts, now) is not { } facts ? StintRefusals.Facts
+                : !await hosts.Exist(request.Host ?? "") ? StintRefusals.Host
+                : (await Entered([by.Member], request.Host!, facts)).Count > 0 ? StintRefusals.Twice
                 : await database.First<long>(waiting) >= MaxReported ? StintRefusals.StintsOpen
-                : Insert(id, by.Member, asked.Host!, facts, null, now)
+                : Insert(id, by.Member, request.Host!, facts, null, now)
                     .Must($"update stint set at = at where id = {id} and ({waiting}) <= {MaxReported}")
-                    .TellDesk(asked.Host!);
+                    .TellDesk(request.Host!);
         });
 
-    public Task<Refusal?> Enter(Actor by, EnterStints asked) =>
-        commands.Run(by.Member, asked.RequestId, $"stints {asked.Subject}", async now =>
+    public Task<Refusal?> Enter(Actor by, EnterStints request) =>
+        commands.Run(by.Member, request.RequestId, $"stints {request.Subject}", async now =>
         {
             if (
-                (await places.Roster(by, asked.Subject ?? "") ?? await projects.Roster(by, asked.Subject ?? ""))
+                (await places.Roster(by, request.Subject ?? "") ?? await projects.Roster(by, request.Subject ?? ""))
                 is not { } roster
             )
             {
                 return Rulebook.NotFound;
             }
 
-            var (members, facts) = (asked.Members ?? [], Checked(asked.Facts, now));
+            var (members, facts) = (request.Members ?? [], Checked(request.Facts, now));
             var refusal =
                 facts is null ? StintRefusals.Facts
                 : Approval.Bars(by, members) ? StintRefusals.Own
@@ -132,33 +132,33 @@ public sealed class Stints(
                 .Aggregate(new Changes(), (changes, member) =>
                     changes.Then(Insert(Ids.New("st-"), member, roster.Node, facts!, by.Member, now))
                 )
-                .Audit(VolunteeringActions.Confirm, roster.Node, asked.Subject!)
+                .Audit(VolunteeringActions.Confirm, roster.Node, request.Subject!)
                 .Then(
                     await notices.Send(
-                        new ActivityNotice(ActivityNews.StintConfirmed, asked.Subject!, facts!.Work, "", now),
+                        new ActivityNotice(ActivityNews.StintConfirmed, request.Subject!, facts!.Work, "", now),
                         confirmed,
                         people
                     )
                 );
         });
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideStint asked) =>
-        commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.Confirm}", async now => await stints.One(id)
+    public Task<Refusal?> Decide(Actor by, string id, DecideStint request) =>
+        commands.Run(by.Member, request.RequestId, $"decide {id} {request.Confirm}", async now => await stints.One(id)
                 is not { } stint
                 ? Rulebook.NotFound
             : ApprovalOf(stint).Check(by) is { } refusal ? refusal
-            : stint.State != StintState.Reported && (asked.Confirm || stint.State != StintState.Confirmed)
+            : stint.State != StintState.Reported && (request.Confirm || stint.State != StintState.Confirmed)
                 ? StintRefusals.Decided
-            : Texts.Read(() => asked.Reason, required: !asked.Confirm) is not { } reason ? ActivityRefusals.Reason
-            : Becomes(stint, asked.Confirm ? StintState.Confirmed : StintState.Refused)
+            : Texts.Read(() => request.Reason, required: !request.Confirm) is not { } reason ? ActivityRefusals.Reason
+            : Becomes(stint, request.Confirm ? StintState.Confirmed : StintState.Refused)
                 .Must(
                     $"update stint set answer = {reason}, decided_by = {by.Member}, decided_at = {now} where id = {id}"
                 )
-                .Audit(asked.Confirm ? VolunteeringActions.Confirm : VolunteeringActions.Refuse, stint.Host, id)
+                .Audit(request.Confirm ? VolunteeringActions.Confirm : VolunteeringActions.Refuse, stint.Host, id)
                 .Then(
                     await notices.Send(
                         new ActivityNotice(
-                            asked.Confirm ? ActivityNews.StintConfirmed : ActivityNews.StintRefused,
+                            request.Confirm ? ActivityNews.StintConfirmed : ActivityNews.StintRefused,
                             id,
                             stint.Work,
                             reason,
@@ -168,8 +168,8 @@ public sealed class Stints(
                     )
                 ));
 
-    public Task<Refusal?> Withdraw(Actor by, string id, ActivityRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async _ => await stints.One(id) is not { } stint
+    public Task<Refusal?> Withdraw(Actor by, string id, ActivityRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"withdraw {id}", async _ => await stints.One(id) is not { } stint
             || stint.Member != by.Member
                 ? Rulebook.NotFound
             : stint.State != StintState.Reported ? StintRefusals.Decided

@@ -19,21 +19,21 @@ public sealed class VolunteeringRoutes : IRoutes
         );
 
         var all = api.MapGroup("/volunteering");
-        all.MapLazyPost("/stints", async (ReportStint asked, Acting by, Stints stints) =>
-            Answers.Done(await stints.Report(by, asked))
+        all.MapLazyPost("/stints", async (ReportStint request, Acting by, Stints stints) =>
+            Answers.Done(await stints.Report(by, request))
         );
-        all.MapLazyPost("/confirmations", async (EnterStints asked, Acting by, Stints stints) =>
-            Answers.Done(await stints.Enter(by, asked))
+        all.MapLazyPost("/confirmations", async (EnterStints request, Acting by, Stints stints) =>
+            Answers.Done(await stints.Enter(by, request))
         );
         all.MapLazyGet("/stints/{id}", async (string id, Acting by, StintQueries stints) =>
                 Answers.Found(await stints.Certificate(by, id))
             )
             .Shows(Shown.SignUp);
-        all.MapLazyPost("/stints/{id}/decide", async (string id, DecideStint asked, Acting by, Stints stints) =>
-            Answers.Done(await stints.Decide(by, id, asked))
+        all.MapLazyPost("/stints/{id}/decide", async (string id, DecideStint request, Acting by, Stints stints) =>
+            Answers.Done(await stints.Decide(by, id, request))
         );
-        all.MapLazyPost("/stints/{id}/withdraw", async (string id, ActivityRequest asked, Acting by, Stints stints) =>
-            Answers.Done(await stints.Withdraw(by, id, asked))
+        all.MapLazyPost("/stints/{id}/withdraw", async (string id, ActivityRequest request, Acting by, Stints stints) =>
+            Answers.Done(await stints.Withdraw(by, id, request))
         );
         all.MapLazyGet("/hosted", async (Acting by, StintQueries stints, Showing showing) =>
             {
@@ -50,11 +50,11 @@ public sealed class VolunteeringRoutes : IRoutes
             })
             .Shows(Shown.Attendance, VolunteeringActions.ShortLook);
         all.MapLazyGet("/quotas", async (string? q, Acting by, Quotas quotas) => Answers.Ok(await quotas.View(by, q)));
-        all.MapLazyPost("/quotas", async (SetQuota asked, Acting by, Quotas quotas) =>
-            Answers.Done(await quotas.Set(by, asked))
+        all.MapLazyPost("/quotas", async (SetQuota request, Acting by, Quotas quotas) =>
+            Answers.Done(await quotas.Set(by, request))
         );
-        all.MapLazyPost("/policy", async (SetStintPolicy asked, Acting by, Quotas quotas) =>
-            Answers.Done(await quotas.Set(by, asked))
+        all.MapLazyPost("/policy", async (SetStintPolicy request, Acting by, Quotas quotas) =>
+            Answers.Done(await quotas.Set(by, request))
         );
     }
 }

@@ -20,8 +20,8 @@ public sealed class TopicRoutes : IRoutes
                 Answers.Ok(await topics.List(by, after, cancellation))
             )
             .Shows(Shown.Published);
-        api.MapLazyPost("/topics", async (OpenTopic asked, Acting by, Topics topics) =>
-            await topics.Open(by, asked) is var (refusal, id) && refusal is null
+        api.MapLazyPost("/topics", async (OpenTopic request, Acting by, Topics topics) =>
+            await topics.Open(by, request) is var (refusal, id) && refusal is null
                 ? Answers.Ok(new OpenedTopic(id))
                 : refusal
         );

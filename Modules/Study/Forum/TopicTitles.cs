@@ -71,6 +71,6 @@ public sealed class TopicTitles(CommandRunner commands, HubDatabase database, To
         var (author, path) = await database.First<(string, string)>(
             $"select t.member, n.path from forum_topic t join node n on n.id = t.node where t.id = {id}"
         );
-        return author == by.Member || Rights.AskOfficer(by, path) is null ? author : null;
+        return author == by.Member || Rights.AuthorizeOfficer(by, path) is null ? author : null;
     }
 }

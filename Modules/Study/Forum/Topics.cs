@@ -15,13 +15,13 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
 {
     private const int MaxDaily = 5;
 
-    public Task<CommandOutcome> Open(Actor by, OpenTopic asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"topic {asked.Node}", async now =>
+    public Task<CommandOutcome> Open(Actor by, OpenTopic request) =>
+        commands.RunFor(by.Member, request.RequestId, $"topic {request.Node}", async now =>
         {
             var (id, title, text) = (
                 RoomId.New(RoomKind.Topic),
-                Texts.Required(() => asked.Title),
-                Texts.Required(() => asked.Text)
+                Texts.Required(() => request.Title),
+                Texts.Required(() => request.Text)
             );
             var opening = new Entry(
                 Topic.Opening,
@@ -29,16 +29,16 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
                 now,
                 by.Member,
                 by.Name,
-                asked.RequestId,
+                request.RequestId,
                 Text: text
             );
             Sql today = $"select count(*) from forum_topic where member = {by.Member} and at > {now.AddDays(-1)}";
-            return !PlacesOf(by).Contains(asked.Node) ? Rulebook.NotFound
+            return !PlacesOf(by).Contains(request.Node) ? Rulebook.NotFound
                 : title is null || text is null ? TopicRefusals.Text
                 : await database.First<long>(today) >= MaxDaily ? TopicRefusals.TopicsToday
                 : new Changes()
                     .Must(
-                        $"insert into forum_topic (id, node, member, title, at, active_at) select {id}, {asked.Node}, {by.Member}, {title}, {now}, {now} where ({today}) < {MaxDaily}"
+                        $"insert into forum_topic (id, node, member, title, at, active_at) select {id}, {request.Node}, {by.Member}, {title}, {now}, {now} where ({today}) < {MaxDaily}"
                     )
                     .Must(ThreadRows.Create(id, opening.Seq, 0, now))
                     .Must(ThreadRows.Begin(id, opening, by.Member, now))
@@ -93,14 +93,14 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
             $"select n.id, n.path from forum_topic t join node n on n.id = t.node where t.id = {id}"
         )
             is var (node, path)
-        && (Rights.AskOfficer(by, path) is null) is var officer
+        && (Rights.AuthorizeOfficer(by, path) is null) is var officer
         && (officer || by.Member == LateAppeals.Hub.Member || PlacesOf(by).Contains(node))
             ? new ThreadDoor(officer) { Path = path }
             : null;
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        var own = DeskScope.NodesOf(officer, Rights.AskOfficer);
+        var own = DeskScope.NodesOf(officer, Rights.AuthorizeOfficer);
         // A late appeal waits for the level above alone.
         Sql isTurn =
             $"(a.escalated = 0 or exists (select 1 from forum_topic x join node n on n.id = x.node where x.id = a.gathering and (n.parent in {own} or not (n.id in {own}))))";

@@ -29,7 +29,7 @@ public sealed class TextImportRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await study.AskEdit(by, id, cancellation) is { } refusal)
+        if (await study.AuthorizeEdit(by, id, cancellation) is { } refusal)
         {
             return refusal;
         }
@@ -45,7 +45,7 @@ public sealed class TextImportRoutes : IRoutes
             return StudyRefusals.ImportSize;
         }
 
-        using var turn = await allowance.AskAsync(
+        using var turn = await allowance.ReserveAsync(
             by.Actor.Member,
             context.Request.ContentLength ?? TextImport.MaxFileBytes,
             ownLimit: false,

@@ -29,13 +29,13 @@ public sealed class LessonCalls(
 
     private DateOnly Today => calendar.DateOf(clock.GetUtcNow());
 
-    public Task<Refusal?> Open(Actor by, CallForLessons asked) =>
-        commands.Run(by.Member, asked.RequestId, $"call for lessons {asked.Node}", async _ =>
+    public Task<Refusal?> Open(Actor by, CallForLessons request) =>
+        commands.Run(by.Member, request.RequestId, $"call for lessons {request.Node}", async _ =>
         {
-            var (node, topic) = (asked.Node ?? "", Texts.Required(() => asked.Topic));
+            var (node, topic) = (request.Node ?? "", Texts.Required(() => request.Topic));
             Sql open = $"select count(*) from lesson_call where node = {node} and last_day >= {Today}";
-            return StudyRules.AskPublish(by, node) is not null ? Rulebook.NotFound
-                : topic is null || asked.LastDay is not { } day || day < Today || day > Today.AddYears(1)
+            return StudyRules.AuthorizePublish(by, node) is not null ? Rulebook.NotFound
+                : topic is null || request.LastDay is not { } day || day < Today || day > Today.AddYears(1)
                     ? LessonRefusals.Call
                 : await database.First<long>(open) >= MaxOpen ? LessonRefusals.Calls
                 : new Changes()

@@ -62,7 +62,7 @@ public sealed class LessonPoints(
 
     private async Task<Changes> Due(Award award) =>
         await organisation.Actor(award.Member, default) is { } speaker
-        && Rights.Ask(speaker.Category, speaker.Relation, Right.EarnPoints) is null
+        && Rights.Authorize(speaker.Category, speaker.Relation, Right.EarnPoints) is null
             ? new Changes().Must(
                 $"insert into lesson_award (member, rule, source, reverses, at) values ({award.Member}, {award.Rule}, {award.Source}, {award.Reverses}, {award.At})"
             )

@@ -61,18 +61,18 @@ public sealed class LessonRoutes : IRoutes
         api.MapLazyGet("/lessons/{id}", Read).Shows(Shown.Published);
         api.MapLazyGet("/lessons/{id}/pages/{page}", ReadSlide);
         api.MapLazyGet("/lessons/{id}/recording", Play).Produces<Stream>(contentType: "application/octet-stream");
-        api.MapLazyPost("/lessons/{id}/share", async (string id, ShareLesson asked, Acting by, LessonShares shares) =>
-            Answers.Done(await shares.Share(by, id, asked))
+        api.MapLazyPost("/lessons/{id}/share", async (string id, ShareLesson request, Acting by, LessonShares shares) =>
+            Answers.Done(await shares.Share(by, id, request))
         );
         api.MapLazyPost(
             "/lessons/{id}/review",
-            async (string id, ReviewLesson asked, Acting by, LessonService lessons) =>
-                Answers.Done(await lessons.Review(by, id, asked))
+            async (string id, ReviewLesson request, Acting by, LessonService lessons) =>
+                Answers.Done(await lessons.Review(by, id, request))
         );
         api.MapLazyPost(
             "/lessons/{id}/withdraw",
-            async (string id, WithdrawLesson asked, Acting by, LessonService lessons) =>
-                Answers.Done(await lessons.Withdraw(by, id, asked))
+            async (string id, WithdrawLesson request, Acting by, LessonService lessons) =>
+                Answers.Done(await lessons.Withdraw(by, id, request))
         );
         api.MapLazyGet(
                 "/chats/{id}/lessons",
@@ -88,8 +88,8 @@ public sealed class LessonRoutes : IRoutes
         api.MapLazyGet("/lesson-calls", async (Acting by, LessonCalls calls, CancellationToken cancellation) =>
             Answers.Ok(await calls.ForOfficer(by, cancellation))
         );
-        api.MapLazyPost("/lesson-calls", async (CallForLessons asked, Acting by, LessonCalls calls) =>
-            Answers.Done(await calls.Open(by, asked))
+        api.MapLazyPost("/lesson-calls", async (CallForLessons request, Acting by, LessonCalls calls) =>
+            Answers.Done(await calls.Open(by, request))
         );
         api.MapLazyDelete("/lesson-calls/{id}", async (string id, Acting by, LessonCalls calls) =>
             Answers.Done(await calls.Cancel(by, id))
@@ -107,13 +107,13 @@ public sealed class LessonRoutes : IRoutes
             .Shows(Shown.Published);
         api.MapLazyPost(
             "/study/items/{id}/script",
-            async (string id, MarkScript asked, Acting by, LessonScripts scripts) =>
-                Answers.Done(await scripts.Mark(by, id, asked))
+            async (string id, MarkScript request, Acting by, LessonScripts scripts) =>
+                Answers.Done(await scripts.Mark(by, id, request))
         );
     }
 
     private static async Task<Answer> Send(
-        SendLesson asked,
+        SendLesson request,
         Acting by,
         LessonService lessons,
         UploadAllowance allowance,
@@ -123,9 +123,9 @@ public sealed class LessonRoutes : IRoutes
     )
     {
         // Putting the parts together takes disk space, so it needs a turn like an upload.
-        using var turn = await allowance.AskAsync(by.Actor.Member, 0, ownLimit: true, cancellation);
+        using var turn = await allowance.ReserveAsync(by.Actor.Member, 0, ownLimit: true, cancellation);
         await using var scratch = spool.Create();
-        return Answers.Done(turn.Refusal ?? await lessons.Send(by, asked, scratch, Convert));
+        return Answers.Done(turn.Refusal ?? await lessons.Send(by, request, scratch, Convert));
 
         // It goes on where a proxy stops waiting: the phone asks again and finds the lesson sent.
         Task<Refusal?> Convert(Stream file) =>

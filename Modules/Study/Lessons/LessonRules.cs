@@ -24,11 +24,11 @@ public static class LessonRules
             .. actor
                 .Offices.Select(static office => office.Node)
                 .Distinct()
-                .Where(node => StudyRules.AskPublish(actor, node) is null),
+                .Where(node => StudyRules.AuthorizePublish(actor, node) is null),
         ];
 
     internal static bool MayWithdraw(Actor actor, Lesson lesson) =>
-        lesson.Member == actor.Member || StudyRules.AskOversee(actor, lesson.Path) is null;
+        lesson.Member == actor.Member || StudyRules.AuthorizeOversee(actor, lesson.Path) is null;
 
     internal static LessonTally? Best(IEnumerable<LessonTally> tallies) =>
         tallies

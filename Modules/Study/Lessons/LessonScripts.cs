@@ -41,13 +41,13 @@ public sealed class LessonScripts(
         return await Read(by, VoiceableAt(levels), cancellation);
     }
 
-    public Task<Refusal?> Mark(Actor by, string item, MarkScript asked) =>
-        commands.Run(by.Member, asked.RequestId, $"script {item} {asked.Voiceable}", async now =>
+    public Task<Refusal?> Mark(Actor by, string item, MarkScript request) =>
+        commands.Run(by.Member, request.RequestId, $"script {item} {request.Voiceable}", async now =>
             await Find(by, item) is not { MayMark: true } script
                 ? Rulebook.NotFound
                 : new Changes()
                     .Audit(LessonActions.Script, item, script.Node)
-                    .May(asked.Voiceable ? Allow(item, now) : Disallow(item))
+                    .May(request.Voiceable ? Allow(item, now) : Disallow(item))
         );
 
     private async Task<LessonScript[]> Read(Actor by, Sql which, CancellationToken cancellation)

@@ -21,14 +21,14 @@ public sealed class LessonService(
     /// <param name="convert">Rewrites the whole file where it would not play on every phone.</param>
     public Task<Refusal?> Send(
         Actor by,
-        SendLesson asked,
+        SendLesson request,
         Stream scratch,
         Func<Stream, Task<Refusal?>>? convert = null
-    ) => Publish(by, asked, async () =>
+    ) => Publish(by, request, async () =>
         {
             scratch.SetLength(0);
-            await uploads.Assemble(by.Member, asked.Id!, scratch, default);
-            return scratch.Length != asked.Bytes ? (LessonRefusals.Incomplete, null)
+            await uploads.Assemble(by.Member, request.Id!, scratch, default);
+            return scratch.Length != request.Bytes ? (LessonRefusals.Incomplete, null)
                 : convert is not null && await convert(scratch) is { } refusal ? (refusal, null)
                 : await Store(by.Member, scratch);
         });
@@ -40,20 +40,20 @@ public sealed class LessonService(
 
     private Task<Refusal?> Publish(
         Actor by,
-        SendLesson asked,
+        SendLesson request,
         Func<Task<(Refusal?, string?)>> store,
         Func<Task<Changes>>? slides = null
-    ) => commands.Run(by.Member, asked.Id, "send lesson", async now =>
+    ) => commands.Run(by.Member, request.Id, "send lesson", async now =>
         {
-            var (id, title) = (asked.Id!, Texts.Required(() => asked.Title));
-            var script = asked.Item is null ? null : await scripts.Find(by, asked.Item);
-            var caller = asked.Call is null ? null : await calls.CalledBy(by, asked.Call);
+            var (id, title) = (request.Id!, Texts.Required(() => request.Title));
+            var script = request.Item is null ? null : await scripts.Find(by, request.Item);
+            var caller = request.Call is null ? null : await calls.CalledBy(by, request.Call);
             var refusal =
-                !LessonRules.IsId(id) || asked.Bytes <= 0 ? Rulebook.Invalid
-                : asked.Bytes > ResumableUploads.MaxFile ? MediaRefusals.LessonSize
+                !LessonRules.IsId(id) || request.Bytes <= 0 ? Rulebook.Invalid
+                : request.Bytes > ResumableUploads.MaxFile ? MediaRefusals.LessonSize
                 : title is null ? StudyRefusals.Title
-                : asked.Item is not null && script is not { Voiceable: true } ? LessonRefusals.Script
-                : asked.Call is not null && caller is null ? LessonRefusals.CallOver
+                : request.Item is not null && script is not { Voiceable: true } ? LessonRefusals.Script
+                : request.Call is not null && caller is null ? LessonRefusals.CallOver
                 : await lessons.Get(id) is not null ? Rulebook.Conflict
                 : null;
             (refusal, var file) = refusal is null ? await store() : (refusal, null);
@@ -78,8 +78,8 @@ public sealed class LessonService(
                 .Must(
                     $"""
                     insert into lesson (id, member, node, title, media, at, item, text_author, call)
-                    values ({id}, {by.Member}, {branch}, {title}, {file}, {now}, {asked.Item}, {script?.Author},
-                        {asked.Call})
+                    values ({id}, {by.Member}, {branch}, {title}, {file}, {now}, {request.Item}, {script?.Author},
+                        {request.Call})
                     """
                 );
             if (slides is not null)
@@ -95,19 +95,19 @@ public sealed class LessonService(
             return changes.Then(await Announce(id, branch)).Tell(by.Member, LessonRules.Notice, id);
         });
 
-    public async Task<Refusal?> Review(Actor by, string id, ReviewLesson asked)
+    public async Task<Refusal?> Review(Actor by, string id, ReviewLesson request)
     {
         var refusal = await commands.Run(
             by.Member,
-            asked.RequestId,
-            $"review {id} {asked.Node} {asked.Release}",
+            request.RequestId,
+            $"review {id} {request.Node} {request.Release}",
             async now =>
                 await lessons.Find(by, id) is not { WithdrawnAt: null } lesson ? Rulebook.NotFound
-                : (await lessons.Reviews(by, lesson)).All(it => it.Node != asked.Node) ? LessonRefusals.Reviewer
-                : ApprovalOf(lesson, asked.Node!).Check(by) is { } barred ? barred
-                : (await Decide(lesson, asked.Node!, asked.Release, now))
+                : (await lessons.Reviews(by, lesson)).All(it => it.Node != request.Node) ? LessonRefusals.Reviewer
+                : ApprovalOf(lesson, request.Node!).Check(by) is { } barred ? barred
+                : (await Decide(lesson, request.Node!, request.Release, now))
                     .Then(
-                        new FlowNotice(Flow.Lesson, asked.Release, lesson.Title, $"/study/lessons/{id}").Send(
+                        new FlowNotice(Flow.Lesson, request.Release, lesson.Title, $"/study/lessons/{id}").Send(
                             [lesson.Member],
                             by.Member,
                             now
@@ -122,10 +122,10 @@ public sealed class LessonService(
     /// <summary>
     /// The speaker or an officer above takes the lesson away from everybody. Points that it earned stay.
     /// </summary>
-    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawLesson asked) =>
-        commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async now =>
+    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawLesson request) =>
+        commands.Run(by.Member, request.RequestId, $"withdraw {id}", async now =>
         {
-            var why = Texts.Required(() => asked.Why);
+            var why = Texts.Required(() => request.Why);
             return await lessons.Find(by, id) is not { } lesson || !LessonRules.MayWithdraw(by, lesson)
                     ? Rulebook.NotFound
                 : lesson.WithdrawnAt is not null ? new Changes()
@@ -189,7 +189,7 @@ public sealed class LessonService(
         new(Flow.Lesson, LessonRefusals.Own)
         {
             Authors = [lesson.Member, lesson.TextMember],
-            Officer = by => StudyRules.AskPublish(by, node),
+            Officer = by => StudyRules.AuthorizePublish(by, node),
         };
 
     private async Task<Changes> Decide(Lesson lesson, string node, bool release, DateTimeOffset now)

@@ -12,25 +12,25 @@ public sealed class LessonShares(
     LessonPoints points
 ) : IFeature
 {
-    public async Task<Refusal?> Share(Actor by, string id, ShareLesson asked)
+    public async Task<Refusal?> Share(Actor by, string id, ShareLesson request)
     {
         var refusal = await commands.Run(
             by.Member,
-            asked.RequestId,
-            $"share {id} {asked.Node} {asked.Shared}",
+            request.RequestId,
+            $"share {id} {request.Node} {request.Shared}",
             async now =>
             {
                 // Read before the shares, so that its version guards them too.
                 var listener = await Load(id, by.Member);
                 if (
                     await lessons.Find(by, id) is not { WithdrawnAt: null } lesson
-                    || (await lessons.Targets(by, id)).FirstOrDefault(it => it.Node == asked.Node) is not { } target
+                    || (await lessons.Targets(by, id)).FirstOrDefault(it => it.Node == request.Node) is not { } target
                 )
                 {
                     return Rulebook.NotFound;
                 }
 
-                return target.Shared == asked.Shared
+                return target.Shared == request.Shared
                     ? new Changes()
                     : (
                         await Update(
@@ -38,13 +38,13 @@ public sealed class LessonShares(
                             by.Member,
                             listener with
                             {
-                                Shares = listener.Shares + (asked.Shared ? 1 : -1),
+                                Shares = listener.Shares + (request.Shared ? 1 : -1),
                             },
                             now
                         )
                     )
                         .Then(
-                            asked.Shared
+                            request.Shared
                                 ? await Add(lesson, by.Member, target.Node, now)
                                 : Remove(id, by.Member, target.Node)
                         )

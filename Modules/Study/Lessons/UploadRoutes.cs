@@ -48,7 +48,7 @@ public sealed class UploadRoutes : IRoutes
         }
 
         var member = context.User.Member();
-        using var turn = await allowance.AskAsync(member, ResumableUploads.MaxPart, ownLimit: true, cancellation);
+        using var turn = await allowance.ReserveAsync(member, ResumableUploads.MaxPart, ownLimit: true, cancellation);
         if ((LessonRules.IsId(id) ? turn.Refusal : Rulebook.Invalid) is { } refused)
         {
             return refused;

@@ -18,11 +18,11 @@ public sealed class MonthLines(
     /// The month that was asked for, as far as it is shown; by default the one that runs, and on the 1st the one that
     /// has just ended.
     /// </summary>
-    public Month? Shown(string? asked)
+    public Month? Shown(string? requested)
     {
         var today = calendar.DateOf(clock.GetUtcNow());
-        return asked is null ? Month.Of(today.AddDays(-1))
-            : Month.Parse(asked) is { } month
+        return requested is null ? Month.Of(today.AddDays(-1))
+            : Month.Parse(requested) is { } month
             && month.First <= today
             && month.First >= Month.Of(today).Add(-Month.Back).First
                 ? month

@@ -81,19 +81,19 @@ public sealed class OwnReading(
         );
     }
 
-    public async Task<Refusal?> Aim(string member, SetGoal asked)
+    public async Task<Refusal?> Aim(string member, SetGoal request)
     {
-        if (asked.Minutes is < 0 or > MaxGoal)
+        if (request.Minutes is < 0 or > MaxGoal)
         {
             return Rulebook.Invalid;
         }
 
         var changes = new Changes().May($"delete from study_choice where member = {member} and kind = {Goal}");
         return await commands.Run(
-            asked.Minutes == 0
+            request.Minutes == 0
                 ? changes
                 : changes.Must(
-                    $"insert into study_choice (member, kind, value) values ({member}, {Goal}, {$"{asked.Minutes}"})"
+                    $"insert into study_choice (member, kind, value) values ({member}, {Goal}, {$"{request.Minutes}"})"
                 ),
             member
         );

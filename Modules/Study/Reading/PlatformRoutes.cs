@@ -22,11 +22,11 @@ public sealed class PlatformRoutes : IRoutes
                 CancellationToken cancellation
             ) => await posts.Of(by, id, cancellation) is { } view ? view : Rulebook.NotFound
         );
-        api.MapLazyPost(Platforms, async (string id, OnPlatform asked, Acting by, PlatformPosts posts) =>
-            Answers.Done(await posts.Post(by, id, asked))
+        api.MapLazyPost(Platforms, async (string id, OnPlatform request, Acting by, PlatformPosts posts) =>
+            Answers.Done(await posts.Post(by, id, request))
         );
-        api.MapLazyPost(Platforms + "/removed", async (string id, OnPlatform asked, Acting by, PlatformPosts posts) =>
-            Answers.Done(await posts.ConfirmRemoved(by, id, asked))
+        api.MapLazyPost(Platforms + "/removed", async (string id, OnPlatform request, Acting by, PlatformPosts posts) =>
+            Answers.Done(await posts.ConfirmRemoved(by, id, request))
         );
     }
 }

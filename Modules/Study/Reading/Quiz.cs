@@ -76,7 +76,7 @@ public sealed class Quiz(
 
     public async Task<(Refusal? Refusal, QuizView? View)> Open(
         Actor by,
-        OpenQuiz asked,
+        OpenQuiz request,
         CancellationToken cancellation = default
     )
     {
@@ -85,7 +85,7 @@ public sealed class Quiz(
         var before = sheet.Asked;
         var isOver = before.All(static row => row.Choice is not null || row.Body is null);
         var isNew =
-            before.Length == 0 || (asked.Again && isOver && before[^1].Nth < QuizRules.Round * QuizRules.MaxRounds);
+            before.Length == 0 || (request.Again && isOver && before[^1].Nth < QuizRules.Round * QuizRules.MaxRounds);
         var (refusal, dealt) = isNew ? await Deal(by, today, sheet, cancellation) : (null, true);
         return refusal is not null
             ? (refusal, null)
@@ -94,12 +94,12 @@ public sealed class Quiz(
 
     public async Task<(Refusal? Refusal, QuizView? View)> Answer(
         Actor by,
-        AnswerQuiz asked,
+        AnswerQuiz request,
         CancellationToken cancellation = default
     )
     {
-        var sheet = await sheets.Of(by.Member, asked.Day);
-        var row = sheet.Asked.FirstOrDefault(it => it.Nth == asked.Nth);
+        var sheet = await sheets.Of(by.Member, request.Day);
+        var row = sheet.Asked.FirstOrDefault(it => it.Nth == request.Nth);
         if (
             row is not { Item: { } item, Body: { } body }
             || !(await readers.Readable(by, [item], cancellation)).ContainsKey(item)
@@ -112,13 +112,13 @@ public sealed class Quiz(
         if (row.Choice is null)
         {
             var question = Read(body);
-            if (ChosenOptions.Of(question, asked.Choice, asked.Choices) is not { } chosen)
+            if (ChosenOptions.Of(question, request.Choice, request.Choices) is not { } chosen)
             {
                 return (Rulebook.Invalid, null);
             }
 
             var answered = row with { Choice = chosen, Correct = chosen == question.Key };
-            var (changes, after) = Answered(sheet, asked, answered);
+            var (changes, after) = Answered(sheet, request, answered);
             var refusal = await commands.Run(changes, by.Member);
             if (refusal is not null && refusal != Rulebook.Overtaken)
             {
@@ -127,16 +127,16 @@ public sealed class Quiz(
 
             // Another device may have been first. If it has finished the round meanwhile, the clock settles that.
             sheet =
-                refusal is null && PointsOf(after.FirstRound) is null ? after : await sheets.Of(by.Member, asked.Day);
+                refusal is null && PointsOf(after.FirstRound) is null ? after : await sheets.Of(by.Member, request.Day);
             if (PointsOf(sheet.FirstRound) is not null)
             {
-                await Award(by.Member, asked.Day, sheet);
+                await Award(by.Member, request.Day, sheet);
                 // If this is lost, the clock settles the day again, so the member need not wait for it.
-                _ = NoteSettled(by.Member, asked.Day);
+                _ = NoteSettled(by.Member, request.Day);
             }
         }
 
-        return (null, await View(by, asked.Day, true, sheet, cancellation));
+        return (null, await View(by, request.Day, true, sheet, cancellation));
     }
 
     /// <summary>The questions that will come back. Unlike opening the quiz, this deals no round.</summary>
@@ -198,9 +198,9 @@ public sealed class Quiz(
     /// </summary>
     private async Task<string[]> Choose(Actor by, DateOnly today, QuizSheet sheet, CancellationToken cancellation)
     {
-        string[] asked = [.. sheet.Asked.Select(static row => row.Question)];
+        string[] requested = [.. sheet.Asked.Select(static row => row.Question)];
         var mistakes = sheet
-            .Mistakes.Where(it => it.Due <= today && !asked.Contains(it.Question))
+            .Mistakes.Where(it => it.Due <= today && !requested.Contains(it.Question))
             .Take(AtOnce)
             .ToList();
         var readable = await readers.Readable(by, [.. mistakes.Select(static it => it.Item).Distinct()], cancellation);
@@ -209,9 +209,9 @@ public sealed class Quiz(
         var others = await Reads.Together(async () =>
         {
             // Few follow anything, so the questions are asked for before that is known.
-            var likely = Unasked(by, usual, asked, cancellation);
+            var likely = Unasked(by, usual, requested, cancellation);
             var recent = await readers.Recent(by, followed: true, cancellation);
-            return await (recent.SequenceEqual(usual) ? likely : Unasked(by, recent, asked, cancellation));
+            return await (recent.SequenceEqual(usual) ? likely : Unasked(by, recent, requested, cancellation));
         });
         var next = again
             .Take(MistakesFirst)
@@ -246,7 +246,7 @@ public sealed class Quiz(
     private async Task<List<(string Id, string Item, bool Seen)>> Unasked(
         Actor by,
         string[] recent,
-        string[] asked,
+        string[] requested,
         CancellationToken cancellation
     )
     {
@@ -255,7 +255,7 @@ public sealed class Quiz(
             select q.id, q.item, case when q.id in (select a.question from quiz_answer a
                 where a.member = {by.Member} and a.choice is not null) then 1 else 0 end as seen
             from quiz_question q
-            where q.item in {recent} and not (q.id in {asked}) and not exists (select 1 from quiz_mistake m
+            where q.item in {recent} and not (q.id in {requested}) and not exists (select 1 from quiz_mistake m
                 where m.member = {by.Member} and m.question = q.id)
             order by q.id
             """,
@@ -273,11 +273,11 @@ public sealed class Quiz(
     }
 
     /// <summary>What an answer writes, and the sheet once that is stored.</summary>
-    private (Changes Changes, QuizSheet After) Answered(QuizSheet sheet, AnswerQuiz asked, AskedQuestion row)
+    private (Changes Changes, QuizSheet After) Answered(QuizSheet sheet, AnswerQuiz request, AskedQuestion row)
     {
         var changes = new Changes()
-            .Row(QuizSheets.Answer, row.Member, asked.Day, asked.Nth, row.Choice!.Value, row.Correct, clock.Now())
-            .Row(QuizSheets.DueIfFinished, row.Member, asked.Day, QuizRules.Round);
+            .Row(QuizSheets.Answer, row.Member, request.Day, request.Nth, row.Choice!.Value, row.Correct, clock.Now())
+            .Row(QuizSheets.DueIfFinished, row.Member, request.Day, QuizRules.Round);
         if ((row.Correct ? row.Step + 1 : 0) is not { } step)
         {
             return (changes, sheet.With(row));

@@ -20,7 +20,7 @@ public sealed class QuizRoutes : IRoutes
         api.MapLazyPost(
             "/study/quiz",
             async Task<Answer<QuizView>> (
-                OpenQuiz asked,
+                OpenQuiz request,
                 HttpContext context,
                 IRecentActors actors,
                 Quiz quiz,
@@ -28,12 +28,12 @@ public sealed class QuizRoutes : IRoutes
             ) =>
                 await actors.Of(context.User.Member()) is not { } by
                     ? Rulebook.NotFound
-                    : Shown(await quiz.Open(by, asked, cancellation))
+                    : Shown(await quiz.Open(by, request, cancellation))
         );
         api.MapLazyPost(
             "/study/quiz/answer",
             async Task<Answer<QuizView>> (
-                AnswerQuiz asked,
+                AnswerQuiz request,
                 HttpContext context,
                 IRecentActors actors,
                 Quiz quiz,
@@ -41,7 +41,7 @@ public sealed class QuizRoutes : IRoutes
             ) =>
                 await actors.Of(context.User.Member()) is not { } by
                     ? Rulebook.NotFound
-                    : Shown(await quiz.Answer(by, asked, cancellation))
+                    : Shown(await quiz.Answer(by, request, cancellation))
         );
     }
 

@@ -45,10 +45,10 @@ public static class QuizRules
     private static readonly int[] Back = [1, 7, 30];
 
     /// <summary>What a finished first round earns: 2 if all answers are right, 1 if 60 % are.</summary>
-    public static int Points(int right, int asked) =>
-        asked == 0 ? 0
-        : right == asked ? 2
-        : right * 100 >= asked * EnoughPercent ? 1
+    public static int Points(int right, int requested) =>
+        requested == 0 ? 0
+        : right == requested ? 2
+        : right * 100 >= requested * EnoughPercent ? 1
         : 0;
 
     /// <summary>When a question comes back that was wrong once; null: it does not.</summary>
@@ -91,7 +91,7 @@ public static class QuizRules
     /// right. The refusal names the first question that lacks something.
     /// </summary>
     /// <param name="rule">Gives the refusal its rule and status.</param>
-    public static Refusal? AskReady(IEnumerable<QuizQuestion> questions, Refusal? rule = null) =>
+    public static Refusal? ValidateReady(IEnumerable<QuizQuestion> questions, Refusal? rule = null) =>
         questions
             .Select(
                 (it, nth) =>

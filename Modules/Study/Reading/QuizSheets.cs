@@ -35,13 +35,13 @@ internal sealed record QuizSheet(AskedQuestion[] Asked, ReturningQuestion[] Mist
         };
 
     /// <param name="due">Null: it comes back no more.</param>
-    public QuizSheet Returning(AskedQuestion asked, DateOnly? due)
+    public QuizSheet Returning(AskedQuestion request, DateOnly? due)
     {
-        var mistakes = Mistakes.Where(it => it.Question != asked.Question);
+        var mistakes = Mistakes.Where(it => it.Question != request.Question);
         if (due is { } day)
         {
             mistakes = mistakes.Append(
-                new ReturningQuestion(asked.Member, asked.Question, day, asked.Item!, asked.Body!)
+                new ReturningQuestion(request.Member, request.Question, day, request.Item!, request.Body!)
             );
         }
 
@@ -135,8 +135,8 @@ public sealed class QuizSheets(HubDatabase database, HubCalendar calendar, TimeP
             where m.member in {members} order by m.due, m.question
             """
         );
-        var asked = (await questions).ToLookup(static it => it.Member);
+        var requested = (await questions).ToLookup(static it => it.Member);
         var mistakes = (await returning).ToLookup(static it => it.Member);
-        return member => new QuizSheet([.. asked[member]], [.. mistakes[member]]);
+        return member => new QuizSheet([.. requested[member]], [.. mistakes[member]]);
     }
 }

@@ -42,7 +42,7 @@ public sealed partial class Readership
         return places
             .GroupBy(static place => place.Id)
             .Where(item =>
-                item.Any(place => reading.Opens(place, now)) || StudyRules.AskOversee(actor, item.First().Path) is null
+                item.Any(place => reading.Opens(place, now)) || StudyRules.AuthorizeOversee(actor, item.First().Path) is null
             )
             .ToDictionary(static item => item.Key, static item => item.ToArray());
     }
@@ -55,7 +55,7 @@ public sealed partial class Readership
     {
         var officer =
             await shelves.Open(id) is { WithdrawnAt: null, Places: [var place, ..] }
-            && StudyRules.AskOversee(by, place.Path) is null;
+            && StudyRules.AuthorizeOversee(by, place.Path) is null;
         return officer || await MayRead(by, id) ? new ItemDoor((await shelves.Open(id))!.Text, officer) : null;
     }
 

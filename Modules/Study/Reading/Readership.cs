@@ -104,17 +104,17 @@ public sealed partial class Readership(
             );
     }
 
-    public async Task<Refusal?> Read(Actor by, string id, ReadItem asked)
+    public async Task<Refusal?> Read(Actor by, string id, ReadItem request)
     {
         // What the member follows is read only for an item that is not theirs anyway.
         var now = clock.Now();
         var found = await Find(by, await Of(by, OwnStudy.None), id, now)
             ?? await Find(by, await Of(by, await Own(by, default)), id, now);
         return found is not { Item: { WithdrawnAt: null, Text: var text } } ? Rulebook.NotFound
-            : asked.Place is < 0 or > MaxPlace || asked.Version < 1 || asked.Version > text.Version ? Rulebook.Invalid
+            : request.Place is < 0 or > MaxPlace || request.Version < 1 || request.Version > text.Version ? Rulebook.Invalid
             : await commands.Run(
                 new Changes()
-                    .Row(ReadingRows.Opened, by.Member, id, asked.Version, asked.Place, now)
+                    .Row(ReadingRows.Opened, by.Member, id, request.Version, request.Place, now)
                     .Row(Word.SeenRow, by.Member, id, now),
                 by.Member
             );
@@ -142,9 +142,9 @@ public sealed partial class Readership(
     public async Task<string[]> Interests(Actor by, CancellationToken cancellation = default) =>
         (await Own(by, cancellation)).Interests;
 
-    public async Task<Refusal?> Choose(Actor by, ChooseStudy asked)
+    public async Task<Refusal?> Choose(Actor by, ChooseStudy request)
     {
-        var (topics, follows) = ((asked.Topics ?? []).Distinct().ToArray(), (asked.Follows ?? []).Distinct().ToArray());
+        var (topics, follows) = ((request.Topics ?? []).Distinct().ToArray(), (request.Follows ?? []).Distinct().ToArray());
         if (topics.Length > StudyRules.MaxTopics || follows.Length > StudyRules.MaxFollows)
         {
             return StudyRefusals.Choices;
@@ -279,7 +279,7 @@ public sealed partial class Readership(
     private async Task<(Placed Place, Opened Item)?> Find(Actor by, Reading reading, string id, DateTimeOffset now) =>
         await shelves.Open(id) is { } item
         && item
-            .Places.Where(place => reading.Opens(place, now) || StudyRules.AskOversee(by, place.Path) is null)
+            .Places.Where(place => reading.Opens(place, now) || StudyRules.AuthorizeOversee(by, place.Path) is null)
             .MinBy(static place => place.Place == place.Node ? 0 : 1)
             is { } found
             ? (found, item)

@@ -18,13 +18,13 @@ public sealed class ReadingReminders(
 
     public Job Job { get; } = new("reading-reminders", "发送学习提醒", "Send reading reminders");
 
-    public async Task<Refusal?> Set(string member, SetReminder asked)
+    public async Task<Refusal?> Set(string member, SetReminder request)
     {
         var changes = new Changes()
             .May($"delete from reading_reminder where member = {member}")
             .May(InboxLines.Silence($"member = {member} and place = {Place}"));
         return await commands.Run(
-            asked.Minute switch
+            request.Minute switch
             {
                 null => changes,
                 < 0 or >= (int)TimeSpan.MinutesPerDay => Rulebook.Invalid,

@@ -25,7 +25,7 @@ public static class ReflectionRules
 
     /// <param name="others">Earlier ones, in this thread and of the same author.</param>
     public static Worth Judge(Actor by, ClipRef? clip, PairSet text, PairSet article, IEnumerable<PairSet> others) =>
-        Rights.Ask(by.Category, by.Relation, Right.EarnPoints) is not null ? Worth.Nothing
+        Rights.Authorize(by.Category, by.Relation, Right.EarnPoints) is not null ? Worth.Nothing
         : clip is not null
             ? clip.Seconds >= MinSpeech ? Worth.Point
                 : Worth.Silent

@@ -70,7 +70,7 @@ internal sealed class ReflectionThread : ITalk
             : !isTopic && PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
             // A thread shows replies under what they answer, so nobody would find this one.
             : post.ReplyTo is { } target && Posting.IsHidden(target) ? PostRefusals.Target
-            : Posting.AskTarget(post.ReplyTo) ?? Posting.Spend(post.By.Member, slowSeconds: 0, officer, draft.At);
+            : Posting.ValidateTarget(post.ReplyTo) ?? Posting.Spend(post.By.Member, slowSeconds: 0, officer, draft.At);
         if (refusal is not null)
         {
             return new RoomAnswer(refusal, ClientId: post.ClientId);

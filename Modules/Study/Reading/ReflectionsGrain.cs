@@ -125,7 +125,7 @@ internal sealed class ReflectionsGrain(
                 EscalateAppeal escalate => thread.Moderation.Escalate(escalate, draft),
                 DecideAppeal decide
                     when thread.Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null }
-                        && Rights.AskSuperior(decide.By, door.Path) is not null => new RoomAnswer(
+                        && Rights.AuthorizeSuperior(decide.By, door.Path) is not null => new RoomAnswer(
                     ModerationRefusals.AppealAbove
                 ),
                 DecideAppeal decide => thread.Moderation.Decide(decide, draft),

@@ -20,35 +20,35 @@ public sealed class StudyDeskRoutes : IRoutes
             "/nodes/{id}/study/reviewers",
             async Task<Answer> (
                 string id,
-                SetReviewers asked,
+                SetReviewers request,
                 Acting by,
                 StudyService study,
                 IOrganisationStore organisation,
                 CancellationToken cancellation
             ) =>
                 await Seen(id, by, organisation, cancellation) is { } node
-                    ? Answers.Done(await study.Policy(by, node, asked))
+                    ? Answers.Done(await study.Policy(by, node, request))
                     : Rulebook.NotFound
         );
         api.MapLazyPost(
             "/nodes/{id}/study/studios",
             async Task<Answer> (
                 string id,
-                FoundStudio asked,
+                FoundStudio request,
                 Acting by,
                 StudyService study,
                 IOrganisationStore organisation,
                 CancellationToken cancellation
             ) =>
                 await Seen(id, by, organisation, cancellation) is not null
-                    ? Answers.Done(await study.Found(by, id, asked))
+                    ? Answers.Done(await study.Found(by, id, request))
                     : Rulebook.NotFound
         );
         api.MapLazyPost(
             "/nodes/{id}/study/pick",
             async Task<Answer> (
                 string id,
-                PickItem asked,
+                PickItem request,
                 Acting by,
                 StudyService study,
                 Readership readers,
@@ -56,15 +56,15 @@ public sealed class StudyDeskRoutes : IRoutes
                 CancellationToken cancellation
             ) =>
                 await Seen(id, by, organisation, cancellation) is not null
-                && await readers.Item(by, asked.Item ?? "", cancellation) is not null
-                    ? Answers.Done(await study.Pick(by, id, asked))
+                && await readers.Item(by, request.Item ?? "", cancellation) is not null
+                    ? Answers.Done(await study.Pick(by, id, request))
                     : Rulebook.NotFound
         );
         api.MapLazyPost(
             "/nodes/{id}/study/take",
             async Task<Answer> (
                 string id,
-                TakeItem asked,
+                TakeItem request,
                 Acting by,
                 StudyService study,
                 Readership readers,
@@ -72,8 +72,8 @@ public sealed class StudyDeskRoutes : IRoutes
                 CancellationToken cancellation
             ) =>
                 await Seen(id, by, organisation, cancellation) is not null
-                && await readers.Item(by, asked.Item ?? "", cancellation) is not null
-                    ? Answers.Done(await study.Take(by, id, asked))
+                && await readers.Item(by, request.Item ?? "", cancellation) is not null
+                    ? Answers.Done(await study.Take(by, id, request))
                     : Rulebook.NotFound
         );
 
@@ -92,46 +92,46 @@ public sealed class StudyDeskRoutes : IRoutes
                     ? new AudienceView(await study.Audience(item.Node, item.Path, cancellation))
                     : Rulebook.NotFound
         );
-        api.MapLazyPost(Item + "/submit", async (string id, StepItem asked, Acting by, StudyService study) =>
-            Answers.Done(await study.Submit(by, id, asked))
+        api.MapLazyPost(Item + "/submit", async (string id, StepItem request, Acting by, StudyService study) =>
+            Answers.Done(await study.Submit(by, id, request))
         );
-        api.MapLazyPost(Item + "/release", async (string id, StepItem asked, Acting by, StudyService study) =>
-            Answers.Done(await study.Release(by, id, asked))
+        api.MapLazyPost(Item + "/release", async (string id, StepItem request, Acting by, StudyService study) =>
+            Answers.Done(await study.Release(by, id, request))
         );
-        api.MapLazyPost(Item + "/return", async (string id, StepWhy asked, Acting by, StudyService study) =>
-            Answers.Done(await study.Return(by, id, asked))
+        api.MapLazyPost(Item + "/return", async (string id, StepWhy request, Acting by, StudyService study) =>
+            Answers.Done(await study.Return(by, id, request))
         );
-        api.MapLazyPost(Item + "/withdraw", async (string id, StepWhy asked, Acting by, StudyService study) =>
-            Answers.Done(await study.Withdraw(by, id, asked))
+        api.MapLazyPost(Item + "/withdraw", async (string id, StepWhy request, Acting by, StudyService study) =>
+            Answers.Done(await study.Withdraw(by, id, request))
         );
-        api.MapLazyPost(Item + "/urgent", async (string id, StepWhy asked, Acting by, StudyService study) =>
-            Answers.Done(await study.Urgent(by, id, asked))
+        api.MapLazyPost(Item + "/urgent", async (string id, StepWhy request, Acting by, StudyService study) =>
+            Answers.Done(await study.Urgent(by, id, request))
         );
-        api.MapLazyPost(Item + "/sign", async (string id, StepItem asked, Acting by, StudyService study) =>
-            Answers.Done(await study.Sign(by, id, asked))
+        api.MapLazyPost(Item + "/sign", async (string id, StepItem request, Acting by, StudyService study) =>
+            Answers.Done(await study.Sign(by, id, request))
         );
         api.MapLazyPost(
             "/study/studios/{id}/correct",
-            async (string id, CorrectStudio asked, Acting by, StudyAmendments amendments) =>
-                Answers.Done(await amendments.Correct(by, id, asked))
+            async (string id, CorrectStudio request, Acting by, StudyAmendments amendments) =>
+                Answers.Done(await amendments.Correct(by, id, request))
         );
         api.MapLazyPost(
             "/study/studios/{id}/remove",
-            async (string id, RemoveStudio asked, Acting by, StudyAmendments amendments) =>
-                Answers.Done(await amendments.Remove(by, id, asked))
+            async (string id, RemoveStudio request, Acting by, StudyAmendments amendments) =>
+                Answers.Done(await amendments.Remove(by, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/study/give-back",
             async Task<Answer> (
                 string id,
-                GiveBackItem asked,
+                GiveBackItem request,
                 Acting by,
                 StudyAmendments amendments,
                 IOrganisationStore organisation,
                 CancellationToken cancellation
             ) =>
                 await Seen(id, by, organisation, cancellation) is not null
-                    ? Answers.Done(await amendments.GiveBack(by, id, asked))
+                    ? Answers.Done(await amendments.GiveBack(by, id, request))
                     : Rulebook.NotFound
         );
     }
@@ -143,7 +143,7 @@ public sealed class StudyDeskRoutes : IRoutes
         IOrganisationStore organisation,
         CancellationToken cancellation
     ) =>
-        await organisation.Node(id, cancellation) is { } node && StudyRules.AskOversee(by, node.Path) is null
+        await organisation.Node(id, cancellation) is { } node && StudyRules.AuthorizeOversee(by, node.Path) is null
             ? node
             : null;
 
@@ -165,7 +165,7 @@ public sealed class StudyDeskRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        if (StudyRules.AskWeek(week) is { } refusal)
+        if (StudyRules.ValidateWeek(week) is { } refusal)
         {
             return refusal;
         }
@@ -182,7 +182,7 @@ public sealed class StudyDeskRoutes : IRoutes
         return new StudyDeskView(
             monday,
             StudyRules.NumberOf(monday),
-            StudyRules.AskPublish(by, id) is null,
+            StudyRules.AuthorizePublish(by, id) is null,
             await study.Reviewers(id, node.Kind),
             StudyRules.MayGoWithout(node.Kind),
             await study.Studios(id, cancellation),
@@ -196,9 +196,9 @@ public sealed class StudyDeskRoutes : IRoutes
         );
     }
 
-    private static async Task<Answer<SavedView>> Save(string id, SaveItem asked, Acting by, StudyService study)
+    private static async Task<Answer<SavedView>> Save(string id, SaveItem request, Acting by, StudyService study)
     {
-        var (refusal, revision) = await study.Save(by, id, asked);
+        var (refusal, revision) = await study.Save(by, id, request);
         return refusal is null ? new SavedView(revision) : refusal;
     }
 
@@ -211,7 +211,7 @@ public sealed class StudyDeskRoutes : IRoutes
         await study.Open(by, id, cancellation) is { } item
             ? new WorkView(
                 item,
-                StudyRules.AskPublish(by, item.Node) is null,
+                StudyRules.AuthorizePublish(by, item.Node) is null,
                 await study.MayRelease(by, item),
                 await study.Reviewers(item.Node, item.Kind),
                 await study.Studios(item.Node, cancellation)

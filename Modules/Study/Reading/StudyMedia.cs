@@ -10,7 +10,7 @@ public sealed class StudyMedia(IOrganisationStore organisation, Reflections refl
 {
     public bool Owns(MediaPlace place) => RoomId.IsStudyItem(place.Gathering);
 
-    public async Task<Refusal?> AskUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
+    public async Task<Refusal?> AuthorizeUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
         await organisation.Actor(member, cancellation) is { } by && await reflections.Officer(by, place.Id) is not null
             ? null
             : Rulebook.NotFound;

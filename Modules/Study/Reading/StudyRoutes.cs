@@ -24,7 +24,7 @@ public sealed class StudyRoutes : IRoutes
                     DateOnly? week,
                     CancellationToken cancellation
                 ) =>
-                    StudyRules.AskWeek(week) is { } refusal ? refusal
+                    StudyRules.ValidateWeek(week) is { } refusal ? refusal
                     : await actors.Of(context.User.Member()) is { } by ? await readers.Week(by, week, cancellation)
                     : Rulebook.NotFound
             )
@@ -48,13 +48,13 @@ public sealed class StudyRoutes : IRoutes
             "/study/items/{id}/read",
             async Task<Answer> (
                 string id,
-                ReadItem asked,
+                ReadItem request,
                 HttpContext context,
                 IRecentActors actors,
                 Readership readers
             ) =>
                 await actors.Of(context.User.Member()) is { } by
-                    ? Answers.Done(await readers.Read(by, id, asked))
+                    ? Answers.Done(await readers.Read(by, id, request))
                     : Rulebook.NotFound
         );
         api.MapLazyGet(
@@ -73,13 +73,13 @@ public sealed class StudyRoutes : IRoutes
         api.MapLazyGet("/me/reading", async (HttpContext context, OwnReading reading, CancellationToken cancellation) =>
             Answers.Ok(await reading.Of(context.User.Member(), cancellation))
         );
-        api.MapLazyPost("/me/reading/goal", async (SetGoal asked, HttpContext context, OwnReading reading) =>
-            Answers.Done(await reading.Aim(context.User.Member(), asked))
+        api.MapLazyPost("/me/reading/goal", async (SetGoal request, HttpContext context, OwnReading reading) =>
+            Answers.Done(await reading.Aim(context.User.Member(), request))
         );
         api.MapLazyPost(
             "/me/reading/reminder",
-            async (SetReminder asked, HttpContext context, ReadingReminders reminders) =>
-                Answers.Done(await reminders.Set(context.User.Member(), asked))
+            async (SetReminder request, HttpContext context, ReadingReminders reminders) =>
+                Answers.Done(await reminders.Set(context.User.Member(), request))
         );
         api.MapLazyPost("/me/reading/clear", async (HttpContext context, IGrainFactory grains) =>
             Answers.Done(await grains.GetGrain<IReadingGrain>(context.User.Member()).Clear())
@@ -87,16 +87,16 @@ public sealed class StudyRoutes : IRoutes
         api.MapLazyGet("/study/choices", async (Acting by, Readership readers, CancellationToken cancellation) =>
             Answers.Ok(await readers.Choices(by, cancellation))
         );
-        api.MapLazyPost("/study/choices", async (ChooseStudy asked, Acting by, Readership readers) =>
-            Answers.Done(await readers.Choose(by, asked))
+        api.MapLazyPost("/study/choices", async (ChooseStudy request, Acting by, Readership readers) =>
+            Answers.Done(await readers.Choose(by, request))
         );
         api.MapLazyGet(
             "/study/articles",
             async (HttpContext context, Readership readers, CancellationToken cancellation) =>
                 Answers.Ok(await readers.Articles(context.User.Member(), cancellation))
         );
-        api.MapLazyPost("/study/articles", async (SendArticle asked, Acting by, Readership readers) =>
-            Answers.Done(await readers.Send(by, asked))
+        api.MapLazyPost("/study/articles", async (SendArticle request, Acting by, Readership readers) =>
+            Answers.Done(await readers.Send(by, request))
         );
     }
 }

@@ -46,7 +46,7 @@ public static class StudyRules
     /// <summary>
     /// Whether somebody writes and publishes for a node: its own officers, and who leads a virtual branch.
     /// </summary>
-    public static Refusal? AskPublish(Actor actor, string node) =>
+    public static Refusal? AuthorizePublish(Actor actor, string node) =>
         actor.Memberships.Any(m => m.Node == node && m.Terms.HasFlag(MembershipTerms.Suspended))
             ? RightRefusals.VirtualSuspended
         : !node.StartsWith("l-", StringComparison.Ordinal)
@@ -57,7 +57,7 @@ public static class StudyRules
     /// <summary>
     /// Whether somebody reviews, signs and withdraws what a node publishes: its own officers and those above.
     /// </summary>
-    public static Refusal? AskOversee(Actor actor, string path) =>
+    public static Refusal? AuthorizeOversee(Actor actor, string path) =>
         actor.Offices.Any(o => Publishers.Contains(o.Role) && path.StartsWith(o.Path, StringComparison.Ordinal))
             ? null
             : StudyRefusals.Publisher;
@@ -79,7 +79,7 @@ public static class StudyRules
     public static DateOnly MondayOf(DateOnly day) => day.AddDays(-(((int)day.DayOfWeek + 6) % 7));
 
     /// <summary>Refuses a day so close to the calendar's limits that its week cannot be computed.</summary>
-    public static Refusal? AskWeek(DateOnly? day) => day?.Year is < 1970 or > 9998 ? Rulebook.Invalid : null;
+    public static Refusal? ValidateWeek(DateOnly? day) => day?.Year is < 1970 or > 9998 ? Rulebook.Invalid : null;
 
     /// <summary>The number of the issue: 1 for the year's first Monday.</summary>
     public static int NumberOf(DateOnly monday) => ((monday.DayOfYear - 1) / 7) + 1;
@@ -98,7 +98,7 @@ public static class StudyRules
 
     /// <summary>Whether a text can be shown to readers as it is.</summary>
     /// <param name="titleBefore">Of a reprint that was released: it keeps its title.</param>
-    public static Refusal? AskReady(WorkingText text, string? titleBefore)
+    public static Refusal? ValidateReady(WorkingText text, string? titleBefore)
     {
         var length = PlainText.CodePoints(text.Body);
         return text.Column == StudyColumn.News && length > NewsCodePoints ? StudyRefusals.News

@@ -121,51 +121,51 @@ public sealed class StudyService(
     private const string WithdrawnTitle = "已撤回";
 
     /// <summary>The revision that is stored now. Sent again after a lost answer it is the same.</summary>
-    public async Task<(Refusal? Refusal, long Revision)> Save(Actor by, string id, SaveItem asked)
+    public async Task<(Refusal? Refusal, long Revision)> Save(Actor by, string id, SaveItem request)
     {
         var (title, body, reason) = (
-            Texts.Optional(() => asked.Title),
-            Texts.Optional(() => asked.Body),
-            PlainText.Clean(asked.Reason)
+            Texts.Optional(() => request.Title),
+            Texts.Optional(() => request.Body),
+            PlainText.Clean(request.Reason)
         );
         var item = await Find(id);
-        var node = item?.Node ?? asked.Node ?? "";
-        if (item is not null && StudyRules.AskOversee(by, item.Path) is not null)
+        var node = item?.Node ?? request.Node ?? "";
+        if (item is not null && StudyRules.AuthorizeOversee(by, item.Path) is not null)
         {
             return (Rulebook.NotFound, 0);
         }
 
         var text = new WorkingText(
-            asked.Column ?? StudyColumn.Affairs,
+            request.Column ?? StudyColumn.Affairs,
             title ?? "",
             body ?? "",
-            PlainText.Clean(asked.Author),
-            PlainText.Clean(asked.Source),
-            PlainText.Clean(asked.Link),
-            asked.Reprint
+            PlainText.Clean(request.Author),
+            PlainText.Clean(request.Source),
+            PlainText.Clean(request.Link),
+            request.Reprint
         );
-        var questions = QuizRules.Clean(asked.Questions);
+        var questions = QuizRules.Clean(request.Questions);
         var quiz = QuizRules.Write(questions ?? []);
-        var tags = string.Join(',', (asked.Topics ?? []).Distinct().Order());
-        var refusal = StudyRules.AskPublish(by, node) is { } wrong
+        var tags = string.Join(',', (request.Topics ?? []).Distinct().Order());
+        var refusal = StudyRules.AuthorizePublish(by, node) is { } wrong
             ? (item is null ? Rulebook.NotFound : wrong)
             : (
                 !IsId(id)
-                || asked.Column is not { } column
+                || request.Column is not { } column
                 || !Enum.IsDefined(column)
-                || asked.Topics?.All(Enum.IsDefined) == false
-                || asked.PlanAt is { } plan && !Moments.Is(plan)
+                || request.Topics?.All(Enum.IsDefined) == false
+                || request.PlanAt is { } plan && !Moments.Is(plan)
                     ? Rulebook.Invalid
                 : questions is null ? StudyRefusals.Question
                 : title is null ? StudyRefusals.Title
                 : body is null ? StudyRefusals.Text
-                : Texts.Optional(() => asked.Author) is null
-                || Texts.Optional(() => asked.Source) is null
-                || Texts.Optional(() => asked.Reason) is null
+                : Texts.Optional(() => request.Author) is null
+                || Texts.Optional(() => request.Source) is null
+                || Texts.Optional(() => request.Reason) is null
                 || text.Link.Length > 1_000
                     ? Rulebook.Invalid
                 : item is { IsClosed: true } ? StudyRefusals.Stage
-                : asked.Studio is not null && (await Studio(asked.Studio))?.Node != node ? Rulebook.NotFound
+                : request.Studio is not null && (await Studio(request.Studio))?.Node != node ? Rulebook.NotFound
                 : null
             );
         if (refusal is not null)
@@ -173,8 +173,8 @@ public sealed class StudyService(
             return (refusal, 0);
         }
 
-        DateTimeOffset? planAt = asked.PlanAt is { } at ? DateTimeOffset.FromUnixTimeMilliseconds(at) : null;
-        if ((item?.Revision ?? 0) != asked.Revision)
+        DateTimeOffset? planAt = request.PlanAt is { } at ? DateTimeOffset.FromUnixTimeMilliseconds(at) : null;
+        if ((item?.Revision ?? 0) != request.Revision)
         {
             return
                 item is not null && item.Text == text && item.PlanAt == planAt && item.Tags == tags && item.Quiz == quiz
@@ -189,18 +189,18 @@ public sealed class StudyService(
                 insert into study_item (id, node, col, stage, revision, title, body, author, source, link, reprint,
                     open, topics, studio, plan_at, reason, edited_name, edited_at, quiz)
                 values ({id}, {node}, {text.Column}, {StudyStage.Writing}, 1, {title}, {body}, {text.Author},
-                    {text.Source}, {text.Link}, {text.Reprint}, {asked.Open}, {tags},
-                    {asked.Studio}, {planAt}, {reason}, {by.Name}, {now}, {quiz})
+                    {text.Source}, {text.Link}, {text.Reprint}, {request.Open}, {tags},
+                    {request.Studio}, {planAt}, {reason}, {by.Name}, {now}, {quiz})
                 """
             )
             : new Changes().Must(
                 $"""
                 update study_item set col = {text.Column}, stage = {StudyStage.Writing}, revision = revision + 1,
                     title = {title}, body = {body}, author = {text.Author},
-                    source = {text.Source}, link = {text.Link}, reprint = {text.Reprint}, open = {asked.Open},
-                        topics = {tags}, studio = {asked.Studio}, plan_at = {planAt},
+                    source = {text.Source}, link = {text.Link}, reprint = {text.Reprint}, open = {request.Open},
+                        topics = {tags}, studio = {request.Studio}, plan_at = {planAt},
                     reason = {reason}, edited_name = {by.Name}, edited_at = {now}, quiz = {quiz}
-                where id = {id} and revision = {asked.Revision} and version = {item.Version} and withdrawn_at is null
+                where id = {id} and revision = {request.Revision} and version = {item.Version} and withdrawn_at is null
                 """
             );
         changes
@@ -213,16 +213,16 @@ public sealed class StudyService(
             shelves.Forget();
         }
 
-        return (refusal, asked.Revision + 1);
+        return (refusal, request.Revision + 1);
     }
 
     /// <summary>Asks somebody else to release it.</summary>
-    public Task<Refusal?> Submit(Actor by, string id, StepItem asked) =>
-        Step(by, id, asked.RequestId, asked.Revision, async (item, now) => StudyRules.AskPublish(by, item.Node)
+    public Task<Refusal?> Submit(Actor by, string id, StepItem request) =>
+        Step(by, id, request.RequestId, request.Revision, async (item, now) => StudyRules.AuthorizePublish(by, item.Node)
                 is { } refusal
                 ? refusal
             : item.Stage != StudyStage.Writing || item.IsClosed ? StudyRefusals.Stage
-            : await AskReady(item) is { } lacks ? lacks
+            : await ValidateReady(item) is { } lacks ? lacks
             : item.HasAppeared(now) && item.Reason.Length == 0 ? StudyRefusals.Reason
             : await Told(
                 Change(item, StudyActions.Submit)
@@ -233,8 +233,8 @@ public sealed class StudyService(
             ));
 
     /// <summary>Approves it; with the last approval that it needs it is released.</summary>
-    public Task<Refusal?> Release(Actor by, string id, StepItem asked) =>
-        Step(by, id, asked.RequestId, asked.Revision, async (item, now) =>
+    public Task<Refusal?> Release(Actor by, string id, StepItem request) =>
+        Step(by, id, request.RequestId, request.Revision, async (item, now) =>
         {
             var (approval, isLast) = await ReviewOf(item);
             var needed = await Reviewers(item.Node, item.Kind);
@@ -271,12 +271,12 @@ public sealed class StudyService(
     /// <summary>
     /// Sends it back to who wrote it, with the reason. An article that a member sent in is answered by it.
     /// </summary>
-    public Task<Refusal?> Return(Actor by, string id, StepWhy asked) =>
-        Step(by, id, asked.RequestId, asked.Revision, async (item, now) =>
+    public Task<Refusal?> Return(Actor by, string id, StepWhy request) =>
+        Step(by, id, request.RequestId, request.Revision, async (item, now) =>
         {
-            var why = Texts.Required(() => asked.Why);
+            var why = Texts.Required(() => request.Why);
             var ends = item is { Member: not null, Version: 0 };
-            return StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
+            return StudyRules.AuthorizeOversee(by, item.Path) is { } refusal ? refusal
                 : item.Stage != StudyStage.Review && !(ends && item.Stage == StudyStage.Writing) ? StudyRefusals.Stage
                 : why is null ? StudyRefusals.Reason
                 : TellAuthor(Change(item, StudyActions.Return), item)
@@ -291,12 +291,12 @@ public sealed class StudyService(
         });
 
     /// <summary>Takes it away from all readers. Its writers keep the text.</summary>
-    public Task<Refusal?> Withdraw(Actor by, string id, StepWhy asked) =>
-        Step(by, id, asked.RequestId, null, (item, now) =>
+    public Task<Refusal?> Withdraw(Actor by, string id, StepWhy request) =>
+        Step(by, id, request.RequestId, null, (item, now) =>
         {
-            var why = Texts.Required(() => asked.Why);
+            var why = Texts.Required(() => request.Why);
             return Task.FromResult(
-                StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
+                StudyRules.AuthorizeOversee(by, item.Path) is { } refusal ? refusal
                 : item.WithdrawnAt is not null ? new Changes()
                 : item.Version == 0 ? StudyRefusals.Stage
                 : why is null ? StudyRefusals.Reason
@@ -315,11 +315,11 @@ public sealed class StudyService(
         });
 
     /// <summary>One officer alone publishes it at once, and everybody whom it concerns is told.</summary>
-    public Task<Refusal?> Urgent(Actor by, string id, StepWhy asked) =>
-        Step(by, id, asked.RequestId, asked.Revision, async (item, now) =>
+    public Task<Refusal?> Urgent(Actor by, string id, StepWhy request) =>
+        Step(by, id, request.RequestId, request.Revision, async (item, now) =>
         {
-            var why = Texts.Optional(() => asked.Why);
-            return StudyRules.AskPublish(by, item.Node) is { } refusal ? refusal
+            var why = Texts.Optional(() => request.Why);
+            return StudyRules.AuthorizePublish(by, item.Node) is { } refusal ? refusal
                 : item.Version > 0 || item.Stage is not (StudyStage.Writing or StudyStage.Review) ? StudyRefusals.Stage
                 : why is null ? StudyRefusals.Reason
                 : PlainText.CodePoints(why) < StudyRules.MinUrgentReason ? StudyRefusals.UrgentReason
@@ -329,9 +329,9 @@ public sealed class StudyService(
         });
 
     /// <summary>A second officer stands for an emergency.</summary>
-    public Task<Refusal?> Sign(Actor by, string id, StepItem asked) =>
-        Step(by, id, asked.RequestId, null, (item, now) => Task.FromResult(
-                StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
+    public Task<Refusal?> Sign(Actor by, string id, StepItem request) =>
+        Step(by, id, request.RequestId, null, (item, now) => Task.FromResult(
+                StudyRules.AuthorizeOversee(by, item.Path) is { } refusal ? refusal
                 : item.UrgentAt is null ? StudyRefusals.Stage
                 : item.SignedAt is not null ? new Changes()
                 : SigningOf(item).Check(by) is { } barred ? barred
@@ -339,17 +339,17 @@ public sealed class StudyService(
                     .Must($"update study_item set signed_at = {now} where id = {id} and signed_at is null")
             ));
 
-    public Task<Refusal?> Take(Actor by, string node, TakeItem asked) =>
-        Do(by, asked.RequestId, $"take {asked.Item} {node}", async now =>
+    public Task<Refusal?> Take(Actor by, string node, TakeItem request) =>
+        Do(by, request.RequestId, $"take {request.Item} {node}", async now =>
         {
             // What may be taken over is what anybody may read; the door to everything else is asked before.
-            var item = await Find(asked.Item ?? "");
+            var item = await Find(request.Item ?? "");
             // A correction that is not released yet may name another column.
-            var column = (await shelves.Open(asked.Item ?? ""))
+            var column = (await shelves.Open(request.Item ?? ""))
                 ?.Places.FirstOrDefault(static it => it.Place == it.Node)
                 ?.Column
                 ?? default;
-            return StudyRules.AskPublish(by, node) is { } refusal ? refusal
+            return StudyRules.AuthorizePublish(by, node) is { } refusal ? refusal
                 : item is not { Version: > 0, WithdrawnAt: null } || item.At > now ? Rulebook.NotFound
                 : await database.First<long>(
                     $"select count(*) from study_place where node = {node} and item = {item.Id}"
@@ -369,12 +369,12 @@ public sealed class StudyService(
                 );
         });
 
-    public Task<Refusal?> Pick(Actor by, string node, PickItem asked) =>
-        Do(by, asked.RequestId, $"pick {asked.Item} {node} {asked.Day}", async now => StudyRules.AskPublish(by, node)
+    public Task<Refusal?> Pick(Actor by, string node, PickItem request) =>
+        Do(by, request.RequestId, $"pick {request.Item} {node} {request.Day}", async now => StudyRules.AuthorizePublish(by, node)
                 is { } refusal
                 ? refusal
-            : asked.Day is not { } day ? Rulebook.Invalid
-            : await Find(asked.Item ?? "") is not { Version: > 0, WithdrawnAt: null } item ? Rulebook.NotFound
+            : request.Day is not { } day ? Rulebook.Invalid
+            : await Find(request.Item ?? "") is not { Version: > 0, WithdrawnAt: null } item ? Rulebook.NotFound
             : Seen(
                 Change(item, StudyActions.Pick)
                     .Must(
@@ -386,12 +386,12 @@ public sealed class StudyService(
                 item.Id
             ));
 
-    public Task<Refusal?> Policy(Actor by, NodeRow node, SetReviewers asked) =>
-        Do(by, asked.RequestId, $"policy {node.Id} {asked.Reviewers}", async _ =>
+    public Task<Refusal?> Policy(Actor by, NodeRow node, SetReviewers request) =>
+        Do(by, request.RequestId, $"policy {node.Id} {request.Reviewers}", async _ =>
         {
             var stored = await Reviewers(node.Id, node.Kind, default);
             return !StudyRules.SetsReviewers(by, node.Path) ? StudyRefusals.Publisher
-                : Edits.Merge(asked, asked with { Reviewers = stored }, out var edit) is { } clash ? clash
+                : Edits.Merge(request, request with { Reviewers = stored }, out var edit) is { } clash ? clash
                 : edit.Reviewers is < 0 or > StudyRules.MaxReviewers
                 || (edit.Reviewers == 0 && !StudyRules.MayGoWithout(node.Kind))
                     ? StudyRefusals.Policy
@@ -407,30 +407,30 @@ public sealed class StudyService(
                     );
         });
 
-    public Task<Refusal?> Found(Actor by, string node, FoundStudio asked) =>
-        Do(by, asked.RequestId, $"studio {asked.Id} {node}", async now =>
+    public Task<Refusal?> Found(Actor by, string node, FoundStudio request) =>
+        Do(by, request.RequestId, $"studio {request.Id} {node}", async now =>
         {
-            var (name, about) = (Texts.Required(() => asked.Name), Texts.Optional(() => asked.About));
-            return StudyRules.AskPublish(by, node) is { } refusal ? refusal
-                : !IsId(asked.Id) || about is null ? Rulebook.Invalid
+            var (name, about) = (Texts.Required(() => request.Name), Texts.Optional(() => request.About));
+            return StudyRules.AuthorizePublish(by, node) is { } refusal ? refusal
+                : !IsId(request.Id) || about is null ? Rulebook.Invalid
                 : name is null ? StudyRefusals.Title
-                : await Studio(asked.Id!) is not null ? Rulebook.Conflict
+                : await Studio(request.Id!) is not null ? Rulebook.Conflict
                 : new Changes()
                     .Audit(StudyActions.Studio, node)
                     .Must(
-                        $"insert into study_studio (id, node, name, about, at) values ({asked.Id}, {node}, {name}, {about}, {now})"
+                        $"insert into study_studio (id, node, name, about, at) values ({request.Id}, {node}, {name}, {about}, {now})"
                     );
         });
 
     /// <summary>The item for who may write or review it; null for everybody else.</summary>
     public async Task<WorkingItem?> Open(Actor by, string id, CancellationToken cancellation = default) =>
-        await Find(id, cancellation) is { } item && StudyRules.AskOversee(by, item.Path) is null ? item : null;
+        await Find(id, cancellation) is { } item && StudyRules.AuthorizeOversee(by, item.Path) is null ? item : null;
 
     /// <summary>Null if the officer may change the item's working text.</summary>
-    public async Task<Refusal?> AskEdit(Actor by, string id, CancellationToken cancellation = default) =>
+    public async Task<Refusal?> AuthorizeEdit(Actor by, string id, CancellationToken cancellation = default) =>
         await Open(by, id, cancellation) is not { } item
             ? Rulebook.NotFound
-            : StudyRules.AskPublish(by, item.Node) ?? (item.IsClosed ? StudyRefusals.Stage : null);
+            : StudyRules.AuthorizePublish(by, item.Node) ?? (item.IsClosed ? StudyRefusals.Stage : null);
 
     /// <summary>
     /// Everything of a node that belongs to the week: planned, waiting, shown, withdrawn; and what has no day yet.
@@ -574,7 +574,7 @@ public sealed class StudyService(
         new(Flow.Article, StudyRefusals.Own)
         {
             Authors = [item.UrgentBy, item.Member],
-            Officer = by => StudyRules.AskOversee(by, item.Path),
+            Officer = by => StudyRules.AuthorizeOversee(by, item.Path),
         };
 
     internal async Task<(Approval Approval, bool IsLast)> ReviewOf(WorkingItem item)
@@ -595,7 +595,7 @@ public sealed class StudyService(
         {
             Authors = needed == 0 ? [] : [item.Member, .. people["wrote"]],
             Officer = by =>
-                StudyRules.AskOversee(by, item.Path)
+                StudyRules.AuthorizeOversee(by, item.Path)
                 ?? (
                     !isOpen || (approvers.Length < needed && approvers.Contains(by.Member)) ? StudyRefusals.Stage : null
                 ),
@@ -603,9 +603,9 @@ public sealed class StudyService(
         return (approval, approvers.Length + 1 >= needed);
     }
 
-    private async Task<Refusal?> AskReady(WorkingItem item) =>
-        StudyRules.AskReady(item.Text, await TitleOf(item))
-        ?? QuizRules.AskReady(item.Questions)
+    private async Task<Refusal?> ValidateReady(WorkingItem item) =>
+        StudyRules.ValidateReady(item.Text, await TitleOf(item))
+        ?? QuizRules.ValidateReady(item.Questions)
         ?? (await OwnsPictures(item) ? null : StudyRefusals.Picture);
 
     private async Task<bool> OwnsPictures(WorkingItem item)
@@ -632,7 +632,7 @@ public sealed class StudyService(
             : urgent is null && item.PlanAt > now ? item.PlanAt.Value
             : now;
         var author = item.Author.Length > 0 ? item.Author : item.MemberName ?? "";
-        if (await AskReady(item) is { } lacks)
+        if (await ValidateReady(item) is { } lacks)
         {
             return lacks;
         }

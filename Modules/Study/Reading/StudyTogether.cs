@@ -41,7 +41,7 @@ public sealed class StudyTogether(
         string[] nodes =
         [
             .. OwnGroups(by)
-                .Where(group => Rights.AskSummon(by, group.Path) is null)
+                .Where(group => Rights.AuthorizeSummon(by, group.Path) is null)
                 .Select(static group => group.Node),
         ];
         return database.Query<StudyGroup>(
@@ -50,12 +50,12 @@ public sealed class StudyTogether(
         );
     }
 
-    public async Task<CommandOutcome> Start(Actor by, string item, StartTogether asked)
+    public async Task<CommandOutcome> Start(Actor by, string item, StartTogether request)
     {
         if (
             await readers.Enter(by, item) is null
-            || OwnGroups(by).All(group => group.Node != asked.Node)
-            || await organisation.Node(asked.Node!, default) is not { } node
+            || OwnGroups(by).All(group => group.Node != request.Node)
+            || await organisation.Node(request.Node!, default) is not { } node
         )
         {
             return new CommandOutcome(Rulebook.NotFound, "");
@@ -63,9 +63,9 @@ public sealed class StudyTogether(
 
         // The link is stored first, so that the first to arrive see the item. A repeated request gets the same gathering.
         var id = RoomId.New(RoomKind.Meeting);
-        var linked = await commands.RunFor(by.Member, asked.RequestId, $"together {item} {node.Id}", _ =>
+        var linked = await commands.RunFor(by.Member, request.RequestId, $"together {item} {node.Id}", _ =>
             Task.FromResult(
-                Rights.AskSummon(by, node.Path) is { } refusal
+                Rights.AuthorizeSummon(by, node.Path) is { } refusal
                     ? refusal
                     : new Changes().Must(ThreadRows.Link(id, item)).Answer(id)
             )

@@ -33,12 +33,12 @@ public sealed class TogetherRoutes : IRoutes
 
     private static async Task<Answer<StartedTogether>> Start(
         string id,
-        StartTogether asked,
+        StartTogether request,
         Acting by,
         StudyTogether together
     )
     {
-        var (refusal, gathering) = await together.Start(by, id, asked);
+        var (refusal, gathering) = await together.Start(by, id, request);
         return refusal is null ? new StartedTogether(gathering) : refusal;
     }
 }

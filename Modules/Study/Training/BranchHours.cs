@@ -102,19 +102,19 @@ public sealed class BranchHours(
     }
 
     /// <summary>Each member hears about a class once, however often it is offered.</summary>
-    public Task<Refusal?> Offer(Actor by, string node, OfferClass asked) =>
-        commands.Run(by.Member, asked.RequestId, $"offer {node} {asked.Class}", async now =>
+    public Task<Refusal?> Offer(Actor by, string node, OfferClass request) =>
+        commands.Run(by.Member, request.RequestId, $"offer {node} {request.Class}", async now =>
         {
             if (
                 !TrainingRights.HasPostAt(by, node)
-                || (await classes.OpenTo(by, node)).FirstOrDefault(it => it.Id == asked.Class) is not { Id: var id }
+                || (await classes.OpenTo(by, node)).FirstOrDefault(it => it.Id == request.Class) is not { Id: var id }
             )
             {
                 return Rulebook.NotFound;
             }
 
             if (
-                asked.Members is not { Length: > 0 } members
+                request.Members is not { Length: > 0 } members
                 || members.Except(await database.Query<string>(Members(node))).Any()
             )
             {
@@ -131,11 +131,11 @@ public sealed class BranchHours(
         });
 
     // The ground is health data, so it stays out of the audit.
-    public Task<Refusal?> Exempt(Actor by, string node, ExemptMember asked) =>
-        commands.Run(by.Member, asked.RequestId, $"exempt {asked.Member}", async now => !TrainingRights.HasPostAt(
+    public Task<Refusal?> Exempt(Actor by, string node, ExemptMember request) =>
+        commands.Run(by.Member, request.RequestId, $"exempt {request.Member}", async now => !TrainingRights.HasPostAt(
                 by,
                 node
-            ) || await database.First<string>($"{Members(node)} and m.id = {asked.Member ?? ""}") is not { } member
+            ) || await database.First<string>($"{Members(node)} and m.id = {request.Member ?? ""}") is not { } member
                 ? Rulebook.NotFound
             : Approval.Bars(by, member) ? TrainingRefusals.Own
             : new Changes()
@@ -144,7 +144,7 @@ public sealed class BranchHours(
                 .Must(
                     $"""
                     insert into training_exemption (member, year, ground, at)
-                    values ({member}, {calendar.DateOf(now).Year}, {asked.Ground}, {now})
+                    values ({member}, {calendar.DateOf(now).Year}, {request.Ground}, {now})
                     on conflict (member, year) do update set ground = excluded.ground, at = excluded.at
                     """
                 ));

@@ -65,15 +65,15 @@ public sealed class Certificates(
             )
             : null;
 
-    public Task<Refusal?> Revoke(Actor by, string id, RevokeCertificate asked) =>
-        commands.Run(by.Member, asked.RequestId, $"revoke {id} {asked.Member}", async now => await store.Organised(
+    public Task<Refusal?> Revoke(Actor by, string id, RevokeCertificate request) =>
+        commands.Run(by.Member, request.RequestId, $"revoke {id} {request.Member}", async now => await store.Organised(
                 by,
                 id
             )
                 is null
                 ? Rulebook.NotFound
-            : Texts.Required(() => asked.Reason) is not { } reason ? TrainingRefusals.Reason
-            : await Query($"t.class = {id} and t.member = {asked.Member ?? ""}") is not [var certificate]
+            : Texts.Required(() => request.Reason) is not { } reason ? TrainingRefusals.Reason
+            : await Query($"t.class = {id} and t.member = {request.Member ?? ""}") is not [var certificate]
                 ? Rulebook.NotFound
             : certificate.State == CertificateState.Revoked ? TrainingRefusals.Version
             : TrainingNotices

@@ -60,34 +60,34 @@ public sealed class CheckIns(
             };
     }
 
-    public Task<Refusal?> ByCode(Actor by, string id, CheckInByCode asked) =>
-        commands.Run(by.Member, asked.RequestId, $"check in {id}", async now => await store.Visible(by, id)
+    public Task<Refusal?> ByCode(Actor by, string id, CheckInByCode request) =>
+        commands.Run(by.Member, request.RequestId, $"check in {id}", async now => await store.Visible(by, id)
                 is not { } row
                 ? Rulebook.NotFound
             : await store.IsPlaced(id, by.Member) != true ? TrainingRefusals.NoPlace
             : !row.IsOpen(now) || ClassRules.CurrentHalfDay(row.HalfDays, now) is not { } nth
                 ? TrainingRefusals.CheckInTime
             : await CountTry(id, by.Member, nth) is { } refusal ? refusal
-            : !RollingCode.IsCode(row.Secret, asked.Code, now) ? TrainingRefusals.Code
+            : !RollingCode.IsCode(row.Secret, request.Code, now) ? TrainingRefusals.Code
             : await Add(row, by.Member, nth, null, now));
 
     /// <summary>Also works afterwards, for a list that was kept on paper.</summary>
-    public Task<Refusal?> ByName(Actor by, string id, CheckInByName asked) =>
+    public Task<Refusal?> ByName(Actor by, string id, CheckInByName request) =>
         commands.Run(
             by.Member,
-            asked.RequestId,
-            $"check in {id} {asked.Member} {asked.HalfDay} {asked.Present}",
+            request.RequestId,
+            $"check in {id} {request.Member} {request.HalfDay} {request.Present}",
             async now =>
                 await store.Organised(by, id) is not { } row ? Rulebook.NotFound
-                : asked.Member is not { } member || await store.IsPlaced(id, member) != true ? TrainingRefusals.NoPlace
+                : request.Member is not { } member || await store.IsPlaced(id, member) != true ? TrainingRefusals.NoPlace
                 : Approval.Bars(by, member) ? TrainingRefusals.Own
                 : row.State != ClassState.Open
-                || row.HalfDays.ElementAtOrDefault(asked.HalfDay) is not { } halfDay
+                || row.HalfDays.ElementAtOrDefault(request.HalfDay) is not { } halfDay
                 || !ClassRules.CheckInHasOpened(halfDay, now)
                     ? TrainingRefusals.CheckInTime
-                : asked.Present
-                    ? (await Add(row, member, asked.HalfDay, by.Member, now)).Audit(TrainingActions.CheckIn, member, id)
-                : await Undo(id, member, asked.HalfDay)
+                : request.Present
+                    ? (await Add(row, member, request.HalfDay, by.Member, now)).Audit(TrainingActions.CheckIn, member, id)
+                : await Undo(id, member, request.HalfDay)
         );
 
     // Committed before the code is compared, so guesses sent in parallel cannot exceed the limit.

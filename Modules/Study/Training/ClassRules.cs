@@ -46,7 +46,7 @@ public static class ClassRules
     }
 
     /// <summary>Whether a cleaned plan can be stored as a draft.</summary>
-    public static Refusal? AskDraft(ClassPlan plan, DateTimeOffset now) =>
+    public static Refusal? ValidateDraft(ClassPlan plan, DateTimeOffset now) =>
         Texts.Required(() => plan.Title) is null
         || Texts.Optional(() => plan.Curriculum) is null
         || Texts.Optional(() => plan.Teachers) is null
@@ -69,8 +69,8 @@ public static class ClassRules
         : null;
 
     /// <summary>Whether a draft is complete enough to open.</summary>
-    public static Refusal? AskOpen(ClassPlan plan, QuizQuestion[] questions, DateTimeOffset now) =>
-        QuizRules.AskReady(questions, TrainingRefusals.Questions) is { } unready ? unready
+    public static Refusal? ValidateOpen(ClassPlan plan, QuizQuestion[] questions, DateTimeOffset now) =>
+        QuizRules.ValidateReady(questions, TrainingRefusals.Questions) is { } unready ? unready
         : plan.Online ? (plan.Curriculum.Length > 0 && questions.Length > 0 ? null : TrainingRefusals.Course)
         : FiveFields(plan).Contains("") ? TrainingRefusals.FiveFields
         : plan.HalfDays.Length == 0 || plan.HalfDays[^1].EndsAt <= now.ToUnixTimeMilliseconds()

@@ -25,13 +25,13 @@ public sealed class Classes(
     private const int SecretDigits = 64;
 
     /// <summary>Stores a draft and returns its id.</summary>
-    public Task<CommandOutcome> Create(Actor by, string node, SaveClass asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"create class {node}", async now =>
+    public Task<CommandOutcome> Create(Actor by, string node, SaveClass request) =>
+        commands.RunFor(by.Member, request.RequestId, $"create class {node}", async now =>
         {
             var id = Ids.New("tc-");
             return await organisation.Node(node, default) is not { } found || !TrainingRights.Organises(by, found.Path)
                 ? Rulebook.NotFound
-                : await Validate(node, asked, now, (plan, questions) =>
+                : await Validate(node, request, now, (plan, questions) =>
                     Task.FromResult(
                         Insert(id, node, ClassState.Draft, plan, questions, by.Member, now)
                             .Audit(TrainingActions.Save, node, id)
@@ -44,28 +44,28 @@ public sealed class Classes(
     /// A plan can change until someone checks in or starts the exam, because hours and certificates rest on it from
     /// then on.
     /// </summary>
-    public Task<Refusal?> Save(Actor by, string id, SaveClass asked) =>
-        commands.Run(by.Member, asked.RequestId, $"save {id}", async now => await store.Organised(by, id) is not { } row
+    public Task<Refusal?> Save(Actor by, string id, SaveClass request) =>
+        commands.Run(by.Member, request.RequestId, $"save {id}", async now => await store.Organised(by, id) is not { } row
                 ? Rulebook.NotFound
             : !row.IsEditable ? TrainingRefusals.Started
-            : asked.Version != row.Version ? TrainingRefusals.Version
-            : asked.Plan?.Online != row.Online ? Rulebook.Invalid
+            : request.Version != row.Version ? TrainingRefusals.Version
+            : request.Plan?.Online != row.Online ? Rulebook.Invalid
             : await Validate(
                 row.Node,
-                asked with
+                request with
                 {
-                    Questions = asked.Questions ?? QuizRules.Read(row.Questions),
+                    Questions = request.Questions ?? QuizRules.Read(row.Questions),
                 },
                 now,
                 async (plan, questions) =>
-                    row.State == ClassState.Open && ClassRules.AskOpen(plan, questions, now) is { } refusal
+                    row.State == ClassState.Open && ClassRules.ValidateOpen(plan, questions, now) is { } refusal
                         ? refusal
                         : new Changes()
                             .Must(
                                 $"update training_class set version = version + 1 where id = {id} and version = {row.Version} and not {ClassStore.HasRecords(id)}"
                             )
                             .Audit(TrainingActions.Save, row.Node, id)
-                            .Then(Write(id, plan, questions, asked.Questions is null ? null : by.Member))
+                            .Then(Write(id, plan, questions, request.Questions is null ? null : by.Member))
                             .Then(
                                 plan.HalfDays.SequenceEqual(row.HalfDays)
                                     ? new Changes()
@@ -77,18 +77,18 @@ public sealed class Classes(
     /// <summary>
     /// Puts the questions and their key on this organiser's desk. In return, they can no longer sit the exam.
     /// </summary>
-    public Task<Refusal?> ShowKey(Actor by, string id, TrainingRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"show key {id}", async _ => await store.Organised(by, id)
+    public Task<Refusal?> ShowKey(Actor by, string id, TrainingRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"show key {id}", async _ => await store.Organised(by, id)
                 is not { } row
                 ? Rulebook.NotFound
             : !row.IsEditable ? TrainingRefusals.Started
             : row.Lock().May(AddExaminer(id, by.Member)));
 
-    public Task<Refusal?> Open(Actor by, string id, TrainingRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"open {id}", async now => await store.Organised(by, id) is not { } row
+    public Task<Refusal?> Open(Actor by, string id, TrainingRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"open {id}", async now => await store.Organised(by, id) is not { } row
                 ? Rulebook.NotFound
             : row.State != ClassState.Draft ? TrainingRefusals.Version
-            : ClassRules.AskOpen(row.Plan, QuizRules.Read(row.Questions), now) is { } refusal ? refusal
+            : ClassRules.ValidateOpen(row.Plan, QuizRules.Read(row.Questions), now) is { } refusal ? refusal
             : new Changes()
                 .Must(
                     $"update training_class set state = {ClassState.Open}, version = version + 1 where id = {id} and version = {row.Version}"
@@ -96,8 +96,8 @@ public sealed class Classes(
                 .Audit(TrainingActions.Open, row.Node, id));
 
     /// <summary>A draft is deleted, since nobody else has seen it.</summary>
-    public Task<Refusal?> Cancel(Actor by, string id, CancelClass asked) =>
-        commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now => await store.Organised(by, id)
+    public Task<Refusal?> Cancel(Actor by, string id, CancelClass request) =>
+        commands.Run(by.Member, request.RequestId, $"cancel {id}", async now => await store.Organised(by, id)
                 is not { } row
                 ? Rulebook.NotFound
             : row.State == ClassState.Draft
@@ -108,7 +108,7 @@ public sealed class Classes(
                     .Audit(TrainingActions.Cancel, row.Node, id)
             : row.State == ClassState.Cancelled ? TrainingRefusals.Closed
             : row.HasRecords && !row.Online ? TrainingRefusals.Started
-            : Texts.Required(() => asked.Reason) is not { } reason ? TrainingRefusals.Reason
+            : Texts.Required(() => request.Reason) is not { } reason ? TrainingRefusals.Reason
             : new Changes()
                 .Must(
                     $"""
@@ -148,19 +148,19 @@ public sealed class Classes(
 
     private async Task<Changes> Validate(
         string node,
-        SaveClass asked,
+        SaveClass request,
         DateTimeOffset now,
         Func<ClassPlan, QuizQuestion[], Task<Changes>> save
     )
     {
-        if (asked.Plan is null)
+        if (request.Plan is null)
         {
             return Rulebook.Invalid;
         }
 
-        var plan = ClassRules.Clean(asked.Plan);
-        return ClassRules.AskDraft(plan, now) is { } refusal ? refusal
-            : ClassRules.Clean(asked.Questions ?? []) is not { } questions ? TrainingRefusals.Questions
+        var plan = ClassRules.Clean(request.Plan);
+        return ClassRules.ValidateDraft(plan, now) is { } refusal ? refusal
+            : ClassRules.Clean(request.Questions ?? []) is not { } questions ? TrainingRefusals.Questions
             : plan.Base is not null
             && await database.First<string>(
                 $"""

@@ -15,8 +15,8 @@ public sealed record SetClassPlaces(string? RequestId, int Places, FieldValues? 
 public sealed class Enrolments(CommandRunner commands, HubDatabase database, ClassStore store, TrainingNotices notices)
     : IFeature
 {
-    public Task<Refusal?> Enrol(Actor by, string id, TrainingRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"enrol {id}", async now => await store.Visible(by, id)
+    public Task<Refusal?> Enrol(Actor by, string id, TrainingRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"enrol {id}", async now => await store.Visible(by, id)
                 is not { Online: false } row
                 ? Rulebook.NotFound
             : !row.IsOpen(now) ? TrainingRefusals.Closed
@@ -32,14 +32,14 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
                     """
                 ));
 
-    public Task<Refusal?> Leave(Actor by, string id, TrainingRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"leave {id}", async now =>
+    public Task<Refusal?> Leave(Actor by, string id, TrainingRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"leave {id}", async now =>
             await store.Visible(by, id) is { } row ? await Drop(row, by.Member, now) : Rulebook.NotFound
         );
 
-    public Task<Refusal?> Remove(Actor by, string id, RemoveParticipant asked) =>
-        commands.Run(by.Member, asked.RequestId, $"remove {id} {asked.Member}", async now =>
-            await store.Organised(by, id) is { } row && asked.Member is { } member
+    public Task<Refusal?> Remove(Actor by, string id, RemoveParticipant request) =>
+        commands.Run(by.Member, request.RequestId, $"remove {id} {request.Member}", async now =>
+            await store.Organised(by, id) is { } row && request.Member is { } member
                 ? TrainingNotices
                     .Send(TrainingNoticeKind.Removed, id, member, now)
                     .Audit(TrainingActions.Remove, member, id)
@@ -47,15 +47,15 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
                 : Rulebook.NotFound
         );
 
-    public Task<Refusal?> SetPlaces(Actor by, string id, SetClassPlaces asked) =>
-        commands.Run(by.Member, asked.RequestId, $"places {id} {asked.Places}", async now => await store.Organised(
+    public Task<Refusal?> SetPlaces(Actor by, string id, SetClassPlaces request) =>
+        commands.Run(by.Member, request.RequestId, $"places {id} {request.Places}", async now => await store.Organised(
                 by,
                 id
             )
                 is not { Online: false } row
                 ? Rulebook.NotFound
             : !row.IsOpen(now) ? TrainingRefusals.Closed
-            : Edits.Merge(asked, asked with { Places = row.Places }, out var edit) is { } clash ? clash
+            : Edits.Merge(request, request with { Places = row.Places }, out var edit) is { } clash ? clash
             : edit.Places is < 1 or > ClassRules.MaxPlaces ? TrainingRefusals.Places
             : row.Lock()
                 .Must($"update training_class set places = places where id = {id} and places = {row.Places}")

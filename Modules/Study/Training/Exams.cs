@@ -62,8 +62,8 @@ public sealed class Exams(
     public Job Job { get; } = new("exams", "考试到时自动交卷", "Hand in exams when time is up");
 
     /// <summary>Starts an attempt. A running one simply continues, so a second device gains no time.</summary>
-    public Task<Refusal?> Start(Actor by, string id, TrainingRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"start exam {id}", async now =>
+    public Task<Refusal?> Start(Actor by, string id, TrainingRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"start exam {id}", async now =>
         {
             if (await store.Visible(by, id) is not { Questions.Length: > 0 } row)
             {
@@ -73,7 +73,7 @@ public sealed class Exams(
             var attempts = await Attempts(id, by.Member);
             var blank = new string(Unanswered, QuizRules.Read(row.Questions).Length);
             return attempts is [.., { Score: null }] ? new Changes()
-                : await AskStart(row, by.Member, attempts, now) is { } refusal ? refusal
+                : await ValidateStart(row, by.Member, attempts, now) is { } refusal ? refusal
                 : row.Lock()
                     .Tell(by.Member, TrainingNotices.Changed, id)
                     .Must(
@@ -85,28 +85,28 @@ public sealed class Exams(
                     );
         });
 
-    public Task<Refusal?> Answer(Actor by, string id, AnswerExam asked) =>
+    public Task<Refusal?> Answer(Actor by, string id, AnswerExam request) =>
         commands.Run(
             by.Member,
-            asked.RequestId,
-            $"answer {id} {asked.Question} {string.Join(' ', asked.Choices ?? [asked.Choice])}",
+            request.RequestId,
+            $"answer {id} {request.Question} {string.Join(' ', request.Choices ?? [request.Choice])}",
             async now =>
                 await Attempts(id, by.Member) is not [.., var attempt] ? Rulebook.NotFound
                 : attempt.Score is not null || attempt.EndsAt <= now ? TrainingRefusals.HandedIn
-                : Stored(await Questions(id), asked) is not { } stored ? Rulebook.Invalid
+                : Stored(await Questions(id), request) is not { } stored ? Rulebook.Invalid
                 // Replaces one character in place, so answers that arrive together don't overwrite each other.
                 : new Changes().Must(
                     $"""
                     update training_attempt
-                    set answers = substr(answers, 1, cast({asked.Question} as integer)) || {stored} || substr(answers, cast({asked.Question
+                    set answers = substr(answers, 1, cast({request.Question} as integer)) || {stored} || substr(answers, cast({request.Question
                         + 2} as integer))
                     where {attempt.IsRunning}
                     """
                 )
         );
 
-    public Task<Refusal?> HandIn(Actor by, string id, TrainingRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"hand in {id}", async now => await Attempts(id, by.Member)
+    public Task<Refusal?> HandIn(Actor by, string id, TrainingRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"hand in {id}", async now => await Attempts(id, by.Member)
                 is not [.., var attempt]
                 ? Rulebook.NotFound
             : attempt.Score is null ? await Mark(attempt, now)
@@ -132,7 +132,7 @@ public sealed class Exams(
         var view = new ExamView(
             questions.Length,
             AttemptsLeft(row, attempts, now),
-            await AskStart(row, member, attempts, now),
+            await ValidateStart(row, member, attempts, now),
             null,
             null,
             false,
@@ -169,7 +169,7 @@ public sealed class Exams(
         };
     }
 
-    private async Task<Refusal?> AskStart(
+    private async Task<Refusal?> ValidateStart(
         ClassRow row,
         string member,
         IReadOnlyList<AttemptRow> attempts,
@@ -184,10 +184,10 @@ public sealed class Exams(
         : null;
 
     /// <summary>The one character that stands for an answer; null where there is no such answer.</summary>
-    private static string? Stored(QuizQuestion[] questions, AnswerExam asked) =>
-        questions.ElementAtOrDefault(asked.Question) is not { } question ? null
-        : asked.Choices is [] ? $"{Unanswered}"
-        : ChosenOptions.Of(question, asked.Choice, asked.Choices) is { } code ? $"{(char)('0' + code)}"
+    private static string? Stored(QuizQuestion[] questions, AnswerExam request) =>
+        questions.ElementAtOrDefault(request.Question) is not { } question ? null
+        : request.Choices is [] ? $"{Unanswered}"
+        : ChosenOptions.Of(question, request.Choice, request.Choices) is { } code ? $"{(char)('0' + code)}"
         : null;
 
     private bool IsOver(ClassRow row, DateTimeOffset at) => row.EndsAt < calendar.FirstMoment(at, OpenDaysAfterClass);

@@ -124,27 +124,27 @@ public sealed class TrainingBases(
         }
     }
 
-    public Task<CommandOutcome> Create(Actor by, string node, SaveBase asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"create base {node}", async _ =>
-            await Organises(by, node) ? Write(Ids.New("tb-"), node, asked) : Rulebook.NotFound
+    public Task<CommandOutcome> Create(Actor by, string node, SaveBase request) =>
+        commands.RunFor(by.Member, request.RequestId, $"create base {node}", async _ =>
+            await Organises(by, node) ? Write(Ids.New("tb-"), node, request) : Rulebook.NotFound
         );
 
-    public Task<Refusal?> Save(Actor by, string id, SaveBase asked) =>
-        commands.Run(by.Member, asked.RequestId, $"save {id}", async _ =>
+    public Task<Refusal?> Save(Actor by, string id, SaveBase request) =>
+        commands.Run(by.Member, request.RequestId, $"save {id}", async _ =>
         {
             if (await Find(by, id) is not { CanManage: true } row)
             {
                 return Rulebook.NotFound;
             }
 
-            var stored = asked with
+            var stored = request with
             {
                 Name = row.Name,
                 Address = row.Address,
                 About = row.About,
                 Hosts = row.Hosts.Split('\n'),
             };
-            return Edits.Merge(asked, stored, out var edit)
+            return Edits.Merge(request, stored, out var edit)
                 ?? new Changes()
                     .Must(
                         $"""
@@ -156,8 +156,8 @@ public sealed class TrainingBases(
         });
 
     /// <summary>Earlier classes and visits keep its name.</summary>
-    public Task<Refusal?> Remove(Actor by, string id, TrainingRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"remove {id}", async now =>
+    public Task<Refusal?> Remove(Actor by, string id, TrainingRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"remove {id}", async now =>
         {
             Sql coming = $"""
                 select (select count(*) from training_visit where base = {id} and cancelled_at is null
@@ -172,26 +172,26 @@ public sealed class TrainingBases(
                     .Audit(TrainingActions.RemoveBase, row.Node, id);
         });
 
-    public Task<CommandOutcome> AddVisit(Actor by, string id, AddVisit asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"add visit {id}", async now =>
+    public Task<CommandOutcome> AddVisit(Actor by, string id, AddVisit request) =>
+        commands.RunFor(by.Member, request.RequestId, $"add visit {id}", async now =>
         {
             var visit = Ids.New("tv-");
             return await Find(by, id) is not { CanManage: true } row ? Rulebook.NotFound
-                : asked.StartsAt <= now.Ms()
-                || !ClassRules.IsPlausible(asked.StartsAt, now)
-                || !row.Hosts.Split('\n').Contains(asked.Host)
+                : request.StartsAt <= now.Ms()
+                || !ClassRules.IsPlausible(request.StartsAt, now)
+                || !row.Hosts.Split('\n').Contains(request.Host)
                     ? TrainingRefusals.Visit
-                : asked.Places is < 1 or > ClassRules.MaxPlaces ? TrainingRefusals.Places
+                : request.Places is < 1 or > ClassRules.MaxPlaces ? TrainingRefusals.Places
                 : new Changes()
                     .Audit(TrainingActions.Base, row.Node, id)
                     .Answer(visit)
                     .Must(
-                        $"insert into training_visit (id, base, starts_at, host, places) values ({visit}, {id}, {asked.StartsAt}, {asked.Host}, {asked.Places})"
+                        $"insert into training_visit (id, base, starts_at, host, places) values ({visit}, {id}, {request.StartsAt}, {request.Host}, {request.Places})"
                     );
         });
 
-    public Task<Refusal?> CancelVisit(Actor by, string id, TrainingRequest asked) =>
-        commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now => await FindVisit(id) is not { } visit
+    public Task<Refusal?> CancelVisit(Actor by, string id, TrainingRequest request) =>
+        commands.Run(by.Member, request.RequestId, $"cancel {id}", async now => await FindVisit(id) is not { } visit
             || await Find(by, visit.Base) is not { CanManage: true } row
                 ? Rulebook.NotFound
             : visit.StartsAt <= now ? TrainingRefusals.Closed
@@ -200,35 +200,35 @@ public sealed class TrainingBases(
                 .Audit(TrainingActions.Base, row.Node, visit.Base)
                 .Then(await notices.SendAll(TrainingNoticeKind.VisitCancelled, visit.Base, VisitorsOf(id), now)));
 
-    public Task<Refusal?> Book(Actor by, string id, BookVisit asked) =>
-        commands.Run(by.Member, asked.RequestId, $"book {id} {asked.People}", async now =>
+    public Task<Refusal?> Book(Actor by, string id, BookVisit request) =>
+        commands.Run(by.Member, request.RequestId, $"book {id} {request.People}", async now =>
         {
             Sql others =
                 $"select cast(coalesce(sum(people), 0) as bigint) from training_booking where visit = {id} and member <> {by.Member}";
             return await FindVisit(id) is not { } visit || await Find(by, visit.Base) is null ? Rulebook.NotFound
-                : asked.People < 0 ? Rulebook.Invalid
+                : request.People < 0 ? Rulebook.Invalid
                 : visit.StartsAt <= now ? TrainingRefusals.Closed
-                : await database.First<long>(others) + asked.People > visit.Places ? TrainingRefusals.VisitFull
+                : await database.First<long>(others) + request.People > visit.Places ? TrainingRefusals.VisitFull
                 : new Changes()
                     .Must(
-                        $"update training_visit set places = places where id = {id} and cancelled_at is null and ({others}) + {asked.People} <= places"
+                        $"update training_visit set places = places where id = {id} and cancelled_at is null and ({others}) + {request.People} <= places"
                     )
                     .May($"delete from training_booking where visit = {id} and member = {by.Member}")
                     .May(
-                        $"insert into training_booking (visit, member, people, at) select {id}, {by.Member}, {asked.People}, {now} where {asked.People} > 0"
+                        $"insert into training_booking (visit, member, people, at) select {id}, {by.Member}, {request.People}, {now} where {request.People} > 0"
                     );
         });
 
-    private static Changes Write(string id, string node, SaveBase asked)
+    private static Changes Write(string id, string node, SaveBase request)
     {
-        var about = Texts.Optional(() => asked.About);
-        var hosts = (asked.Hosts ?? [])
+        var about = Texts.Optional(() => request.About);
+        var hosts = (request.Hosts ?? [])
             .Select(static it => PlainText.Line(it, ClassRules.MaxTitle))
             .Distinct()
             .ToList();
         return
-            Texts.Required(() => asked.Name) is not { } name
-            || Texts.Required(() => asked.Address) is not { } address
+            Texts.Required(() => request.Name) is not { } name
+            || Texts.Required(() => request.Address) is not { } address
             || about is null
             || hosts.Count is 0 or > MaxHosts
             || hosts.Contains(null)

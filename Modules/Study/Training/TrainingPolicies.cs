@@ -50,25 +50,25 @@ public sealed class TrainingPolicies(CommandRunner commands, HubDatabase databas
     /// <summary>The last version, which may not apply yet.</summary>
     public Task<TrainingPolicy> Latest() => On(DateOnly.MaxValue);
 
-    public Task<Refusal?> Set(Actor by, SetTrainingPolicy asked) =>
-        commands.Run(by.Member, asked.RequestId, $"training-policy {asked.Version}", async now => Rights.AskPolicy(by)
+    public Task<Refusal?> Set(Actor by, SetTrainingPolicy request) =>
+        commands.Run(by.Member, request.RequestId, $"training-policy {request.Version}", async now => Rights.AuthorizePolicy(by)
                 is { } refusal
                 ? refusal
-            : Texts.Required(() => asked.Reason) is not { } reason
-            || Texts.Required(() => asked.Source) is not { } source
+            : Texts.Required(() => request.Reason) is not { } reason
+            || Texts.Required(() => request.Source) is not { } source
                 ? Rulebook.PolicyReason
-            : asked.OfficerHours is < HourRules.MemberTarget or > MaxHours
-            || asked.CertificateYears is < 1 or > MaxYears
-            || asked.Since < calendar.DateOf(now)
+            : request.OfficerHours is < HourRules.MemberTarget or > MaxHours
+            || request.CertificateYears is < 1 or > MaxYears
+            || request.Since < calendar.DateOf(now)
                 ? TrainingRefusals.Policy
-            : asked.Version != (await Latest()).Version ? TrainingRefusals.Version
+            : request.Version != (await Latest()).Version ? TrainingRefusals.Version
             : new Changes()
-                .Audit(TrainingActions.Policy, "training-policy", $"version {asked.Version + 1}")
+                .Audit(TrainingActions.Policy, "training-policy", $"version {request.Version + 1}")
                 .Must(
                     $"""
                     insert into training_policy (version, officer_hours, certificate_years, reason, source, since)
-                    values ({asked.Version + 1}, {asked.OfficerHours}, {asked.CertificateYears}, {reason}, {source},
-                        {asked.Since})
+                    values ({request.Version + 1}, {request.OfficerHours}, {request.CertificateYears}, {reason}, {source},
+                        {request.Since})
                     """
                 ));
 }

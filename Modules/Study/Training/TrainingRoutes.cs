@@ -26,8 +26,8 @@ public sealed class TrainingRoutes : IRoutes
         MapBases(api);
         api.MapLazyPost(
             "/training/bases/{id}/remove",
-            async (string id, TrainingRequest asked, Acting by, TrainingBases bases) =>
-                Answers.Done(await bases.Remove(by, id, asked))
+            async (string id, TrainingRequest request, Acting by, TrainingBases bases) =>
+                Answers.Done(await bases.Remove(by, id, request))
         );
     }
 
@@ -36,7 +36,7 @@ public sealed class TrainingRoutes : IRoutes
         api.MapLazyGet(
                 "/me/hours",
                 async Task<Answer<OwnTraining>> (int? year, Acting by, Hours hours, Certificates certificates) =>
-                    year is { } asked && !hours.IsYear(asked)
+                    year is { } requested && !hours.IsYear(requested)
                         ? Rulebook.Invalid
                         : new OwnTraining(
                             await hours.Of(by.Actor.Member, year ?? hours.ThisYear),
@@ -75,20 +75,20 @@ public sealed class TrainingRoutes : IRoutes
             .Shows(Shown.Attendance, TrainingActions.Look);
         api.MapLazyPost(
                 "/nodes/{id}/training/offers",
-                async (string id, OfferClass asked, Acting by, BranchHours branch) =>
-                    Answers.Done(await branch.Offer(by, id, asked))
+                async (string id, OfferClass request, Acting by, BranchHours branch) =>
+                    Answers.Done(await branch.Offer(by, id, request))
             )
             .PartOf(OptionalPart.Training);
         api.MapLazyPost(
             "/nodes/{id}/training/exemptions",
-            async (string id, ExemptMember asked, Acting by, BranchHours branch) =>
-                Answers.Done(await branch.Exempt(by, id, asked))
+            async (string id, ExemptMember request, Acting by, BranchHours branch) =>
+                Answers.Done(await branch.Exempt(by, id, request))
         );
         api.MapLazyGet("/training/policy", async (Acting by, TrainingPolicies policies) =>
-            Answers.Ok(new TrainingPolicyView(await policies.Latest(), Rights.AskPolicy(by) is null))
+            Answers.Ok(new TrainingPolicyView(await policies.Latest(), Rights.AuthorizePolicy(by) is null))
         );
-        api.MapLazyPost("/training/policy", async (SetTrainingPolicy asked, Acting by, TrainingPolicies policies) =>
-            Answers.Done(await policies.Set(by, asked))
+        api.MapLazyPost("/training/policy", async (SetTrainingPolicy request, Acting by, TrainingPolicies policies) =>
+            Answers.Done(await policies.Set(by, request))
         );
     }
 
@@ -103,33 +103,33 @@ public sealed class TrainingRoutes : IRoutes
             .Shows(Shown.SignUp);
         api.MapLazyPost(
             "/training/classes/{id}/enrol",
-            async (string id, TrainingRequest asked, Acting by, Enrolments enrolments) =>
-                Answers.Done(await enrolments.Enrol(by, id, asked))
+            async (string id, TrainingRequest request, Acting by, Enrolments enrolments) =>
+                Answers.Done(await enrolments.Enrol(by, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/leave",
-            async (string id, TrainingRequest asked, Acting by, Enrolments enrolments) =>
-                Answers.Done(await enrolments.Leave(by, id, asked))
+            async (string id, TrainingRequest request, Acting by, Enrolments enrolments) =>
+                Answers.Done(await enrolments.Leave(by, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/check-in",
-            async (string id, CheckInByCode asked, Acting by, CheckIns checkIns) =>
-                Answers.Done(await checkIns.ByCode(by, id, asked))
+            async (string id, CheckInByCode request, Acting by, CheckIns checkIns) =>
+                Answers.Done(await checkIns.ByCode(by, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/exam/start",
-            async (string id, TrainingRequest asked, Acting by, Exams exams) =>
-                Answers.Done(await exams.Start(by, id, asked))
+            async (string id, TrainingRequest request, Acting by, Exams exams) =>
+                Answers.Done(await exams.Start(by, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/exam/answer",
-            async (string id, AnswerExam asked, Acting by, Exams exams) =>
-                Answers.Done(await exams.Answer(by, id, asked))
+            async (string id, AnswerExam request, Acting by, Exams exams) =>
+                Answers.Done(await exams.Answer(by, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/exam/hand-in",
-            async (string id, TrainingRequest asked, Acting by, Exams exams) =>
-                Answers.Done(await exams.HandIn(by, id, asked))
+            async (string id, TrainingRequest request, Acting by, Exams exams) =>
+                Answers.Done(await exams.HandIn(by, id, request))
         );
         api.MapLazyGet("/training/certificates/{id}", async (string id, Certificates certificates) =>
                 Found(await certificates.Verify(id))
@@ -147,8 +147,8 @@ public sealed class TrainingRoutes : IRoutes
         );
         api.MapLazyPost(
                 "/nodes/{id}/training/classes",
-                async (string id, SaveClass asked, Acting by, Classes classes) =>
-                    Created(await classes.Create(by, id, asked))
+                async (string id, SaveClass request, Acting by, Classes classes) =>
+                    Created(await classes.Create(by, id, request))
             )
             .WithMetadata(PlanSize)
             .Creates();
@@ -161,19 +161,19 @@ public sealed class TrainingRoutes : IRoutes
         api.MapLazyGet("/training/classes/{id}/code", async (string id, Acting by, CheckIns checkIns) =>
             Found(await checkIns.Hall(by, id))
         );
-        api.MapLazyPost("/training/classes/{id}", async (string id, SaveClass asked, Acting by, Classes classes) =>
-                Answers.Done(await classes.Save(by, id, asked))
+        api.MapLazyPost("/training/classes/{id}", async (string id, SaveClass request, Acting by, Classes classes) =>
+                Answers.Done(await classes.Save(by, id, request))
             )
             .WithMetadata(PlanSize);
         api.MapLazyPost(
             "/training/classes/{id}/show-key",
-            async (string id, TrainingRequest asked, Acting by, Classes classes) =>
-                Answers.Done(await classes.ShowKey(by, id, asked))
+            async (string id, TrainingRequest request, Acting by, Classes classes) =>
+                Answers.Done(await classes.ShowKey(by, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/open",
-            async (string id, TrainingRequest asked, Acting by, Classes classes) =>
-                Answers.Done(await classes.Open(by, id, asked))
+            async (string id, TrainingRequest request, Acting by, Classes classes) =>
+                Answers.Done(await classes.Open(by, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/restore",
@@ -182,28 +182,28 @@ public sealed class TrainingRoutes : IRoutes
         );
         api.MapLazyPost(
             "/training/classes/{id}/cancel",
-            async (string id, CancelClass asked, Acting by, Classes classes) =>
-                Answers.Done(await classes.Cancel(by, id, asked))
+            async (string id, CancelClass request, Acting by, Classes classes) =>
+                Answers.Done(await classes.Cancel(by, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/places",
-            async (string id, SetClassPlaces asked, Acting by, Enrolments enrolments) =>
-                Answers.Done(await enrolments.SetPlaces(by, id, asked))
+            async (string id, SetClassPlaces request, Acting by, Enrolments enrolments) =>
+                Answers.Done(await enrolments.SetPlaces(by, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/remove",
-            async (string id, RemoveParticipant asked, Acting by, Enrolments enrolments) =>
-                Answers.Done(await enrolments.Remove(by, id, asked))
+            async (string id, RemoveParticipant request, Acting by, Enrolments enrolments) =>
+                Answers.Done(await enrolments.Remove(by, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/attendance",
-            async (string id, CheckInByName asked, Acting by, CheckIns checkIns) =>
-                Answers.Done(await checkIns.ByName(by, id, asked))
+            async (string id, CheckInByName request, Acting by, CheckIns checkIns) =>
+                Answers.Done(await checkIns.ByName(by, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/revoke",
-            async (string id, RevokeCertificate asked, Acting by, Certificates certificates) =>
-                Answers.Done(await certificates.Revoke(by, id, asked))
+            async (string id, RevokeCertificate request, Acting by, Certificates certificates) =>
+                Answers.Done(await certificates.Revoke(by, id, request))
         );
     }
 
@@ -214,8 +214,8 @@ public sealed class TrainingRoutes : IRoutes
         );
         api.MapLazyPost(
                 "/nodes/{id}/training/bases",
-                async (string id, SaveBase asked, Acting by, TrainingBases bases) =>
-                    Created(await bases.Create(by, id, asked))
+                async (string id, SaveBase request, Acting by, TrainingBases bases) =>
+                    Created(await bases.Create(by, id, request))
             )
             .Creates();
         api.MapLazyGet("/training/bases/{id}", async (string id, Acting by, TrainingBases bases, Showing showing) =>
@@ -224,24 +224,24 @@ public sealed class TrainingRoutes : IRoutes
                     : Rulebook.NotFound
             )
             .Shows(Shown.SignUp, TrainingActions.Look);
-        api.MapLazyPost("/training/bases/{id}", async (string id, SaveBase asked, Acting by, TrainingBases bases) =>
-            Answers.Done(await bases.Save(by, id, asked))
+        api.MapLazyPost("/training/bases/{id}", async (string id, SaveBase request, Acting by, TrainingBases bases) =>
+            Answers.Done(await bases.Save(by, id, request))
         );
         api.MapLazyPost(
                 "/training/bases/{id}/visits",
-                async (string id, AddVisit asked, Acting by, TrainingBases bases) =>
-                    Created(await bases.AddVisit(by, id, asked))
+                async (string id, AddVisit request, Acting by, TrainingBases bases) =>
+                    Created(await bases.AddVisit(by, id, request))
             )
             .Creates();
         api.MapLazyPost(
             "/training/visits/{id}/book",
-            async (string id, BookVisit asked, Acting by, TrainingBases bases) =>
-                Answers.Done(await bases.Book(by, id, asked))
+            async (string id, BookVisit request, Acting by, TrainingBases bases) =>
+                Answers.Done(await bases.Book(by, id, request))
         );
         api.MapLazyPost(
             "/training/visits/{id}/cancel",
-            async (string id, TrainingRequest asked, Acting by, TrainingBases bases) =>
-                Answers.Done(await bases.CancelVisit(by, id, asked))
+            async (string id, TrainingRequest request, Acting by, TrainingBases bases) =>
+                Answers.Done(await bases.CancelVisit(by, id, request))
         );
     }
 

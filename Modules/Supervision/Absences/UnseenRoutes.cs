@@ -20,32 +20,32 @@ public sealed class UnseenRoutes : IRoutes
         api.MapLazyGet("/nodes/{id}/unseen.xlsx", Export).Shows(Shown.Attendance, UnseenActions.Look, Workbook.Ending);
         api.MapLazyPost(
             "/nodes/{id}/seen-policy",
-            async ([AsParameters] YearCall on, SetSeenPolicy asked, UnseenService unseen) =>
-                Answers.Done(await on.Do(node => unseen.Set(on.By, node, asked)))
+            async ([AsParameters] YearCall on, SetSeenPolicy request, UnseenService unseen) =>
+                Answers.Done(await on.Do(node => unseen.Set(on.By, node, request)))
         );
         api.MapLazyGet("/unseen/{id}/name", Name).Shows(Shown.Attendance, UnseenActions.Look, "desk");
-        api.MapLazyPost("/unseen/{id}/answer", async (string id, AnswerUnseen asked, Acting by, UnseenService unseen) =>
-            Answers.Done(await unseen.Answer(by, id, asked))
+        api.MapLazyPost("/unseen/{id}/answer", async (string id, AnswerUnseen request, Acting by, UnseenService unseen) =>
+            Answers.Done(await unseen.Answer(by, id, request))
         );
         api.MapLazyPost(
             "/unseen/{id}/transfer",
-            async (string id, BeginTransfer asked, Acting by, UnseenService unseen) =>
-                Answers.Done(await unseen.Move(by, id, asked))
+            async (string id, BeginTransfer request, Acting by, UnseenService unseen) =>
+                Answers.Done(await unseen.Move(by, id, request))
         );
         api.MapLazyPost(
             "/unseen/{id}/withdraw-leave",
-            async (string id, TakeStepBack asked, Acting by, UnseenService unseen) =>
-                Answers.Done(await unseen.WithdrawLeave(by, id, asked))
+            async (string id, TakeStepBack request, Acting by, UnseenService unseen) =>
+                Answers.Done(await unseen.WithdrawLeave(by, id, request))
         );
         api.MapLazyGet("/me/life", Own).Shows(Shown.TalkNote | Shown.Office).GuardsPrivateTexts();
-        api.MapLazyPost("/me/life/contact", async (AskContact asked, Acting by, UnseenService unseen) =>
-            Answers.Done(await unseen.AskContact(by, asked))
+        api.MapLazyPost("/me/life/contact", async (RequestContact request, Acting by, UnseenService unseen) =>
+            Answers.Done(await unseen.RequestContact(by, request))
         );
     }
 
     private static Task<Answer<UnseenView>> List([AsParameters] YearCall on, UnseenLists lists) =>
         on.Read<UnseenView>(async node =>
-            Rights.AskPersonnel(on.By, node.Path) is { } refusal ? refusal : await lists.Read(on.By, node)
+            Rights.AuthorizePersonnel(on.By, node.Path) is { } refusal ? refusal : await lists.Read(on.By, node)
         );
 
     private static async Task<IResult> Export(
@@ -56,7 +56,7 @@ public sealed class UnseenRoutes : IRoutes
     )
     {
         var (closed, node) = await on.Open();
-        if ((closed ?? Rights.AskPersonnel(on.By, node!.Path)) is { } refusal)
+        if ((closed ?? Rights.AuthorizePersonnel(on.By, node!.Path)) is { } refusal)
         {
             return Answers.Refused(refusal);
         }
@@ -75,7 +75,7 @@ public sealed class UnseenRoutes : IRoutes
         Showing showing,
         TimeProvider clock
     ) =>
-        await organisation.Actor(id, default) is not { } member || Rights.AskPersonnel(by, member.Path) is not null
+        await organisation.Actor(id, default) is not { } member || Rights.AuthorizePersonnel(by, member.Path) is not null
             ? Rulebook.NotFound
         : await queries.One(id, clock.Now()) is not { } line || !await names.Shows(by, id)
             ? showing.Look(new UnseenName(""), subject: null)

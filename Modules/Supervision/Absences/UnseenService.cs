@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 /// <param name="Until">The last day of a leave.</param>
 public sealed record AnswerUnseen(string? RequestId, UnseenAnswer? Answer, [Optional] DateOnly? Until);
 
-public sealed record AskContact(string? RequestId);
+public sealed record RequestContact(string? RequestId);
 
 /// <summary>Whether a branch declines to count its members' presence in virtual branches and clubs, from a moment on.</summary>
 [method: ExplicitConstructor]
@@ -38,8 +38,8 @@ public sealed class UnseenService(
     private const int MaxLeaveYears = 2;
     private static readonly TimeSpan Quiet = TimeSpan.FromDays(30);
 
-    public Task<Refusal?> Answer(Actor by, string member, AnswerUnseen asked) =>
-        commands.Run(by.Member, asked.RequestId, $"unseen {member} {asked.Answer}", async now =>
+    public Task<Refusal?> Answer(Actor by, string member, AnswerUnseen request) =>
+        commands.Run(by.Member, request.RequestId, $"unseen {member} {request.Answer}", async now =>
         {
             var today = calendar.DateOf(now);
             if (await Find(by, member) is not var (_, branch))
@@ -49,12 +49,12 @@ public sealed class UnseenService(
 
             var line = await queries.One(member, now);
             return Approval.Bars(by, member) ? DutyRefusals.Self
-                : asked.Answer is not (UnseenAnswer.Contacted or UnseenAnswer.Leave or UnseenAnswer.Searching)
+                : request.Answer is not (UnseenAnswer.Contacted or UnseenAnswer.Leave or UnseenAnswer.Searching)
                     ? Rulebook.Invalid
-                : asked.Answer == UnseenAnswer.Leave
-                && !(asked.Until >= today && asked.Until <= today.AddYears(MaxLeaveYears))
+                : request.Answer == UnseenAnswer.Leave
+                && !(request.Until >= today && request.Until <= today.AddYears(MaxLeaveYears))
                     ? UnseenRefusals.Leave
-                : line is { QuietUntil: not null } && line.Answer == asked.Answer ? UnseenRefusals.Answered
+                : line is { QuietUntil: not null } && line.Answer == request.Answer ? UnseenRefusals.Answered
                 : line is null && (await queries.Absent([branch], now)).All(it => it.Member != member)
                     ? UnseenRefusals.Over
                 : (
@@ -62,18 +62,18 @@ public sealed class UnseenService(
                         by,
                         member,
                         branch,
-                        asked.Answer.Value,
+                        request.Answer.Value,
                         now,
-                        asked.Answer == UnseenAnswer.Leave
-                            ? calendar.At(asked.Until!.Value, TimeOnly.MaxValue).WholeMilliseconds()
+                        request.Answer == UnseenAnswer.Leave
+                            ? calendar.At(request.Until!.Value, TimeOnly.MaxValue).WholeMilliseconds()
                             : now + Quiet
                     )
-                ).Audit(UnseenActions.Answer, member, $"{asked.Answer}");
+                ).Audit(UnseenActions.Answer, member, $"{request.Answer}");
         });
 
     /// <summary>The count goes on as if the leave had never been entered.</summary>
-    public Task<Refusal?> WithdrawLeave(Actor by, string member, TakeStepBack asked) =>
-        commands.Run(by.Member, asked.RequestId, $"withdraw-leave {member}", async now =>
+    public Task<Refusal?> WithdrawLeave(Actor by, string member, TakeStepBack request) =>
+        commands.Run(by.Member, request.RequestId, $"withdraw-leave {member}", async now =>
         {
             if (await Find(by, member) is not var (_, branch))
             {
@@ -95,24 +95,24 @@ public sealed class UnseenService(
                         new DecisionRecord(AmendmentKind.Leave, member, calendar.DateOf(until).Text())
                         {
                             Members = [member],
-                        }.By(by, asked.Reason, now)
+                        }.By(by, request.Reason, now)
                     );
         });
 
     /// <summary>联系我. It wakes a line that was quiet; asking again adds nothing.</summary>
-    public Task<Refusal?> AskContact(Actor by, AskContact asked) =>
-        commands.Run(by.Member, asked.RequestId, "contact me", async now => await queries.One(by.Member, now)
+    public Task<Refusal?> RequestContact(Actor by, RequestContact request) =>
+        commands.Run(by.Member, request.RequestId, "contact me", async now => await queries.One(by.Member, now)
                 is not { } line
                 ? UnseenRefusals.Over
             : line.Answer == UnseenAnswer.ContactMe ? new Changes()
             : await Record(by, by.Member, line.Node, UnseenAnswer.ContactMe, now, now));
 
     /// <summary>Drafts the member's transfer, which they send off or withdraw.</summary>
-    public async Task<Refusal?> Move(Actor by, string member, BeginTransfer asked) =>
+    public async Task<Refusal?> Move(Actor by, string member, BeginTransfer request) =>
         await Find(by, member) is not var (person, branch) ? Rulebook.NotFound
         : Approval.Bars(by, member) ? DutyRefusals.Self
         : await queries.One(member, clock.Now()) is null ? UnseenRefusals.Over
-        : await transfers.Draft(by, person, asked) ?? await commands.Run(Changed(member, branch), by.Member);
+        : await transfers.Draft(by, person, request) ?? await commands.Run(Changed(member, branch), by.Member);
 
     /// <summary>The last version, which may not apply yet.</summary>
     public Task<SeenPolicy?> Policy(string branch) =>
@@ -120,20 +120,20 @@ public sealed class UnseenService(
             $"select version, declines, source, since from seen_policy where node = {branch} order by version desc limit 1"
         );
 
-    public Task<Refusal?> Set(Actor by, NodeRow branch, SetSeenPolicy asked) =>
-        commands.Run(by.Member, asked.RequestId, $"seen-policy {branch.Id} {asked.Version}", async now =>
+    public Task<Refusal?> Set(Actor by, NodeRow branch, SetSeenPolicy request) =>
+        commands.Run(by.Member, request.RequestId, $"seen-policy {branch.Id} {request.Version}", async now =>
         {
-            var source = Texts.Required(() => asked.Source);
+            var source = Texts.Required(() => request.Source);
             return !Rights.LeadsDesk(by, branch.Id) || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch)
                     ? UnseenRefusals.SeenPolicyOwn
                 : source is null ? DutyRefusals.PolicySource
-                : asked.Version != ((await Policy(branch.Id))?.Version ?? 0) ? DutyRefusals.PolicyVersion
+                : request.Version != ((await Policy(branch.Id))?.Version ?? 0) ? DutyRefusals.PolicyVersion
                 : new Changes()
-                    .Audit(UnseenActions.Policy, branch.Id, $"version {asked.Version + 1}")
+                    .Audit(UnseenActions.Policy, branch.Id, $"version {request.Version + 1}")
                     .Must(
                         $"""
                         insert into seen_policy (node, version, declines, source, since)
-                        values ({branch.Id}, {asked.Version + 1}, {asked.Declines}, {source},
+                        values ({branch.Id}, {request.Version + 1}, {request.Declines}, {source},
                             {Period.Of(Cycle.Month, calendar.DateOf(now)).Ends(calendar)})
                         """
                     );
@@ -167,7 +167,7 @@ public sealed class UnseenService(
     private async Task<(Actor Person, string Branch)?> Find(Actor by, string member) =>
         await organisation.Actor(member, default) is { } person
         && await organisation.Node(person.Node, default) is { } home
-        && Rights.AskPersonnel(by, person.Path) is null
+        && Rights.AuthorizePersonnel(by, person.Path) is null
             ? (person, home.Kind == NodeKind.Group ? home.Parent! : home.Id)
             : null;
 }

@@ -89,13 +89,13 @@ public sealed class AssessmentQueries(
 {
     private const int ConfirmDays = 45;
 
-    /// <param name="asked">
+    /// <param name="request">
     /// By default the last half-year while it waits or is confirmed, else the one that runs.
     /// </param>
     public async Task<AssessmentView?> Read(
         Actor by,
         string id,
-        Period? asked,
+        Period? request,
         int from,
         CancellationToken cancellation = default
     )
@@ -106,7 +106,7 @@ public sealed class AssessmentQueries(
         }
 
         var last = schemes.Running.Previous;
-        var period = asked
+        var period = request
             ?? (
                 await database.First<long>($"select created_at from node where id = {id}", cancellation)
                 <= last.Begins(calendar).Ms()
@@ -117,10 +117,10 @@ public sealed class AssessmentQueries(
         var (asOf, all) = await Assess(node, rows, period, exact: false, cancellation);
         var (own, below) = (all.FirstOrDefault(it => it.Node == id), all.Where(it => it.Node != id).ToArray());
         var waiting =
-            period == last && Rights.AskPersonnel(by, node.Path) is null
+            period == last && Rights.AuthorizePersonnel(by, node.Path) is null
                 ? below.Where(static it => it.ConfirmedAt is null).ToArray()
                 : [];
-        var isAbove = own is not null && node.EndedAt is null && Rights.AskSuperior(by, node.Path) is null;
+        var isAbove = own is not null && node.EndedAt is null && Rights.AuthorizeSuperior(by, node.Path) is null;
         return new AssessmentView(
             id,
             node.Name,
@@ -140,14 +140,14 @@ public sealed class AssessmentQueries(
         {
             Amendments = await amendments.Of(AssessmentReopening.Subject(id, period)),
             MayReopen =
-                isAbove && own!.ConfirmedAt is not null && period == last && AssessmentReopening.Ask(by, node) is null,
+                isAbove && own!.ConfirmedAt is not null && period == last && AssessmentReopening.Validate(by, node) is null,
         };
     }
 
     public async Task<SectorView?> ReadSector(
         Actor by,
         string sector,
-        Period? asked,
+        Period? request,
         int from,
         CancellationToken cancellation = default
     )
@@ -157,7 +157,7 @@ public sealed class AssessmentQueries(
             return null;
         }
 
-        var period = asked ?? schemes.Running;
+        var period = request ?? schemes.Running;
         var scheme = await schemes.Of(sector, period);
         var named = scheme is null ? [] : await Named(sector, scheme);
         var scores = new List<SectorScore>();

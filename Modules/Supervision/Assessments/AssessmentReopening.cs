@@ -19,8 +19,8 @@ public sealed class AssessmentReopening(
     Schemes schemes
 ) : IFeature
 {
-    public Task<Refusal?> Reopen(Actor by, string id, ReopenAssessment asked) =>
-        commands.Run(by.Member, asked.RequestId, $"reopen-assessment {id} {asked.Period}", async now =>
+    public Task<Refusal?> Reopen(Actor by, string id, ReopenAssessment request) =>
+        commands.Run(by.Member, request.RequestId, $"reopen-assessment {id} {request.Period}", async now =>
         {
             if (await oversight.Open(by, id) is not { } node)
             {
@@ -28,7 +28,7 @@ public sealed class AssessmentReopening(
             }
 
             var period = schemes.Running.Previous;
-            if ((Ask(by, node) ?? (asked.Period == period.Id ? null : AssessmentRefusals.ReopenPeriod)) is { } refusal)
+            if ((Validate(by, node) ?? (request.Period == period.Id ? null : AssessmentRefusals.ReopenPeriod)) is { } refusal)
             {
                 return refusal;
             }
@@ -57,13 +57,13 @@ public sealed class AssessmentReopening(
                     .Must($"delete from assessment where {key} and confirmed_at = {at}")
                     .Audit(AssessmentActions.Reopen, id, period.Id)
                     .Then(await TakeBackRise(by, id, period, at, now))
-                    .Then(note.By(by, asked.Reason, now));
+                    .Then(note.By(by, request.Reason, now));
         });
 
     internal static string Subject(string node, Period period) => $"{node}/{period.Id}";
 
-    internal static Refusal? Ask(Actor by, NodeRow node) =>
-        Rights.AskSuperior(by, node.Path)
+    internal static Refusal? Validate(Actor by, NodeRow node) =>
+        Rights.AuthorizeSuperior(by, node.Path)
         ?? (by.Offices.Any(it => it.Node == node.Id) ? AssessmentRefusals.JudgementOwn : null);
 
     private async Task<bool> IsModelSince(string node, DateTimeOffset confirmed, DateTimeOffset now) =>

@@ -51,18 +51,18 @@ public sealed class AssessmentRoutes : IRoutes
             .Shows(Shown.Office);
         api.MapLazyPost(
             "/nodes/{id}/assessment/judgements",
-            async (string id, JudgeCriterion asked, Acting by, AssessmentService scores) =>
-                Answers.Done(await scores.Judge(by, id, asked))
+            async (string id, JudgeCriterion request, Acting by, AssessmentService scores) =>
+                Answers.Done(await scores.Judge(by, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/assessment/confirm",
-            async (string id, ConfirmAssessments asked, Acting by, AssessmentService scores) =>
-                Answers.Done(await scores.Confirm(by, id, asked))
+            async (string id, ConfirmAssessments request, Acting by, AssessmentService scores) =>
+                Answers.Done(await scores.Confirm(by, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/assessment/decline-audit",
-            async (string id, DeclineAudit asked, Acting by, AssessmentService scores) =>
-                Answers.Done(await scores.Decline(by, id, asked))
+            async (string id, DeclineAudit request, Acting by, AssessmentService scores) =>
+                Answers.Done(await scores.Decline(by, id, request))
         );
         api.MapLazyGet(
                 "/nodes/{id}/sector-scores",
@@ -83,19 +83,19 @@ public sealed class AssessmentRoutes : IRoutes
         api.MapLazyGet("/assessment/criteria", async (string? sector, Acting by, Schemes schemes) =>
             Answers.Found(await schemes.Read(by, sector ?? Schemes.Territorial))
         );
-        api.MapLazyPost("/assessment/criteria", async (string? sector, SetScheme asked, Acting by, Schemes schemes) =>
-            Answers.Done(await schemes.Set(by, sector ?? Schemes.Territorial, asked))
+        api.MapLazyPost("/assessment/criteria", async (string? sector, SetScheme request, Acting by, Schemes schemes) =>
+            Answers.Done(await schemes.Set(by, sector ?? Schemes.Territorial, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/assessment/reopen",
-            async (string id, ReopenAssessment asked, Acting by, AssessmentReopening amendments) =>
-                Answers.Done(await amendments.Reopen(by, id, asked))
+            async (string id, ReopenAssessment request, Acting by, AssessmentReopening amendments) =>
+                Answers.Done(await amendments.Reopen(by, id, request))
         );
     }
 
-    private static bool IsHalfYear(string? asked, Schemes schemes) =>
-        asked is null
-        || (Period.Parse(asked) is { Cycle: Cycle.HalfYear } period && period.First <= schemes.Running.First);
+    private static bool IsHalfYear(string? requested, Schemes schemes) =>
+        requested is null
+        || (Period.Parse(requested) is { Cycle: Cycle.HalfYear } period && period.First <= schemes.Running.First);
 }
 
 /// <param name="Stars">0 before the first assessment.</param>

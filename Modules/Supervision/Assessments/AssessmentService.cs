@@ -34,30 +34,30 @@ public sealed class AssessmentService(
 {
     private const int MaxScore = 100;
 
-    public Task<Refusal?> Judge(Actor by, string id, JudgeCriterion asked) =>
-        commands.Run(by.Member, asked.RequestId, $"judge {id} {asked.Period} {asked.Version}", async now =>
+    public Task<Refusal?> Judge(Actor by, string id, JudgeCriterion request) =>
+        commands.Run(by.Member, request.RequestId, $"judge {id} {request.Period} {request.Version}", async now =>
         {
-            var (sector, period) = (asked.Sector ?? Schemes.Territorial, Period.Parse(asked.Period) ?? schemes.Running);
+            var (sector, period) = (request.Sector ?? Schemes.Territorial, Period.Parse(request.Period) ?? schemes.Running);
             var scheme = await schemes.Of(sector, period);
             if (await oversight.Node(id) is not { } node || scheme is null)
             {
                 return Rulebook.NotFound;
             }
 
-            Sql key = $"node = {id} and period = {period.Id} and sector = {sector} and criterion = {asked.Criterion}";
+            Sql key = $"node = {id} and period = {period.Id} and sector = {sector} and criterion = {request.Criterion}";
             Sql confirmed =
                 $"select count(*) from assessment where node = {id} and period = {period.Id} and {sector} = ''";
-            var fact = Texts.Required(() => asked.Fact);
-            var refusal = await AskJudge(by, node, sector, scheme)
+            var fact = Texts.Required(() => request.Fact);
+            var refusal = await AuthorizeJudge(by, node, sector, scheme)
                 ?? (
-                    period.Id != asked.Period || !queries.IsOpen(period) ? AssessmentRefusals.Period
-                    : !scheme.Criteria.Any(it => it.Name == asked.Criterion && it.Figures.Length == 0)
+                    period.Id != request.Period || !queries.IsOpen(period) ? AssessmentRefusals.Period
+                    : !scheme.Criteria.Any(it => it.Name == request.Criterion && it.Figures.Length == 0)
                         ? Rulebook.Invalid
-                    : asked.Score is not (>= 0 and <= MaxScore) ? AssessmentRefusals.JudgementScore
+                    : request.Score is not (>= 0 and <= MaxScore) ? AssessmentRefusals.JudgementScore
                     : fact is null ? AssessmentRefusals.Text
                     : await database.First<long>(confirmed) > 0 ? AssessmentRefusals.Confirmed
                     : await database.First<long>($"select version from assessment_judgement where {key}")
-                    != asked.Version
+                    != request.Version
                         ? AssessmentRefusals.Second
                     : null
                 );
@@ -70,18 +70,18 @@ public sealed class AssessmentService(
                         $"""
                         insert into assessment_judgement (node, period, sector, criterion, version, score, fact,
                             judged_by, at)
-                        select {id}, {period.Id}, {sector}, {asked.Criterion}, {asked.Version + 1},
-                            {asked.Score!.Value}, {fact}, {by.Member}, {now} where ({confirmed}) = 0
+                        select {id}, {period.Id}, {sector}, {request.Criterion}, {request.Version + 1},
+                            {request.Score!.Value}, {fact}, {by.Member}, {now} where ({confirmed}) = 0
                         on conflict (node, period, sector, criterion) do update
                         set version = excluded.version, score = excluded.score, fact = excluded.fact,
                             judged_by = excluded.judged_by, at = excluded.at
-                        where assessment_judgement.version = {asked.Version}
+                        where assessment_judgement.version = {request.Version}
                         """
                     );
         });
 
-    public Task<Refusal?> Confirm(Actor by, string id, ConfirmAssessments asked) =>
-        commands.Run(by.Member, asked.RequestId, $"confirm {id} {asked.Period}", async now =>
+    public Task<Refusal?> Confirm(Actor by, string id, ConfirmAssessments request) =>
+        commands.Run(by.Member, request.RequestId, $"confirm {id} {request.Period}", async now =>
         {
             var period = schemes.Running.Previous;
             var node = await oversight.Open(by, id);
@@ -89,8 +89,8 @@ public sealed class AssessmentService(
                 (
                     node is null
                         ? Rulebook.NotFound
-                        : Rights.AskPersonnel(by, node.Path)
-                            ?? (asked.Period == period.Id ? null : AssessmentRefusals.Period)
+                        : Rights.AuthorizePersonnel(by, node.Path)
+                            ?? (request.Period == period.Id ? null : AssessmentRefusals.Period)
                 ) is
                 { } refusal
             )
@@ -123,11 +123,11 @@ public sealed class AssessmentService(
             return changes;
         });
 
-    public Task<Refusal?> Decline(Actor by, string id, DeclineAudit asked) =>
-        commands.Run(by.Member, asked.RequestId, $"decline-audit {id}", async _ => await oversight.Open(by, id)
+    public Task<Refusal?> Decline(Actor by, string id, DeclineAudit request) =>
+        commands.Run(by.Member, request.RequestId, $"decline-audit {id}", async _ => await oversight.Open(by, id)
                 is not { } node
                 ? Rulebook.NotFound
-            : Rights.AskSuperior(by, node.Path) is { } refusal ? refusal
+            : Rights.AuthorizeSuperior(by, node.Path) is { } refusal ? refusal
             : Oversight.Tell([id], by.Member).May(Settled(id)).Audit(AssessmentActions.Decline, id));
 
     public static Sql Confirmed(
@@ -163,7 +163,7 @@ public sealed class AssessmentService(
     internal static Sql Settled(string node) =>
         $"update assessment set proposes_audit = 0 where node = {node} and proposes_audit = 1";
 
-    private async Task<Refusal?> AskJudge(Actor by, NodeRow node, string sector, Scheme scheme) =>
+    private async Task<Refusal?> AuthorizeJudge(Actor by, NodeRow node, string sector, Scheme scheme) =>
         (
             sector != Schemes.Territorial
                 ? DeskScope.NodesOf(by).Contains(sector)
@@ -171,7 +171,7 @@ public sealed class AssessmentService(
                     ? null
                     : Rulebook.NotFound
                 : Oversight.Reads(by, node.Path) && Oversight.IsOrganisation(node)
-                    ? Rights.AskSuperior(by, node.Path)
+                    ? Rights.AuthorizeSuperior(by, node.Path)
                     : Rulebook.NotFound
         ) ?? (by.Offices.Any(it => it.Node == node.Id) ? AssessmentRefusals.JudgementOwn : null);
 }

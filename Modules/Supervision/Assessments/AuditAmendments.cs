@@ -14,8 +14,8 @@ public sealed class AuditAmendments(
 ) : IFeature
 {
     /// <summary>The audit runs again, so that the auditor can add findings and report anew.</summary>
-    public Task<Refusal?> ReopenReport(Actor by, string id, TakeStepBack asked) =>
-        commands.Run(by.Member, asked.RequestId, $"reopen-audit {id}", async now =>
+    public Task<Refusal?> ReopenReport(Actor by, string id, TakeStepBack request) =>
+        commands.Run(by.Member, request.RequestId, $"reopen-audit {id}", async now =>
         {
             if (await audits.Open(by, id) is not var (audit, sides))
             {
@@ -40,14 +40,14 @@ public sealed class AuditAmendments(
                     .Then(
                         (Note(AmendmentKind.AuditReport, audit, audit.NodeName) with { Was = audit.Summary }).By(
                             by,
-                            asked.Reason,
+                            request.Reason,
                             now
                         )
                     );
         });
 
-    public Task<Refusal?> Withdraw(Actor by, string id, TakeStepBack asked) =>
-        Run(by, id, asked, AmendmentKind.FindingWithdrawn, BranchAuditActions.Withdraw, async (finding, sides, now) =>
+    public Task<Refusal?> Withdraw(Actor by, string id, TakeStepBack request) =>
+        Run(by, id, request, AmendmentKind.FindingWithdrawn, BranchAuditActions.Withdraw, async (finding, sides, now) =>
         {
             var next = rules.Take(finding, FindingStep.Withdraw, null, now);
             return !BranchAuditQueries.IsAuditor(sides) ? AssessmentRefusals.AuditorOnly
@@ -59,11 +59,11 @@ public sealed class AuditAmendments(
                     .Must(BranchAuditService.Stepped(next, FindingStep.Withdraw, "", "", by.Member, now));
         });
 
-    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack asked) =>
+    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack request) =>
         Run(
             by,
             id,
-            asked,
+            request,
             AmendmentKind.FindingReopened,
             BranchAuditActions.ReopenFinding,
             async (finding, sides, now) =>
@@ -80,8 +80,8 @@ public sealed class AuditAmendments(
         );
 
     /// <summary>The loss no longer names its finding, so it holds up neither a rise nor another decision.</summary>
-    public Task<Refusal?> ReturnStar(Actor by, string id, TakeStepBack asked) =>
-        Run(by, id, asked, AmendmentKind.Star, AssessmentActions.StarReturned, async (finding, sides, now) =>
+    public Task<Refusal?> ReturnStar(Actor by, string id, TakeStepBack request) =>
+        Run(by, id, request, AmendmentKind.Star, AssessmentActions.StarReturned, async (finding, sides, now) =>
         {
             var (node, stars) = (finding.Node, await database.Query<StarRow>(StarRow.Of(finding.Node)));
             return !BranchAuditQueries.IsAbove(sides) ? RightRefusals.SuperiorOnly
@@ -121,11 +121,11 @@ public sealed class AuditAmendments(
     private Task<Refusal?> Run(
         Actor by,
         string id,
-        TakeStepBack asked,
+        TakeStepBack request,
         AmendmentKind kind,
         string action,
         Func<Finding, AuditSides, DateTimeOffset, Task<Changes>> decide
-    ) => commands.Run(by.Member, asked.RequestId, $"{action} {id}", async now => await audits.Findings(
+    ) => commands.Run(by.Member, request.RequestId, $"{action} {id}", async now => await audits.Findings(
                 $"id = {id}",
                 now
             )
@@ -135,5 +135,5 @@ public sealed class AuditAmendments(
             : await decide(finding, sides, now) is var decided && decided.Refusal is not null ? decided
             : decided
                 .Then(Told(by, audit, action, id))
-                .Then(Note(kind, audit, finding.Text).By(by, asked.Reason, now)));
+                .Then(Note(kind, audit, finding.Text).By(by, request.Reason, now)));
 }

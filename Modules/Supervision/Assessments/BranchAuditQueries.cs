@@ -113,7 +113,7 @@ public sealed class BranchAuditQueries(
     {
         var place = node is null ? null : await oversight.Open(by, node);
         Sql own =
-            $"(a.auditor = {by.Member} or a.node in ({DeskScope.Near(DeskScope.NodesOf(by, Oversight.AskReads))}))";
+            $"(a.auditor = {by.Member} or a.node in ({DeskScope.Near(DeskScope.NodesOf(by, Oversight.AuthorizeReads))}))";
         return node is not null && place is null
             ? null
             : await database.Query<BranchAudit>(
@@ -145,7 +145,7 @@ public sealed class BranchAuditQueries(
                 """
             )
         ).ToLookup(static it => it.Finding);
-        var mayLoseStar = await AskLoss(audit.Node, now) is null;
+        var mayLoseStar = await ValidateLoss(audit.Node, now) is null;
         var stars = await database.Query<StarRow>(StarRow.Of(audit.Node));
         var findings = (await Findings($"audit = {id}", now)).Select(it => new FindingView(
             it,
@@ -169,7 +169,7 @@ public sealed class BranchAuditQueries(
             audit.IsRunning && IsAuditor(sides) && audit.Day <= calendar.DateOf(now),
             IsAbove(sides) && (audit.IsRunning || audit.OpenFindings > 0),
             Oversight.Reads(by, audit.Path),
-            Rights.AskPersonnel(by, audit.Path) is null || await Conducts(by, audit.Node)
+            Rights.AuthorizePersonnel(by, audit.Path) is null || await Conducts(by, audit.Node)
         )
         {
             Amendments = await amendments.Of(id),
@@ -242,7 +242,7 @@ public sealed class BranchAuditQueries(
             )
         );
 
-    internal async Task<Refusal?> AskAuditor(Actor by, NodeRow node, string? member) =>
+    internal async Task<Refusal?> AuthorizeAuditor(Actor by, NodeRow node, string? member) =>
         await database.First<long>($"select count(*) from member m where m.id = {member} and {WasInside(node.Path)}")
         > 0
             ? AssessmentRefusals.AuditorInside
@@ -250,7 +250,7 @@ public sealed class BranchAuditQueries(
             ? AssessmentRefusals.AuditorUnknown
         : null;
 
-    internal async Task<Refusal?> AskLoss(string node, DateTimeOffset now) =>
+    internal async Task<Refusal?> ValidateLoss(string node, DateTimeOffset now) =>
         await database.First<long>(
             $"""
             select count(*) from node n where n.id = {node} and {StarQueries.OfNode} > 1
@@ -281,7 +281,7 @@ public sealed class BranchAuditQueries(
         Finding finding,
         FindingStep step,
         DateTimeOffset now
-    ) => Flow.Finding.Check(by, officer => FindingRules.Ask(finding, step, SidesOf(officer, audit), now));
+    ) => Flow.Finding.Check(by, officer => FindingRules.Validate(finding, step, SidesOf(officer, audit), now));
 
     internal static bool IsAuditor(AuditSides sides) =>
         sides.HasFlag(AuditSides.Auditor) && !sides.HasFlag(AuditSides.Inside);
@@ -357,7 +357,7 @@ public sealed class BranchAuditQueries(
             audit.IsBranch
                 && by.Member != OutsideDecision.Decider
                 && by.Path.StartsWith(audit.Path, StringComparison.Ordinal),
-            Rights.AskSuperior(by, audit.Path) is null
+            Rights.AuthorizeSuperior(by, audit.Path) is null
         );
         return (sits || (isMember && isAbove && !audit.IsLed) ? AuditSides.Branch : 0)
             | (sits || isMember ? AuditSides.Inside : 0)

@@ -22,8 +22,8 @@ public sealed class BranchAuditRoutes : IRoutes
         api.MapLazyGet("/nodes/{id}/auditors", Auditors).Shows(Shown.Office, BranchAuditActions.Look, "auditors");
         api.MapLazyPost(
             "/nodes/{id}/branch-audits",
-            async (string id, AnnounceAudit asked, Acting by, BranchAuditService audits) =>
-                Begun.Of(await audits.Announce(by, id, asked))
+            async (string id, AnnounceAudit request, Acting by, BranchAuditService audits) =>
+                Begun.Of(await audits.Announce(by, id, request))
         );
         api.MapLazyGet("/branch-audits/{id}", async (string id, Acting by, BranchAuditQueries audits) =>
                 Answers.Found(await audits.Read(by, id))
@@ -31,48 +31,48 @@ public sealed class BranchAuditRoutes : IRoutes
             .Shows(Shown.Office);
         api.MapLazyPost(
             "/branch-audits/{id}/auditor",
-            async (string id, ReplaceAuditor asked, Acting by, BranchAuditService audits) =>
-                Answers.Done(await audits.Replace(by, id, asked))
+            async (string id, ReplaceAuditor request, Acting by, BranchAuditService audits) =>
+                Answers.Done(await audits.Replace(by, id, request))
         );
         api.MapLazyPost(
             "/branch-audits/{id}/cancel",
-            async (string id, EndAudit asked, Acting by, BranchAuditService audits) =>
-                Answers.Done(await audits.Cancel(by, id, asked))
+            async (string id, EndAudit request, Acting by, BranchAuditService audits) =>
+                Answers.Done(await audits.Cancel(by, id, request))
         );
         api.MapLazyPost(
             "/branch-audits/{id}/report",
-            async (string id, EndAudit asked, Acting by, BranchAuditService audits) =>
-                Answers.Done(await audits.Report(by, id, asked))
+            async (string id, EndAudit request, Acting by, BranchAuditService audits) =>
+                Answers.Done(await audits.Report(by, id, request))
         );
         api.MapLazyPost(
             "/branch-audits/{id}/findings",
-            async (string id, RaiseFinding asked, Acting by, BranchAuditService audits) =>
-                Answers.Done(await audits.Raise(by, id, asked))
+            async (string id, RaiseFinding request, Acting by, BranchAuditService audits) =>
+                Answers.Done(await audits.Raise(by, id, request))
         );
         api.MapLazyPost(
             "/findings/{id}/steps",
-            async (string id, StepFinding asked, Acting by, BranchAuditService audits) =>
-                Answers.Done(await audits.Step(by, id, asked))
+            async (string id, StepFinding request, Acting by, BranchAuditService audits) =>
+                Answers.Done(await audits.Step(by, id, request))
         );
         api.MapLazyPost(
             "/branch-audits/{id}/reopen",
-            async (string id, TakeStepBack asked, Acting by, AuditAmendments amendments) =>
-                Answers.Done(await amendments.ReopenReport(by, id, asked))
+            async (string id, TakeStepBack request, Acting by, AuditAmendments amendments) =>
+                Answers.Done(await amendments.ReopenReport(by, id, request))
         );
         api.MapLazyPost(
             "/findings/{id}/withdraw",
-            async (string id, TakeStepBack asked, Acting by, AuditAmendments amendments) =>
-                Answers.Done(await amendments.Withdraw(by, id, asked))
+            async (string id, TakeStepBack request, Acting by, AuditAmendments amendments) =>
+                Answers.Done(await amendments.Withdraw(by, id, request))
         );
         api.MapLazyPost(
             "/findings/{id}/reopen",
-            async (string id, TakeStepBack asked, Acting by, AuditAmendments amendments) =>
-                Answers.Done(await amendments.Reopen(by, id, asked))
+            async (string id, TakeStepBack request, Acting by, AuditAmendments amendments) =>
+                Answers.Done(await amendments.Reopen(by, id, request))
         );
         api.MapLazyPost(
             "/findings/{id}/return-star",
-            async (string id, TakeStepBack asked, Acting by, AuditAmendments amendments) =>
-                Answers.Done(await amendments.ReturnStar(by, id, asked))
+            async (string id, TakeStepBack request, Acting by, AuditAmendments amendments) =>
+                Answers.Done(await amendments.ReturnStar(by, id, request))
         );
     }
 
@@ -85,7 +85,7 @@ public sealed class BranchAuditRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         await oversight.Open(by, id) is not { } node ? Rulebook.NotFound
-        : Rights.AskSuperior(by, node.Path) is { } refusal ? refusal
+        : Rights.AuthorizeSuperior(by, node.Path) is { } refusal ? refusal
         : await audits.Auditors(by, node, name ?? "", cancellation);
 }
 

@@ -28,18 +28,18 @@ public sealed class BranchAuditService(
     private const int MaxFindings = 50;
 
     /// <summary>Answers the id of the audit.</summary>
-    public Task<CommandOutcome> Announce(Actor by, string id, AnnounceAudit asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"announce {id}", async now =>
+    public Task<CommandOutcome> Announce(Actor by, string id, AnnounceAudit request) =>
+        commands.RunFor(by.Member, request.RequestId, $"announce {id}", async now =>
         {
             if (await oversight.Open(by, id) is not { } node || !Oversight.IsOrganisation(node))
             {
                 return Rulebook.NotFound;
             }
 
-            var refusal = Rights.AskSuperior(by, node.Path)
-                ?? await audits.AskAuditor(by, node, asked.Auditor)
+            var refusal = Rights.AuthorizeSuperior(by, node.Path)
+                ?? await audits.AuthorizeAuditor(by, node, request.Auditor)
                 ?? (
-                    !(asked.Day >= audits.Earliest && asked.Day <= calendar.DateOf(now).AddMonths(AheadMonths))
+                    !(request.Day >= audits.Earliest && request.Day <= calendar.DateOf(now).AddMonths(AheadMonths))
                         ? AssessmentRefusals.AuditDay
                     : await database.First<long>(
                         $"select count(*) from branch_audit where node = {id} and reported_at is null and cancelled_at is null"
@@ -51,55 +51,55 @@ public sealed class BranchAuditService(
             var told = await Committee(id);
             return refusal is not null
                 ? refusal
-                : told.Append(asked.Auditor!)
-                    .Aggregate(Oversight.Tell([id], asked.Auditor!), (all, member) =>
+                : told.Append(request.Auditor!)
+                    .Aggregate(Oversight.Tell([id], request.Auditor!), (all, member) =>
                         all.May(new Word(member, Urgency.Digest, now, AuditNoticeTarget.Kind).Line)
                     )
-                    .Must(Announced(audit, id, asked.Auditor!, asked.Day!.Value, by.Member, now))
+                    .Must(Announced(audit, id, request.Auditor!, request.Day!.Value, by.Member, now))
                     .May(AssessmentService.Settled(id))
                     .Audit(BranchAuditActions.Announce, id, audit)
                     .Answer(audit);
         });
 
-    public Task<Refusal?> Replace(Actor by, string id, ReplaceAuditor asked) =>
-        Run(by, id, asked.RequestId, BranchAuditActions.Replace, async (audit, sides, _) => !BranchAuditQueries.IsAbove(
+    public Task<Refusal?> Replace(Actor by, string id, ReplaceAuditor request) =>
+        Run(by, id, request.RequestId, BranchAuditActions.Replace, async (audit, sides, _) => !BranchAuditQueries.IsAbove(
                 sides
             )
                 ? RightRefusals.SuperiorOnly
             : (!audit.IsRunning && audit.OpenFindings == 0) || await oversight.Node(audit.Node) is not { } node
                 ? AssessmentRefusals.AuditOver
-            : await audits.AskAuditor(by, node, asked.Auditor) is { } refusal ? refusal
+            : await audits.AuthorizeAuditor(by, node, request.Auditor) is { } refusal ? refusal
             : new Changes()
-                .Must($"update branch_audit set auditor = {asked.Auditor} where id = {id}")
-                .Tell(asked.Auditor!, Oversight.Notice, audit.Node));
+                .Must($"update branch_audit set auditor = {request.Auditor} where id = {id}")
+                .Tell(request.Auditor!, Oversight.Notice, audit.Node));
 
-    public Task<Refusal?> Cancel(Actor by, string id, EndAudit asked) =>
-        Run(by, id, asked.RequestId, BranchAuditActions.Cancel, (audit, sides, now) => Task.FromResult(
+    public Task<Refusal?> Cancel(Actor by, string id, EndAudit request) =>
+        Run(by, id, request.RequestId, BranchAuditActions.Cancel, (audit, sides, now) => Task.FromResult(
                 !BranchAuditQueries.IsAbove(sides) ? RightRefusals.SuperiorOnly
                 : !audit.IsRunning ? AssessmentRefusals.AuditOver
                 : audit.Findings > 0 ? AssessmentRefusals.AuditFindings
-                : Texts.Required(() => asked.Text) is not { } why ? AssessmentRefusals.Text
+                : Texts.Required(() => request.Text) is not { } why ? AssessmentRefusals.Text
                 : new Changes().Must(
                     $"update branch_audit set cancelled_at = {now}, summary = {why} where {Running(id)} and not exists (select 1 from finding where audit = {id})"
                 )
             ));
 
-    public Task<Refusal?> Report(Actor by, string id, EndAudit asked) =>
-        Run(by, id, asked.RequestId, BranchAuditActions.Report, (audit, sides, now) =>
+    public Task<Refusal?> Report(Actor by, string id, EndAudit request) =>
+        Run(by, id, request.RequestId, BranchAuditActions.Report, (audit, sides, now) =>
             Task.FromResult(
-                AskAuditing(audit, sides, () => asked.Text, now) is { } refusal
+                ValidateAuditing(audit, sides, () => request.Text, now) is { } refusal
                     ? refusal
                     : new Changes().Must(
-                        $"update branch_audit set reported_at = {now}, summary = {Texts.Required(() => asked.Text)} where {Running(id)}"
+                        $"update branch_audit set reported_at = {now}, summary = {Texts.Required(() => request.Text)} where {Running(id)}"
                     )
             )
         );
 
-    public Task<Refusal?> Raise(Actor by, string id, RaiseFinding asked) =>
-        Run(by, id, asked.RequestId, BranchAuditActions.Finding, (audit, sides, now) =>
+    public Task<Refusal?> Raise(Actor by, string id, RaiseFinding request) =>
+        Run(by, id, request.RequestId, BranchAuditActions.Finding, (audit, sides, now) =>
             Task.FromResult(
                 (
-                    AskAuditing(audit, sides, () => asked.Text, now)
+                    ValidateAuditing(audit, sides, () => request.Text, now)
                     ?? (audit.Findings >= MaxFindings ? AssessmentRefusals.AuditFindings : null)
                 )
                     is { } refusal
@@ -112,8 +112,8 @@ public sealed class BranchAuditService(
                                     Ids.New("fd-"),
                                     id,
                                     audit.Node,
-                                    asked.Major,
-                                    Texts.Required(() => asked.Text)!,
+                                    request.Major,
+                                    Texts.Required(() => request.Text)!,
                                     now
                                 )
                             )
@@ -121,33 +121,33 @@ public sealed class BranchAuditService(
             )
         );
 
-    public async Task<Refusal?> Step(Actor by, string id, StepFinding asked) =>
+    public async Task<Refusal?> Step(Actor by, string id, StepFinding request) =>
         await database.First<string>($"select audit from finding where id = {id}") is not { } found
             ? Rulebook.NotFound
             : await Run(
                 by,
                 found,
-                asked.RequestId,
+                request.RequestId,
                 BranchAuditActions.Step,
                 async (audit, _, now) =>
                 {
                     var finding = (await audits.Findings($"id = {id}", now))[0];
                     var (text, cause, today) = (
-                        Texts.Required(() => asked.Text),
-                        Texts.Required(() => asked.Cause),
+                        Texts.Required(() => request.Text),
+                        Texts.Required(() => request.Cause),
                         calendar.DateOf(now)
                     );
-                    var isPlan = asked.Step == FindingStep.Plan;
+                    var isPlan = request.Step == FindingStep.Plan;
                     var refusal =
-                        asked.Step is not { } step ? Rulebook.Invalid
-                        : finding.Version != asked.Version ? AssessmentRefusals.Second
+                        request.Step is not { } step ? Rulebook.Invalid
+                        : finding.Version != request.Version ? AssessmentRefusals.Second
                         : BranchAuditQueries.CheckStep(by, audit, finding, step, now)
                             ?? (
                                 (text is null && step != FindingStep.Agree) || (isPlan && cause is null)
                                     ? AssessmentRefusals.Text
-                                : isPlan && !(asked.Day >= today && asked.Day <= today.AddYears(5))
+                                : isPlan && !(request.Day >= today && request.Day <= today.AddYears(5))
                                     ? TaskRefusals.DeadlinePast
-                                : step == FindingStep.TakeStar ? await audits.AskLoss(audit.Node, now)
+                                : step == FindingStep.TakeStar ? await audits.ValidateLoss(audit.Node, now)
                                 : null
                             );
                     if (refusal is not null)
@@ -155,14 +155,14 @@ public sealed class BranchAuditService(
                         return refusal;
                     }
 
-                    var next = rules.Take(finding, asked.Step!.Value, asked.Day, now);
+                    var next = rules.Take(finding, request.Step!.Value, request.Day, now);
                     var changes = new Changes()
                         .Must(Stored(next))
-                        .Must(Stepped(next, asked.Step.Value, text ?? "", isPlan ? cause! : "", by.Member, now));
-                    if (asked.Step is not (FindingStep.Plan or FindingStep.AskReaudit or FindingStep.Dispute))
+                        .Must(Stepped(next, request.Step.Value, text ?? "", isPlan ? cause! : "", by.Member, now));
+                    if (request.Step is not (FindingStep.Plan or FindingStep.AskReaudit or FindingStep.Dispute))
                     {
                         var isAccepted =
-                            asked.Step
+                            request.Step
                             is FindingStep.Agree
                                 or FindingStep.Pass
                                 or FindingStep.Withdraw
@@ -174,9 +174,9 @@ public sealed class BranchAuditService(
                         changes.Then(notice.Send(await Committee(audit.Node), by.Member, now));
                     }
 
-                    return asked.Step == FindingStep.TakeStar ? changes.Then(await TakeStar(by, next, now)) : changes;
+                    return request.Step == FindingStep.TakeStar ? changes.Then(await TakeStar(by, next, now)) : changes;
                 },
-                $"{id} {asked.Step}"
+                $"{id} {request.Step}"
             );
 
     /// <summary>What is still to be put right passes to the successor. Stars and scores don't.</summary>
@@ -258,7 +258,7 @@ public sealed class BranchAuditService(
             );
     }
 
-    private Refusal? AskAuditing(
+    private Refusal? ValidateAuditing(
         BranchAudit audit,
         AuditSides sides,
         Expression<Func<string?>> text,

@@ -17,7 +17,7 @@ public sealed class DemonstrationRules(HubDatabase database) : IFeature
             || (it.Figures is [var only] && only.Definition == AssessmentFigures.FlagsInTime.Id)
         );
 
-    public async Task<Refusal?> AskMerit(string node) =>
+    public async Task<Refusal?> ValidateMerit(string node) =>
         await database.First<string>($"select body from assessment where node = {node} order by period desc limit 1")
             is not { } body
         || !Merits(JsonSerializer.Deserialize<Score>(body)!)
@@ -31,12 +31,12 @@ public sealed class DemonstrationRules(HubDatabase database) : IFeature
     /// <summary>
     /// A title stays within an enterprise if it comes from the enterprise's own organisation, or from one below that.
     /// </summary>
-    internal async Task<Refusal?> AskProgramme(Actor by, NodeRow node, string programme)
+    internal async Task<Refusal?> AuthorizeProgramme(Actor by, NodeRow node, string programme)
     {
         string[] line =
         [
             .. by
-                .Offices.Where(it => Rights.AskSuperior(by with { Offices = [it] }, node.Path) is null)
+                .Offices.Where(it => Rights.AuthorizeSuperior(by with { Offices = [it] }, node.Path) is null)
                 .SelectMany(static it => NodePaths.Upwards(it.Path)),
         ];
         return

@@ -140,7 +140,7 @@ public sealed class FindingRules(WorkingDays workingDays) : IFeature
             _ => (it.State == FindingState.Deciding ? AuditSides.Above : AuditSides.None, it.DueAt),
         };
 
-    public static Refusal? Ask(Finding it, FindingStep step, AuditSides sides, DateTimeOffset now)
+    public static Refusal? Validate(Finding it, FindingStep step, AuditSides sides, DateTimeOffset now)
     {
         var (side, fits) = step switch
         {

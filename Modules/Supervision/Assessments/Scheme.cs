@@ -60,7 +60,7 @@ public static class SchemeRules
             )),
         ];
 
-    public static Refusal? Ask(Criterion[] criteria, int max, Func<string, bool> isFigure) =>
+    public static Refusal? Validate(Criterion[] criteria, int max, Func<string, bool> isFigure) =>
         criteria.Length > max ? AssessmentRefusals.SchemeTooMany
         : criteria.Any(static it => it.Weight is < 1 or > Whole) || criteria.Sum(static it => it.Weight) != Whole
             ? AssessmentRefusals.SchemeWeights
@@ -73,7 +73,7 @@ public static class SchemeRules
             ? AssessmentRefusals.SchemeMeasured
         : null;
 
-    public static Refusal? AskStars(int[]? scores) =>
+    public static Refusal? ValidateStars(int[]? scores) =>
         scores is [>= 1 and var two, var three, var four, <= Whole and var five]
         && two < three
         && three < four

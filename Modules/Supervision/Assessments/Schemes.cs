@@ -56,7 +56,7 @@ public sealed class Schemes(
         return new SchemesView(
             versions,
             Running.Id,
-            Ask(by, office) is null,
+            Validate(by, office) is null,
             [.. figures.OrderBy(static feature => feature.Position).SelectMany(static it => it.Defines)],
             [
                 .. await database.Query<string>(
@@ -71,26 +71,26 @@ public sealed class Schemes(
         );
     }
 
-    public Task<Refusal?> Set(Actor by, string sector, SetScheme asked) =>
-        commands.Run(by.Member, asked.RequestId, $"scheme {sector} {asked.Version}", async now =>
+    public Task<Refusal?> Set(Actor by, string sector, SetScheme request) =>
+        commands.Run(by.Member, request.RequestId, $"scheme {sector} {request.Version}", async now =>
         {
             var office = sector == Territorial ? null : await oversight.Open(by, sector);
-            if ((sector != Territorial && office is null ? Rulebook.NotFound : Ask(by, office)) is { } forbidden)
+            if ((sector != Territorial && office is null ? Rulebook.NotFound : Validate(by, office)) is { } forbidden)
             {
                 return forbidden;
             }
 
-            var (criteria, source) = (SchemeRules.Clean(asked.Criteria), Texts.Required(() => asked.Source));
-            string[] named = office is null ? [] : [.. (asked.Nodes ?? []).Distinct()];
-            var refusal = SchemeRules.Ask(
+            var (criteria, source) = (SchemeRules.Clean(request.Criteria), Texts.Required(() => request.Source));
+            string[] named = office is null ? [] : [.. (request.Nodes ?? []).Distinct()];
+            var refusal = SchemeRules.Validate(
                 criteria,
                 office is null ? SchemeRules.MaxTerritorial : SchemeRules.MaxSector,
                 id => figures.Any(it => it.Defines.Any(known => known.Id == id))
             )
-                ?? (office is null ? SchemeRules.AskStars(asked.Stars) : await AskNamed(sector, named))
+                ?? (office is null ? SchemeRules.ValidateStars(request.Stars) : await ValidateNamed(sector, named))
                 ?? (source is null ? AssessmentRefusals.Text : null)
                 ?? (
-                    asked.Version != ((await Versions(sector)).FirstOrDefault()?.Version ?? 0)
+                    request.Version != ((await Versions(sector)).FirstOrDefault()?.Version ?? 0)
                         ? AssessmentRefusals.Second
                         : null
                 );
@@ -100,11 +100,11 @@ public sealed class Schemes(
             }
 
             var scheme = new Scheme(
-                asked.Version + 1,
-                (office is not null && asked.Version == 0 ? Running : Running.Next).Id,
+                request.Version + 1,
+                (office is not null && request.Version == 0 ? Running : Running.Next).Id,
                 source!,
                 criteria,
-                office is null ? asked.Stars! : []
+                office is null ? request.Stars! : []
             );
             return new Changes()
                 .Must(
@@ -132,12 +132,12 @@ public sealed class Schemes(
                 select id from line)
             """;
 
-    private static Refusal? Ask(Actor by, NodeRow? office) =>
-        office is null ? Rights.AskPolicy(by)
+    private static Refusal? Validate(Actor by, NodeRow? office) =>
+        office is null ? Rights.AuthorizePolicy(by)
         : DeskScope.NodesOf(by).Contains(office.Id) ? null
         : RightRefusals.PersonnelOnly;
 
-    private async Task<Refusal?> AskNamed(string sector, string[] named) =>
+    private async Task<Refusal?> ValidateNamed(string sector, string[] named) =>
         named.Length > Paging.Max
         || named.Any(static it => it is null || it.Contains('\0', StringComparison.Ordinal))
         || await database.First<long>($"select count(*) {Attached(sector)} and n.id in {named}") < named.Length

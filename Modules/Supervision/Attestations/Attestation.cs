@@ -5,7 +5,7 @@ namespace Modules.Supervision;
 /// <summary>Asks for an attestation for one bank and one purpose. Asking is the sender's consent.</summary>
 /// <param name="Link">The contact's; a secretary names the <paramref name="Enterprise"/> instead.</param>
 /// <param name="Days">1 to 90, counted from the second consent.</param>
-public sealed record AskAttestation(
+public sealed record RequestAttestation(
     string? RequestId,
     [Optional] string? Link,
     [Optional] string? Enterprise,

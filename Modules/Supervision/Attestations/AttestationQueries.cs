@@ -25,10 +25,10 @@ public sealed class AttestationQueries(
     };
 
     /// <summary>Unknown, revoked and forged ones get the same answer.</summary>
-    public async Task<AttestationCheck> Check(ByLink asked)
+    public async Task<AttestationCheck> Check(ByLink request)
     {
         if (
-            await Where($"a.link = {PersonalLink.Hash(asked.Link)}")
+            await Where($"a.link = {PersonalLink.Hash(request.Link)}")
                 is not [{ Statement: { } text, Signature: { } signature } it]
             || it.StateAt(clock.Now()) is not (AttestationState.Valid or AttestationState.Expired)
             || await signer.KeyOf(text, signature) is not { } key

@@ -25,25 +25,25 @@ public sealed class AttestationService(
     private const int WaitingDays = 30;
     private const int MaxWaiting = 5;
 
-    public Task<Refusal?> Ask(AskAttestation asked) =>
-        contacts.Run(asked, asked.RequestId, "ask-attestation", (contact, now) =>
-            Ask(asked, contact.Enterprise, contact.Node, contact.Path, contact.Id, null, now)
+    public Task<Refusal?> Request(RequestAttestation request) =>
+        contacts.Run(request, request.RequestId, "ask-attestation", (contact, now) =>
+            Request(request, contact.Enterprise, contact.Node, contact.Path, contact.Id, null, now)
         );
 
-    public Task<Refusal?> Ask(Actor by, AskAttestation asked) =>
-        commands.Run(by.Member, asked.RequestId, $"ask-attestation {asked.Enterprise}", async now => await registry.One(
-                asked.Enterprise
+    public Task<Refusal?> Request(Actor by, RequestAttestation request) =>
+        commands.Run(by.Member, request.RequestId, $"ask-attestation {request.Enterprise}", async now => await registry.One(
+                request.Enterprise
             )
                 is not { } enterprise
                 ? Rulebook.NotFound
-            : await AskSecretary(by, enterprise.NodePath, now) is { } refusal ? refusal
+            : await AuthorizeSecretary(by, enterprise.NodePath, now) is { } refusal ? refusal
             : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
             : !(await contacts.Of(by, enterprise.Id))!.Any(static it => it.IsValid) ? AttestationRefusals.Contact
-            : await Ask(asked, enterprise.Id, enterprise.Node, enterprise.NodePath, null, by.Member, now));
+            : await Request(request, enterprise.Id, enterprise.Node, enterprise.NodePath, null, by.Member, now));
 
     /// <param name="by">Null for the contact, who is known by the link.</param>
-    public Task<Refusal?> Consent(Actor? by, string id, AttestationStep asked) =>
-        AsParty(by, id, asked, "consent", async (it, party, who, now) =>
+    public Task<Refusal?> Consent(Actor? by, string id, AttestationStep request) =>
+        AsParty(by, id, request, "consent", async (it, party, who, now) =>
         {
             var missing = it.Missing(await parties.Secretaries(it.Path, now));
             if (it.StateAt(now) != AttestationState.Waiting || !missing.Contains(party))
@@ -66,8 +66,8 @@ public sealed class AttestationService(
         });
 
     /// <summary>Before it is issued, this refuses or takes back a consent.</summary>
-    public Task<Refusal?> Revoke(Actor? by, string id, AttestationStep asked) =>
-        AsParty(by, id, asked, "revoke", (it, party, _, now) =>
+    public Task<Refusal?> Revoke(Actor? by, string id, AttestationStep request) =>
+        AsParty(by, id, request, "revoke", (it, party, _, now) =>
             Task.FromResult(
                 it.StateAt(now) is not (AttestationState.Valid or AttestationState.Waiting)
                     ? AttestationRefusals.Answered
@@ -83,8 +83,8 @@ public sealed class AttestationService(
             )
         );
 
-    private async Task<Changes> Ask(
-        AskAttestation asked,
+    private async Task<Changes> Request(
+        RequestAttestation request,
         string enterprise,
         string node,
         string path,
@@ -94,9 +94,9 @@ public sealed class AttestationService(
     )
     {
         if (
-            Texts.Required(() => asked.Bank) is not { } bank
-            || Texts.Required(() => asked.Purpose) is not { } purpose
-            || asked.Days is < 1 or > MaxDays
+            Texts.Required(() => request.Bank) is not { } bank
+            || Texts.Required(() => request.Purpose) is not { } purpose
+            || request.Days is < 1 or > MaxDays
         )
         {
             return AttestationRefusals.Fields;
@@ -117,7 +117,7 @@ public sealed class AttestationService(
                 .Must(
                     $"""
                     insert into attestation (id, enterprise, node, bank, purpose, days, at, contact, secretary, until)
-                    values ({id}, {enterprise}, {node}, {bank}, {purpose}, {asked.Days}, {now}, {contact},
+                    values ({id}, {enterprise}, {node}, {bank}, {purpose}, {request.Days}, {now}, {contact},
                         {secretary}, {now.AddDays(WaitingDays)})
                     """
                 );
@@ -149,7 +149,7 @@ public sealed class AttestationService(
     private Task<Refusal?> AsParty(
         Actor? by,
         string id,
-        AttestationStep asked,
+        AttestationStep request,
         string step,
         Func<Attestation, AttestationParty, string, DateTimeOffset, Task<Changes>> decide
     )
@@ -161,20 +161,20 @@ public sealed class AttestationService(
                 .Then(await decide(it, party, who, now));
 
         return by is null
-            ? contacts.Run(asked, asked.RequestId, $"{step} {id}", async (contact, now) =>
+            ? contacts.Run(request, request.RequestId, $"{step} {id}", async (contact, now) =>
                 await queries.Where($"a.id = {id} and a.enterprise = {contact.Enterprise}") is [var it]
                     ? await Told(it, AttestationParty.Contact, contact.Id, now)
                     : Rulebook.NotFound
             )
-            : commands.Run(by.Member, asked.RequestId, $"{step} {id}", async now => await queries.Where($"a.id = {id}")
+            : commands.Run(by.Member, request.RequestId, $"{step} {id}", async now => await queries.Where($"a.id = {id}")
                     is not [var it]
                     ? Rulebook.NotFound
-                : await AskSecretary(by, it.Path, now) is { } refusal ? refusal
+                : await AuthorizeSecretary(by, it.Path, now) is { } refusal ? refusal
                 : await Told(it, AttestationParty.Secretary, by.Member, now));
     }
 
-    private async Task<Refusal?> AskSecretary(Actor by, string path, DateTimeOffset now) =>
-        Rights.AskPersonnel(by, path) is not null ? Rulebook.NotFound
+    private async Task<Refusal?> AuthorizeSecretary(Actor by, string path, DateTimeOffset now) =>
+        Rights.AuthorizePersonnel(by, path) is not null ? Rulebook.NotFound
         : (await parties.Secretaries(path, now)).Contains(by.Member) ? null
         : AttestationRefusals.Secretary;
 }

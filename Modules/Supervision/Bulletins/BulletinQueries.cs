@@ -26,7 +26,7 @@ public sealed class BulletinQueries(
 
     /// <summary>Those who keep the files, and the publicity officer.</summary>
     public static bool MayWrite(Actor by, string path) =>
-        Rights.AskPersonnel(by, path) is null || by.Offices.Any(it => it.Role == Role.Publicity && it.Path == path);
+        Rights.AuthorizePersonnel(by, path) is null || by.Offices.Any(it => it.Role == Role.Publicity && it.Path == path);
 
     public async Task<BulletinView?> Read(Actor by, string id)
     {

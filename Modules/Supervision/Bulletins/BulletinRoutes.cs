@@ -21,8 +21,8 @@ public sealed class BulletinRoutes : IRoutes
         api.MapLazyGet("/nodes/{id}/bulletins", OfNode);
         api.MapLazyPost(
             "/nodes/{id}/bulletins",
-            async (string id, DraftBulletin asked, Acting by, BulletinService bulletins) =>
-                RecordId.Of(await bulletins.Draft(by, id, asked))
+            async (string id, DraftBulletin request, Acting by, BulletinService bulletins) =>
+                RecordId.Of(await bulletins.Draft(by, id, request))
         );
         api.MapLazyGet(
             "/bulletins",
@@ -38,19 +38,19 @@ public sealed class BulletinRoutes : IRoutes
             .Shows(Shown.Published);
         api.MapLazyPost(
                 "/bulletins/{id}",
-                async (string id, WriteBulletin asked, Acting by, BulletinService bulletins) =>
-                    Answers.Done(await bulletins.Write(by, id, asked))
+                async (string id, WriteBulletin request, Acting by, BulletinService bulletins) =>
+                    Answers.Done(await bulletins.Write(by, id, request))
             )
             .WithMetadata(WordsSize);
         api.MapLazyPost(
             "/bulletins/{id}/withdraw",
-            async (string id, WithdrawBulletin asked, Acting by, BulletinService bulletins) =>
-                Answers.Done(await bulletins.Withdraw(by, id, asked))
+            async (string id, WithdrawBulletin request, Acting by, BulletinService bulletins) =>
+                Answers.Done(await bulletins.Withdraw(by, id, request))
         );
         api.MapLazyPost(
             "/bulletins/{id}/name",
-            async (string id, AgreeToName asked, Acting by, BulletinService bulletins) =>
-                Answers.Done(await bulletins.Agree(by, id, asked))
+            async (string id, AgreeToName request, Acting by, BulletinService bulletins) =>
+                Answers.Done(await bulletins.Agree(by, id, request))
         );
     }
 

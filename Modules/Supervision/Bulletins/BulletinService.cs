@@ -18,8 +18,8 @@ public sealed class BulletinService(
 {
     public const string Notice = "bulletin";
 
-    public Task<CommandOutcome> Draft(Actor by, string id, DraftBulletin asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"bulletin {id} {asked.Period}", async now =>
+    public Task<CommandOutcome> Draft(Actor by, string id, DraftBulletin request) =>
+        commands.RunFor(by.Member, request.RequestId, $"bulletin {id} {request.Period}", async now =>
         {
             if (
                 await organisation.Node(id, default) is not { Kind: not NodeKind.Group } node
@@ -29,7 +29,7 @@ public sealed class BulletinService(
                 return Rulebook.NotFound;
             }
 
-            if (Period.Parse(asked.Period) is not { } period || period.First > calendar.DateOf(now))
+            if (Period.Parse(request.Period) is not { } period || period.First > calendar.DateOf(now))
             {
                 return Rulebook.Invalid;
             }
@@ -49,26 +49,26 @@ public sealed class BulletinService(
                     );
         });
 
-    public Task<Refusal?> Write(Actor by, string id, WriteBulletin asked) =>
-        commands.Run(by.Member, asked.RequestId, $"write {id} {asked.Version} {asked.Publish}", async now =>
+    public Task<Refusal?> Write(Actor by, string id, WriteBulletin request) =>
+        commands.Run(by.Member, request.RequestId, $"write {id} {request.Version} {request.Publish}", async now =>
         {
             if (await bulletins.Row(id) is not { } row || !BulletinQueries.MayWrite(by, row.Path))
             {
                 return Rulebook.NotFound;
             }
 
-            var (title, words) = (Texts.Required(() => asked.Title), PlainText.Clean(asked.Words, lines: true));
+            var (title, words) = (Texts.Required(() => request.Title), PlainText.Clean(request.Words, lines: true));
             // The title goes into lists, where no consent could be taken back.
             var refusal =
                 row.PublishedAt is not null ? BulletinRefusals.Published
-                : row.Version != asked.Version ? BulletinRefusals.Changed
+                : row.Version != request.Version ? BulletinRefusals.Changed
                 : title is null
                 || await bulletins.Named(row.Path, title.Replace(row.NodeName, "", StringComparison.Ordinal)) is not []
                     ? BulletinRefusals.Title
-                : asked.Publish
+                : request.Publish
                 && (
-                    asked.PostedOn < Period.Parse(row.Period)!.Value.First
-                    || asked.PostedOn >= calendar.DateOf(row.NodeCreatedAt)
+                    request.PostedOn < Period.Parse(row.Period)!.Value.First
+                    || request.PostedOn >= calendar.DateOf(row.NodeCreatedAt)
                 )
                     ? BulletinRefusals.PostedOn
                 : null;
@@ -78,16 +78,16 @@ public sealed class BulletinService(
             }
 
             var facts = await bulletins.Facts(row);
-            var changes = (await AskForNames(row, BulletinQueries.Texts(words, facts), words != row.Words, now)).Must(
+            var changes = (await RequestForNames(row, BulletinQueries.Texts(words, facts), words != row.Words, now)).Must(
                 $"update bulletin set title = {title}, words = {words}, version = version + 1, edited_at = {now} where id = {id} and version = {row.Version} and withdrawn_at is null"
             );
-            DateTimeOffset? postedAt = asked is { Publish: true, PostedOn: { } day }
+            DateTimeOffset? postedAt = request is { Publish: true, PostedOn: { } day }
                 ? calendar.At(day, TimeOnly.MinValue)
                 : null;
-            return !asked.Publish
+            return !request.Publish
                 ? changes
                 : Told(changes, row)
-                    .TouchDuties(row.Node, asked.PostedOn?.Year)
+                    .TouchDuties(row.Node, request.PostedOn?.Year)
                     .Audit(BulletinActions.Publish, row.Node, id)
                     .Must(
                         $"update bulletin set published_at = {now}, posted_at = {postedAt}, facts = {JsonSerializer.Serialize(facts)} where id = {id}"
@@ -95,8 +95,8 @@ public sealed class BulletinService(
         });
 
     /// <summary>Discards a draft, or takes a published bulletin back.</summary>
-    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawBulletin asked) =>
-        commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async now =>
+    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawBulletin request) =>
+        commands.Run(by.Member, request.RequestId, $"withdraw {id}", async now =>
             await bulletins.Row(id) is not { } row || !BulletinQueries.MayWrite(by, row.Path)
                 ? Rulebook.NotFound
                 : Told(new Changes(), row)
@@ -108,14 +108,14 @@ public sealed class BulletinService(
                     )
         );
 
-    public async Task<Refusal?> Agree(Actor by, string id, AgreeToName asked) =>
+    public async Task<Refusal?> Agree(Actor by, string id, AgreeToName request) =>
         await bulletins.Row(id) is not { } row || (await bulletins.Names(id)).All(it => it.Member != by.Member)
             ? Rulebook.NotFound
             : await commands.Run(
                 Told(new Changes(), row)
                     .Tell(by.Member, Notice, id)
                     .May(
-                        $"update bulletin_name set agreed = {asked.Agreed} where bulletin = {id} and member = {by.Member}"
+                        $"update bulletin_name set agreed = {request.Agreed} where bulletin = {id} and member = {by.Member}"
                     ),
                 by.Member
             );
@@ -126,7 +126,7 @@ public sealed class BulletinService(
         );
 
     /// <param name="isRewritten">Who agreed to other words is asked again.</param>
-    private async Task<Changes> AskForNames(BulletinRow row, string text, bool isRewritten, DateTimeOffset now)
+    private async Task<Changes> RequestForNames(BulletinRow row, string text, bool isRewritten, DateTimeOffset now)
     {
         var (named, before) = (await bulletins.Named(row.Path, text), await bulletins.Names(row.Id));
         var changes = before

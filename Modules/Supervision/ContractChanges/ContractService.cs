@@ -22,29 +22,29 @@ public sealed class ContractService(
     private const int MaxOpen = 5;
 
     /// <summary>Every name gets the same answer, so an employer cannot find out who holds a post.</summary>
-    public Task<Refusal?> File(FileContract asked) =>
-        contacts.Run(asked, asked.RequestId, "file-contract", async (contact, now) =>
+    public Task<Refusal?> File(FileContract request) =>
+        contacts.Run(request, request.RequestId, "file-contract", async (contact, now) =>
         {
-            if (Texts.Optional(() => asked.Name) is not { } named)
+            if (Texts.Optional(() => request.Name) is not { } named)
             {
                 return ContactRefusals.Name;
             }
 
             var (member, node, path) = await Secretary(contact, named, now)
                 ?? (await Employee(contact, named), contact.Node, contact.Path);
-            var filed = await File(asked.Change, member, node, path, contact.Id, named, now);
+            var filed = await File(request.Change, member, node, path, contact.Id, named, now);
             return member is null ? filed : Parties.Call(member, node, now).Then(filed);
         });
 
-    public Task<Refusal?> File(Actor by, FileOwnContract asked) =>
-        commands.Run(by.Member, asked.RequestId, "file-contract", async now =>
+    public Task<Refusal?> File(Actor by, FileOwnContract request) =>
+        commands.Run(by.Member, request.RequestId, "file-contract", async now =>
             OwnPost(by) is { } post
-                ? await File(asked.Change, by.Member, post.Node, post.Path, null, "", now)
+                ? await File(request.Change, by.Member, post.Node, post.Path, null, "", now)
                 : ContractRefusals.Secretary
         );
 
-    public Task<Refusal?> Answer(Actor by, string id, AnswerContract asked) =>
-        commands.Run(by.Member, asked.RequestId, $"answer-contract {id} {asked.Objects}", async now => await Read(
+    public Task<Refusal?> Answer(Actor by, string id, AnswerContract request) =>
+        commands.Run(by.Member, request.RequestId, $"answer-contract {id} {request.Objects}", async now => await Read(
                 $"f.id = {id}"
             )
                 is not [var it]
@@ -52,23 +52,23 @@ public sealed class ContractService(
                 ? Rulebook.NotFound
             : ApprovalOf(it).Check(by) is { } refusal ? refusal
             : it.State != ContractState.Open ? ContractRefusals.Answered
-            : Texts.Read(() => asked.Text, required: asked.Objects) is not { } text ? ContractRefusals.Answer
+            : Texts.Read(() => request.Text, required: request.Objects) is not { } text ? ContractRefusals.Answer
             : Parties
                 .Tell([by.Member, .. await parties.Above(it.Path, it.Member, now)], id)
                 .Then(it.Member is null ? new Changes() : Parties.Call(it.Member, id, now))
-                .Audit(asked.Objects ? ContractActions.Objection : ContractActions.Acknowledge, it.Node, id)
+                .Audit(request.Objects ? ContractActions.Objection : ContractActions.Acknowledge, it.Node, id)
                 .Must(
                     $"""
                     update contract_filing set state = {(
-                        asked.Objects ? ContractState.Objected : ContractState.Acknowledged
+                        request.Objects ? ContractState.Objected : ContractState.Acknowledged
                     )}, answer = {text}, answered_by = {by.Member}, answered_at = {now}
                     where id = {id} and state = 'Open'
                     """
                 ));
 
     /// <summary>The filing waits for an answer again, by its first deadline, and holds the post again.</summary>
-    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack asked) =>
-        commands.Run(by.Member, asked.RequestId, $"reopen-contract {id}", async now =>
+    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack request) =>
+        commands.Run(by.Member, request.RequestId, $"reopen-contract {id}", async now =>
         {
             if (await Read($"f.id = {id}") is not [var it] || !Sees(by, it))
             {
@@ -97,7 +97,7 @@ public sealed class ContractService(
                         where id = {id} and answered_at = {it.AnsweredAt} and ({ended}) = 0
                         """
                     )
-                    .Then(note.By(by, asked.Reason, now));
+                    .Then(note.By(by, request.Reason, now));
         });
 
     private static Approval ApprovalOf(ContractRow filing) =>

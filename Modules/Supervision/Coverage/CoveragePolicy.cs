@@ -58,21 +58,21 @@ public sealed class CoveragePolicies(CommandRunner commands, HubDatabase databas
             CoveragePolicy.Default,
         ];
 
-    public Task<Refusal?> Set(Actor by, SetCoveragePolicy asked) =>
-        commands.Run(by.Member, asked.RequestId, nameof(SetCoveragePolicy), async now =>
+    public Task<Refusal?> Set(Actor by, SetCoveragePolicy request) =>
+        commands.Run(by.Member, request.RequestId, nameof(SetCoveragePolicy), async now =>
         {
-            if (Rights.AskPolicy(by) is { } refusal)
+            if (Rights.AuthorizePolicy(by) is { } refusal)
             {
                 return refusal;
             }
 
             var (path, source, today) = (
                 by.Offices.MinBy(static it => it.Path.Length)!.Path,
-                Texts.Required(() => asked.Source),
+                Texts.Required(() => request.Source),
                 calendar.DateOf(now)
             );
             if (
-                asked
+                request
                     is not {
                         TiesMost: >= 1 and <= 100,
                         LargeTies: >= 0 and <= 10,
@@ -92,7 +92,7 @@ public sealed class CoveragePolicies(CommandRunner commands, HubDatabase databas
                 .Of(new[] { Cycle.Quarter, every, (await On(path, today)).VisitEvery }.Max(), today)
                 .Next.First;
             var (root, latest) = (Subtree.RootOf(path), (await Versions(path))[0]);
-            return latest.Version != asked.Version
+            return latest.Version != request.Version
                 ? CoverageRefusals.PolicyChanged
                 : new Changes()
                     .Audit(CoverageActions.Policy, root)
@@ -101,8 +101,8 @@ public sealed class CoveragePolicies(CommandRunner commands, HubDatabase databas
                         insert into coverage_policy (root, version, starts, ties_most, visit_every, large_ties,
                             social_ties, mass_months, source, set_by, at)
                         values ({root}, {latest.Version + 1}, {(starts > latest.Starts ? starts : latest.Starts)},
-                            {asked.TiesMost}, {every}, {asked.LargeTies}, {asked.SocialTies},
-                            {asked.MassMonths}, {source}, {by.Member}, {now})
+                            {request.TiesMost}, {every}, {request.LargeTies}, {request.SocialTies},
+                            {request.MassMonths}, {source}, {by.Member}, {now})
                         """
                     );
         });

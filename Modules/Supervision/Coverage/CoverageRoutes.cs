@@ -17,35 +17,35 @@ public sealed class CoverageRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/coverage/policy", Policy);
-        api.MapLazyPost("/coverage/policy", async (SetCoveragePolicy asked, Acting by, CoveragePolicies policies) =>
-            Answers.Done(await policies.Set(by, asked))
+        api.MapLazyPost("/coverage/policy", async (SetCoveragePolicy request, Acting by, CoveragePolicies policies) =>
+            Answers.Done(await policies.Set(by, request))
         );
         api.MapLazyGet("/nodes/{id}/targets", Targets);
         api.MapLazyPost(
             "/nodes/{id}/targets",
-            async (string id, SetTarget asked, Acting by, CoverageService coverage) =>
-                Answers.Done(await coverage.Set(by, id, asked))
+            async (string id, SetTarget request, Acting by, CoverageService coverage) =>
+                Answers.Done(await coverage.Set(by, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/targets/drop",
-            async (string id, DropTarget asked, Acting by, CoverageService coverage) =>
-                Answers.Done(await coverage.Drop(by, id, asked))
+            async (string id, DropTarget request, Acting by, CoverageService coverage) =>
+                Answers.Done(await coverage.Drop(by, id, request))
         );
         api.MapLazyGet("/nodes/{id}/demonstrations", Demonstrations);
         api.MapLazyPost(
             "/nodes/{id}/demonstrations",
-            async (string id, AwardUnit asked, Acting by, CoverageService coverage) =>
-                Answers.Done(await coverage.Award(by, id, asked))
+            async (string id, AwardUnit request, Acting by, CoverageService coverage) =>
+                Answers.Done(await coverage.Award(by, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/demonstrations/review",
-            async (string id, ReviewUnit asked, Acting by, CoverageService coverage) =>
-                Answers.Done(await coverage.Review(by, id, asked))
+            async (string id, ReviewUnit request, Acting by, CoverageService coverage) =>
+                Answers.Done(await coverage.Review(by, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/demonstrations/revoke",
-            async (string id, RevokeUnit asked, Acting by, CoverageService coverage) =>
-                Answers.Done(await coverage.Revoke(by, id, asked))
+            async (string id, RevokeUnit request, Acting by, CoverageService coverage) =>
+                Answers.Done(await coverage.Revoke(by, id, request))
         );
     }
 
@@ -64,7 +64,7 @@ public sealed class CoverageRoutes : IRoutes
             : new CoveragePolicyView(
                 (await policies.On(top.Path, calendar.DateOf(clock.Now()), cancellation)).Version,
                 await policies.Versions(top.Path, cancellation),
-                Rights.AskPolicy(by) is null
+                Rights.AuthorizePolicy(by) is null
             );
     }
 

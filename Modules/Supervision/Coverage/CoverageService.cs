@@ -106,22 +106,22 @@ public sealed class CoverageService(
     public Job Job { get; } =
         new("coverage-targets", "统计覆盖目标进度", "Measure coverage targets") { Patience = TimeSpan.FromHours(1) };
 
-    public Task<Refusal?> Set(Actor by, string node, SetTarget asked) =>
-        Run(by, node, asked.RequestId, asked.Id, nameof(SetTarget), CoverageActions.Target, async (place, now) =>
+    public Task<Refusal?> Set(Actor by, string node, SetTarget request) =>
+        Run(by, node, request.RequestId, request.Id, nameof(SetTarget), CoverageActions.Target, async (place, now) =>
         {
-            var (today, source) = (calendar.DateOf(now), Texts.Required(() => asked.Source));
+            var (today, source) = (calendar.DateOf(now), Texts.Required(() => request.Source));
             var taken = await database.First<string>(
                 $"""
-                select id from coverage_target where id = {asked.Id} or (node = {node} and measure = {asked.Measure}
+                select id from coverage_target where id = {request.Id} or (node = {node} and measure = {request.Measure}
                     and next_at is not null)
-                order by case when id = {asked.Id} then 0 else 1 end limit 1
+                order by case when id = {request.Id} then 0 else 1 end limit 1
                 """
             );
             var refusal =
-                taken == asked.Id ? Rulebook.Conflict
-                : CoverageMeasures.All.All(it => it.Id != asked.Measure) ? CoverageRefusals.Measure
-                : asked.Goal is < 1 or > MaxGoal ? CoverageRefusals.Goal
-                : asked.Until <= today || asked.Until > today.AddYears(MaxTargetYears) ? CoverageRefusals.Period
+                taken == request.Id ? Rulebook.Conflict
+                : CoverageMeasures.All.All(it => it.Id != request.Measure) ? CoverageRefusals.Measure
+                : request.Goal is < 1 or > MaxGoal ? CoverageRefusals.Goal
+                : request.Until <= today || request.Until > today.AddYears(MaxTargetYears) ? CoverageRefusals.Period
                 : source is null ? CoverageRefusals.Text
                 : taken is not null ? CoverageRefusals.Running
                 : null;
@@ -132,18 +132,18 @@ public sealed class CoverageService(
 
             await grains.GetGrain<ICountsGrain>(ICountsGrain.Key).CatchUp();
             return
-                (await Ratios(place)).Ratios.FirstOrDefault(ratio => ratio.Definition.Id == asked.Measure)
+                (await Ratios(place)).Ratios.FirstOrDefault(ratio => ratio.Definition.Id == request.Measure)
                     is { } figures
                 ? new Changes()
                     .Must(
                         Begun(
                             new CoverageTarget(
-                                asked.Id!,
+                                request.Id!,
                                 node,
-                                asked.Measure!,
-                                asked.Goal,
+                                request.Measure!,
+                                request.Goal,
                                 today,
-                                asked.Until,
+                                request.Until,
                                 source!,
                                 by.Member,
                                 now,
@@ -153,16 +153,16 @@ public sealed class CoverageService(
                             )
                         )
                     )
-                    .Must(Measured(new CoverageSample(asked.Id!, today, now, figures.Numerator, figures.Denominator)))
+                    .Must(Measured(new CoverageSample(request.Id!, today, now, figures.Numerator, figures.Denominator)))
                 : CoverageRefusals.Empty;
         });
 
-    public Task<Refusal?> Drop(Actor by, string node, DropTarget asked) =>
-        Run(by, node, asked.RequestId, asked.Id, nameof(DropTarget), CoverageActions.Drop, async (_, now) =>
+    public Task<Refusal?> Drop(Actor by, string node, DropTarget request) =>
+        Run(by, node, request.RequestId, request.Id, nameof(DropTarget), CoverageActions.Drop, async (_, now) =>
         {
-            var why = Texts.Required(() => asked.Why);
+            var why = Texts.Required(() => request.Why);
             var runs = await database.First<long?>(
-                $"select case when next_at is null then 0 else 1 end from coverage_target where id = {asked.Id} and node = {node}"
+                $"select case when next_at is null then 0 else 1 end from coverage_target where id = {request.Id} and node = {node}"
             );
             return runs is null ? Rulebook.NotFound
                 : runs == 0 ? CoverageRefusals.Over
@@ -170,34 +170,34 @@ public sealed class CoverageService(
                 : new Changes().Must(
                     $"""
                     update coverage_target set next_at = null, dropped_by = {by.Member}, dropped_at = {now}, why = {why}
-                    where id = {asked.Id} and next_at is not null
+                    where id = {request.Id} and next_at is not null
                     """
                 );
         });
 
-    public Task<Refusal?> Award(Actor by, string node, AwardUnit asked) =>
-        Run(by, node, asked.RequestId, asked.Id, nameof(AwardUnit), DemonstrationActions.Award, async (place, now) =>
+    public Task<Refusal?> Award(Actor by, string node, AwardUnit request) =>
+        Run(by, node, request.RequestId, request.Id, nameof(AwardUnit), DemonstrationActions.Award, async (place, now) =>
         {
             var (title, reason, programme) = (
-                Texts.Required(() => asked.Title),
-                Texts.Required(() => asked.Reason),
-                PlainText.Clean(asked.Programme)
+                Texts.Required(() => request.Title),
+                Texts.Required(() => request.Reason),
+                PlainText.Clean(request.Programme)
             );
             var taken = await database.First<string>(
                 $"""
-                select id from demonstration where id = {asked.Id} or (node = {node} and ended_at is null
+                select id from demonstration where id = {request.Id} or (node = {node} and ended_at is null
                     and until > {now})
-                order by case when id = {asked.Id} then 0 else 1 end limit 1
+                order by case when id = {request.Id} then 0 else 1 end limit 1
                 """
             );
             var refusal =
-                taken == asked.Id ? Rulebook.Conflict
+                taken == request.Id ? Rulebook.Conflict
                 : title is null ? CoverageRefusals.DemonstrationTitle
                 : reason is null ? CoverageRefusals.Text
-                : AskUntil(asked.Until, now)
+                : ValidateUntil(request.Until, now)
                     ?? (taken is not null ? CoverageRefusals.DemonstrationHeld : null)
-                    ?? await demonstrations.AskMerit(node)
-                    ?? await demonstrations.AskProgramme(by, place, programme);
+                    ?? await demonstrations.ValidateMerit(node)
+                    ?? await demonstrations.AuthorizeProgramme(by, place, programme);
             return refusal is not null
                 ? refusal
                 : new Changes()
@@ -207,44 +207,44 @@ public sealed class CoverageService(
                     )
                     .Must(
                         Awarded(
-                            asked.Id!,
+                            request.Id!,
                             node,
                             title!,
                             reason!,
                             now,
-                            Midnight(asked.Until.AddDays(1)),
+                            Midnight(request.Until.AddDays(1)),
                             by.Member,
                             programme
                         )
                     );
         });
 
-    public Task<Refusal?> Review(Actor by, string node, ReviewUnit asked) =>
-        Run(by, node, asked.RequestId, asked.Id, nameof(ReviewUnit), DemonstrationActions.Review, async (_, now) => (
-                await AskRunning(node, asked.Id, () => asked.Review, now)
-                ?? AskUntil(asked.Until, now)
-                ?? await demonstrations.AskMerit(node)
+    public Task<Refusal?> Review(Actor by, string node, ReviewUnit request) =>
+        Run(by, node, request.RequestId, request.Id, nameof(ReviewUnit), DemonstrationActions.Review, async (_, now) => (
+                await ValidateRunning(node, request.Id, () => request.Review, now)
+                ?? ValidateUntil(request.Until, now)
+                ?? await demonstrations.ValidateMerit(node)
             )
                 is { } refusal
                 ? refusal
                 : new Changes().Must(
                     $"""
-                    update demonstration set until = {Midnight(asked.Until.AddDays(1))}, reviewed_by = {by.Member},
+                    update demonstration set until = {Midnight(request.Until.AddDays(1))}, reviewed_by = {by.Member},
                         reviewed_at = {now},
-                        review = {PlainText.Clean(asked.Review)}, version = version + 1
-                    where id = {asked.Id} and ended_at is null and until > {now}
+                        review = {PlainText.Clean(request.Review)}, version = version + 1
+                    where id = {request.Id} and ended_at is null and until > {now}
                     """
                 ));
 
-    public Task<Refusal?> Revoke(Actor by, string node, RevokeUnit asked) =>
-        Run(by, node, asked.RequestId, asked.Id, nameof(RevokeUnit), DemonstrationActions.Revoke, async (_, now) =>
-            await AskRunning(node, asked.Id, () => asked.Why, now) is { } refusal
+    public Task<Refusal?> Revoke(Actor by, string node, RevokeUnit request) =>
+        Run(by, node, request.RequestId, request.Id, nameof(RevokeUnit), DemonstrationActions.Revoke, async (_, now) =>
+            await ValidateRunning(node, request.Id, () => request.Why, now) is { } refusal
                 ? refusal
                 : new Changes().Must(
                     $"""
                     update demonstration set ended_by = {by.Member}, ended_at = {now},
-                        why = {PlainText.Clean(asked.Why)}, version = version + 1
-                    where id = {asked.Id} and ended_at is null and until > {now}
+                        why = {PlainText.Clean(request.Why)}, version = version + 1
+                    where id = {request.Id} and ended_at is null and until > {now}
                     """
                 )
         );
@@ -310,7 +310,7 @@ public sealed class CoverageService(
         return new CoverageTargets(
             node.Id,
             at.ToUnixTimeMilliseconds(),
-            Rights.AskPersonnel(by, node.Path) is null,
+            Rights.AuthorizePersonnel(by, node.Path) is null,
             [
                 .. CoverageMeasures
                     .All.Select(static it => it.Id)
@@ -375,7 +375,7 @@ public sealed class CoverageService(
         return new DemonstrationList(
             node.Id,
             now.ToUnixTimeMilliseconds(),
-            Rights.AskSuperior(by, node.Path) is null,
+            Rights.AuthorizeSuperior(by, node.Path) is null,
             await database.First<long>($"select count(*) {below}", cancellation),
             units.FirstOrDefault(it => it.Node == node.Id),
             units,
@@ -439,25 +439,25 @@ public sealed class CoverageService(
             }
 
             var place = await organisation.Node(node, default);
-            return Ask(by, place, action) is { } refusal
+            return Validate(by, place, action) is { } refusal
                 ? refusal
                 : (await decide(place!, now)).Audit(action, node, id!).Answer(id!).TellPage(node, "coverage", node);
         });
 
     // To a stranger the node is not there.
-    private static Refusal? Ask(Actor by, NodeRow? node, string action) =>
+    private static Refusal? Validate(Actor by, NodeRow? node, string action) =>
         node?.Path.StartsWith("/b-", StringComparison.Ordinal) != true ? Rulebook.NotFound
         : (
             action is CoverageActions.Target or CoverageActions.Drop
-                ? Rights.AskPersonnel(by, node.Path)
-                : Rights.AskSuperior(by, node.Path)
+                ? Rights.AuthorizePersonnel(by, node.Path)
+                : Rights.AuthorizeSuperior(by, node.Path)
         )
             is not { } refusal
             ? null
         : Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path) ? refusal
         : Rulebook.NotFound;
 
-    private async Task<Refusal?> AskRunning(
+    private async Task<Refusal?> ValidateRunning(
         string node,
         string? id,
         Expression<Func<string?>> text,
@@ -472,7 +472,7 @@ public sealed class CoverageService(
         : Texts.Required(text) is null ? CoverageRefusals.Text
         : null;
 
-    private Refusal? AskUntil(DateOnly until, DateTimeOffset now)
+    private Refusal? ValidateUntil(DateOnly until, DateTimeOffset now)
     {
         var today = calendar.DateOf(now);
         return until <= today || until > today.AddYears(MaxUnitYears) ? CoverageRefusals.DemonstrationPeriod : null;

@@ -68,7 +68,7 @@ public sealed class GapRoutes : IRoutes
             top.Id,
             top.Name,
             tallied.AsOf,
-            Rights.AskPersonnel(by, top.Path) is null,
+            Rights.AuthorizePersonnel(by, top.Path) is null,
             coverage.LastQuarter(clock.Now()).Id,
             [Row(null, false), .. Enum.GetValues<UnitKind>().Select(kind => Row(kind, false)), Row(null, true)],
             new GapCounts(

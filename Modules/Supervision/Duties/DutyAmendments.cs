@@ -33,14 +33,14 @@ public sealed class DutyAmendments(CommandRunner commands, HubDatabase database)
     public DecisionKind Kind => DecisionKind.WithdrawnReview;
 
     /// <summary>A talk that the member has denied stays, so that it cannot be recorded again.</summary>
-    public Task<Refusal?> Withdraw(Actor by, NodeRow branch, WithdrawTalk asked) =>
-        commands.Run(by.Member, asked.RequestId, $"withdraw-talk {asked.Member} {asked.Day:O}", async now =>
+    public Task<Refusal?> Withdraw(Actor by, NodeRow branch, WithdrawTalk request) =>
+        commands.Run(by.Member, request.RequestId, $"withdraw-talk {request.Member} {request.Day:O}", async now =>
         {
-            var (member, day) = (asked.Member ?? "", asked.Day.GetValueOrDefault());
+            var (member, day) = (request.Member ?? "", request.Day.GetValueOrDefault());
             Sql own = $"""
                 member = {member} and day = {day} and officer = {by.Member} and node = {branch.Id} and denied_at is null
                 """;
-            return Rights.AskPersonnel(by, branch.Path) is { } refusal ? refusal
+            return Rights.AuthorizePersonnel(by, branch.Path) is { } refusal ? refusal
                 : await database.First<(string Id, int? ForYear)?>($"select id, for_year from talk where {own}")
                     is not var (id, forYear)
                     ? AmendmentRefusals.Nothing
@@ -51,21 +51,21 @@ public sealed class DutyAmendments(CommandRunner commands, HubDatabase database)
                     .Then(
                         new DecisionRecord(AmendmentKind.Talk, id, day.Text()) { Members = [member] }.By(
                             by,
-                            asked.Reason,
+                            request.Reason,
                             now
                         )
                     );
         });
 
-    public Task<Refusal?> Withdraw(Actor by, NodeRow branch, WithdrawReview asked) =>
-        commands.Run(by.Member, asked.RequestId, $"withdraw-review {asked.Review}", async now =>
+    public Task<Refusal?> Withdraw(Actor by, NodeRow branch, WithdrawReview request) =>
+        commands.Run(by.Member, request.RequestId, $"withdraw-review {request.Review}", async now =>
         {
-            if (Rights.AskPersonnel(by, branch.Path) is { } refusal)
+            if (Rights.AuthorizePersonnel(by, branch.Path) is { } refusal)
             {
                 return refusal;
             }
 
-            var id = asked.Review ?? "";
+            var id = request.Review ?? "";
             var found = await database.First<(string Member, DateOnly Day)?>(
                 $"""
                 select r.member, r.day from activist_review r join member m on m.id = r.member
@@ -86,28 +86,28 @@ public sealed class DutyAmendments(CommandRunner commands, HubDatabase database)
                         {
                             Members = [member],
                             Page = branch.Id,
-                        }.By(by, asked.Reason, now)
+                        }.By(by, request.Reason, now)
                     );
         });
 
-    public Task<Refusal?> Withdraw(Actor by, NodeRow node, WithdrawMissedReason asked) =>
-        commands.Run(by.Member, asked.RequestId, $"withdraw-reason {node.Id} {asked.Duty} {asked.Period}", async now =>
+    public Task<Refusal?> Withdraw(Actor by, NodeRow node, WithdrawMissedReason request) =>
+        commands.Run(by.Member, request.RequestId, $"withdraw-reason {node.Id} {request.Duty} {request.Period}", async now =>
         {
-            var (duty, period) = (asked.Duty ?? "", asked.Period ?? "");
+            var (duty, period) = (request.Duty ?? "", request.Period ?? "");
             Sql missed = $"node = {node.Id} and duty = {duty} and period = {period} and state = 'Missed'";
             var note = new DecisionRecord(AmendmentKind.MissedReason, $"{node.Id}/{duty}/{period}", period)
             {
                 Node = node.Id,
                 Page = node.Id,
             };
-            return Rights.AskPersonnel(by, node.Path) is { } refusal ? refusal
+            return Rights.AuthorizePersonnel(by, node.Path) is { } refusal ? refusal
                 : await database.First<string>($"select reason from duty where {missed}") is not { } was
                     ? AmendmentRefusals.Nothing
                 : new Changes()
                     .Must($"update duty set reason = null, reason_by = null where {missed} and reason = {was}")
                     .Audit(DutyActions.WithdrawReason, node.Id, $"{duty} {period} {was}")
                     .TellPage(node.Id, DutyReckoner.Notice, node.Id)
-                    .Then((note with { Word = was }).By(by, asked.Reason, now));
+                    .Then((note with { Word = was }).By(by, request.Reason, now));
         });
 
     public Task<IReadOnlyList<Decision>> Against(string member) =>

@@ -38,29 +38,29 @@ public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, P
             Parts = await parts.Read(cancellation),
         };
 
-    public Task<Refusal?> Set(Actor by, SetDutyPolicy asked) =>
-        commands.Run(by.Member, asked.RequestId, $"duty-policy {asked.Version}", async now =>
+    public Task<Refusal?> Set(Actor by, SetDutyPolicy request) =>
+        commands.Run(by.Member, request.RequestId, $"duty-policy {request.Version}", async now =>
         {
             var (versions, today) = (await Versions(), calendar.DateOf(now));
             var next = new DutyPolicy(
-                asked.Version + 1,
-                asked.Since,
-                PlainText.Clean(asked.Source),
-                asked.ShortestMinutes,
-                asked.SignDays,
-                asked.DuesPercent,
-                asked.LineMonths,
-                asked.CaseMonths,
+                request.Version + 1,
+                request.Since,
+                PlainText.Clean(request.Source),
+                request.ShortestMinutes,
+                request.SignDays,
+                request.DuesPercent,
+                request.LineMonths,
+                request.CaseMonths,
                 [
-                    .. (asked.Duties ?? [])
+                    .. (request.Duties ?? [])
                         .OfType<DutyRule>()
-                        .Select((it, place) => Clean(it, $"added-{asked.Version + 1}-{place}")),
+                        .Select((it, place) => Clean(it, $"added-{request.Version + 1}-{place}")),
                 ]
             );
-            return Rights.AskPolicy(by) is { } refusal ? refusal
-                : asked.Version != versions.All[^1].Version ? DutyRefusals.PolicyVersion
-                : Texts.Required(() => asked.Source) is null ? DutyRefusals.PolicySource
-                : asked.Since.Day != 1 || asked.Since <= today || asked.Since > today.AddYears(2)
+            return Rights.AuthorizePolicy(by) is { } refusal ? refusal
+                : request.Version != versions.All[^1].Version ? DutyRefusals.PolicyVersion
+                : Texts.Required(() => request.Source) is null ? DutyRefusals.PolicySource
+                : request.Since.Day != 1 || request.Since <= today || request.Since > today.AddYears(2)
                     ? DutyRefusals.PolicyStart
                 : next
                     is not {
@@ -73,7 +73,7 @@ public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, P
                 || next.CaseMonths < next.LineMonths
                     ? DutyRefusals.PolicyFigures
                 : !IsList(next.Duties)
-                || asked.Duties!.Any(it =>
+                || request.Duties!.Any(it =>
                     it is { Id.Length: > 0 } && !versions.All.Any(old => old.Duties.Any(known => known.Id == it.Id))
                 )
                     ? DutyRefusals.PolicyList

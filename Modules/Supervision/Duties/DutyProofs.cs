@@ -200,8 +200,8 @@ public sealed class DutyProofs(
                     .Where(it =>
                         it == gathering.Type
                         || (
-                            it.AskOffered(gathering.NodeKind, 0) is null
-                            && RosterScope.AskCall(charter with { Type = it }, by) is null
+                            it.ValidateOffered(gathering.NodeKind, 0) is null
+                            && RosterScope.AuthorizeCall(charter with { Type = it }, by) is null
                             && (it.HasScope() || gathering.Subtree || gathering.Host != Hosted.Above)
                         )
                     )

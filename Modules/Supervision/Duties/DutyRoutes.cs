@@ -14,10 +14,10 @@ public sealed class DutyRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/duty-policy", async (Acting by, DutyPolicies policies, CancellationToken cancellation) =>
-            Answers.Ok(new DutyPolicyView((await policies.Versions(cancellation)).All, Rights.AskPolicy(by) is null))
+            Answers.Ok(new DutyPolicyView((await policies.Versions(cancellation)).All, Rights.AuthorizePolicy(by) is null))
         );
-        api.MapLazyPost("/duty-policy", async (SetDutyPolicy asked, Acting by, DutyPolicies policies) =>
-            Answers.Done(await policies.Set(by, asked))
+        api.MapLazyPost("/duty-policy", async (SetDutyPolicy request, Acting by, DutyPolicies policies) =>
+            Answers.Done(await policies.Set(by, request))
         );
         api.MapLazyGet(
             "/nodes/{id}/this-month",
@@ -59,37 +59,37 @@ public sealed class DutyRoutes : IRoutes
         api.MapLazyGet("/nodes/{id}/duties/people", People).Shows(Shown.Attendance, DutyActions.Look);
         api.MapLazyPost(
             "/nodes/{id}/duties/reason",
-            async ([AsParameters] YearCall on, ExplainMissed asked, DutyYears years) =>
-                Answers.Done(await on.Do(node => years.Explain(on.By, node, asked)))
+            async ([AsParameters] YearCall on, ExplainMissed request, DutyYears years) =>
+                Answers.Done(await on.Do(node => years.Explain(on.By, node, request)))
         );
         api.MapLazyPost(
             "/nodes/{id}/talks",
-            async ([AsParameters] YearCall on, RecordTalk asked, PersonalDuties duties) =>
-                Answers.Done(await on.Do(node => duties.Talk(on.By, node, asked)))
+            async ([AsParameters] YearCall on, RecordTalk request, PersonalDuties duties) =>
+                Answers.Done(await on.Do(node => duties.Talk(on.By, node, request)))
         );
         api.MapLazyPost(
             "/nodes/{id}/activist-reviews",
-            async ([AsParameters] YearCall on, ReviewActivist asked, PersonalDuties duties) =>
-                Answers.Done(await on.Do(node => duties.Review(on.By, node, asked)))
+            async ([AsParameters] YearCall on, ReviewActivist request, PersonalDuties duties) =>
+                Answers.Done(await on.Do(node => duties.Review(on.By, node, request)))
         );
-        api.MapLazyPost("/me/talks/{id}/deny", async (string id, DenyTalk asked, Acting by, PersonalDuties duties) =>
-                Answers.Done(await duties.Deny(by, id, asked))
+        api.MapLazyPost("/me/talks/{id}/deny", async (string id, DenyTalk request, Acting by, PersonalDuties duties) =>
+                Answers.Done(await duties.Deny(by, id, request))
             )
             .AlwaysOn();
         api.MapLazyPost(
             "/nodes/{id}/talks/withdraw",
-            async ([AsParameters] YearCall on, WithdrawTalk asked, DutyAmendments amendments) =>
-                Answers.Done(await on.Do(node => amendments.Withdraw(on.By, node, asked)))
+            async ([AsParameters] YearCall on, WithdrawTalk request, DutyAmendments amendments) =>
+                Answers.Done(await on.Do(node => amendments.Withdraw(on.By, node, request)))
         );
         api.MapLazyPost(
             "/nodes/{id}/activist-reviews/withdraw",
-            async ([AsParameters] YearCall on, WithdrawReview asked, DutyAmendments amendments) =>
-                Answers.Done(await on.Do(node => amendments.Withdraw(on.By, node, asked)))
+            async ([AsParameters] YearCall on, WithdrawReview request, DutyAmendments amendments) =>
+                Answers.Done(await on.Do(node => amendments.Withdraw(on.By, node, request)))
         );
         api.MapLazyPost(
             "/nodes/{id}/duties/reason/withdraw",
-            async ([AsParameters] YearCall on, WithdrawMissedReason asked, DutyAmendments amendments) =>
-                Answers.Done(await on.Do(node => amendments.Withdraw(on.By, node, asked)))
+            async ([AsParameters] YearCall on, WithdrawMissedReason request, DutyAmendments amendments) =>
+                Answers.Done(await on.Do(node => amendments.Withdraw(on.By, node, request)))
         );
     }
 
@@ -127,7 +127,7 @@ public sealed class DutyRoutes : IRoutes
         {
             if (
                 (
-                    Rights.AskPersonnel(on.By, node.Path)
+                    Rights.AuthorizePersonnel(on.By, node.Path)
                     ?? (duty is null or DutyIds.Talks or DutyIds.Reviews ? null : Rulebook.Invalid)
                 ) is
                 { } refusal

@@ -101,11 +101,11 @@ public sealed class DutyYears(
     private const int UsualMinutes = 60;
 
     /// <summary>Null for a year that has not begun.</summary>
-    public async Task<DutyYear?> Read(Actor by, NodeRow node, int? asked)
+    public async Task<DutyYear?> Read(Actor by, NodeRow node, int? requested)
     {
         var (now, versions) = (clock.Now(), await policies.Versions());
         var today = calendar.DateOf(now);
-        if (Period.Parse($"{asked ?? today.Year}") is not { } year || year.First > today)
+        if (Period.Parse($"{requested ?? today.Year}") is not { } year || year.First > today)
         {
             return null;
         }
@@ -163,7 +163,7 @@ select min(at) from (select created_at as at from node where id = {node.Id}
             ),
             [.. rows],
             node.EndedAt is null && (await responsible.Along([node.Path], now)).Acting(node.Path).Contains(by.Member),
-            node.EndedAt is null && Rights.AskPersonnel(by, node.Path) is null,
+            node.EndedAt is null && Rights.AuthorizePersonnel(by, node.Path) is null,
             figuresOnly
         );
 
@@ -278,13 +278,13 @@ select min(at) from (select created_at as at from node where id = {node.Id}
     }
 
     /// <summary>The duty stays missed. Its line leaves the desks.</summary>
-    public Task<Refusal?> Explain(Actor by, NodeRow node, ExplainMissed asked) =>
-        commands.Run(by.Member, asked.RequestId, $"reason {node.Id} {asked.Duty} {asked.Period}", async _ =>
+    public Task<Refusal?> Explain(Actor by, NodeRow node, ExplainMissed request) =>
+        commands.Run(by.Member, request.RequestId, $"reason {node.Id} {request.Duty} {request.Period}", async _ =>
         {
             Sql missed =
-                $"node = {node.Id} and duty = {asked.Duty ?? ""} and period = {asked.Period ?? ""} and state = 'Missed'";
-            return Rights.AskPersonnel(by, node.Path) is { } refusal ? refusal
-                : asked.Reason is not { } reason || !Enum.IsDefined(reason) ? Rulebook.Invalid
+                $"node = {node.Id} and duty = {request.Duty ?? ""} and period = {request.Period ?? ""} and state = 'Missed'";
+            return Rights.AuthorizePersonnel(by, node.Path) is { } refusal ? refusal
+                : request.Reason is not { } reason || !Enum.IsDefined(reason) ? Rulebook.Invalid
                 : await database.First<string>($"select coalesce(reason, '') from duty where {missed}") is not { } given
                     ? DutyRefusals.NotMissed
                 : given.Length > 0 ? DutyRefusals.ReasonGiven
@@ -292,7 +292,7 @@ select min(at) from (select created_at as at from node where id = {node.Id}
                     .Must(
                         $"update duty set reason = {reason}, reason_by = {by.Member} where {missed} and reason is null"
                     )
-                    .Audit(DutyActions.Reason, node.Id, $"{asked.Duty} {asked.Period} {reason}")
+                    .Audit(DutyActions.Reason, node.Id, $"{request.Duty} {request.Period} {reason}")
                     .TellPage(node.Id, DutyReckoner.Notice, node.Id)
                     .TellDesk(node.Id);
         });

@@ -125,15 +125,15 @@ public sealed class PersonalDuties(
         ];
     }
 
-    public Task<Refusal?> Talk(Actor by, NodeRow branch, RecordTalk asked) =>
-        commands.Run(by.Member, asked.RequestId, $"talk {asked.Member}", async now =>
+    public Task<Refusal?> Talk(Actor by, NodeRow branch, RecordTalk request) =>
+        commands.Run(by.Member, request.RequestId, $"talk {request.Member}", async now =>
         {
             var (day, member, note) = (
-                asked.Day ?? calendar.DateOf(now),
-                asked.Member ?? "",
-                Texts.Optional(() => asked.Note)
+                request.Day ?? calendar.DateOf(now),
+                request.Member ?? "",
+                Texts.Optional(() => request.Note)
             );
-            if (await CheckTalk(by, branch, member, day, asked.ForYear, now) is { } refusal)
+            if (await CheckTalk(by, branch, member, day, request.ForYear, now) is { } refusal)
             {
                 return refusal;
             }
@@ -143,7 +143,7 @@ public sealed class PersonalDuties(
                 return DutyRefusals.TalkNote;
             }
 
-            var forYear = CountedYear.IfEarlier(asked.ForYear, day);
+            var forYear = CountedYear.IfEarlier(request.ForYear, day);
             var stored = await database.First<(string Id, long? DeniedAt, int? ForYear, string? Note)?>(
                 $"select id, denied_at, for_year, note from talk where member = {member} and day = {day} and officer = {by.Member}"
             );
@@ -172,8 +172,8 @@ public sealed class PersonalDuties(
                 );
         });
 
-    public Task<Refusal?> Deny(Actor by, string id, DenyTalk asked) =>
-        commands.Run(by.Member, asked.RequestId, $"deny {id}", async now =>
+    public Task<Refusal?> Deny(Actor by, string id, DenyTalk request) =>
+        commands.Run(by.Member, request.RequestId, $"deny {id}", async now =>
             await database.First<(string Node, string Officer, DateOnly Day, int? ForYear)?>(
                 $"select node, officer, day, for_year from talk where id = {id} and member = {by.Member}"
             )
@@ -185,11 +185,11 @@ public sealed class PersonalDuties(
                 : Rulebook.NotFound
         );
 
-    public Task<Refusal?> Review(Actor by, NodeRow branch, ReviewActivist asked) =>
-        commands.Run(by.Member, asked.RequestId, $"review {asked.Member}", async now =>
+    public Task<Refusal?> Review(Actor by, NodeRow branch, ReviewActivist request) =>
+        commands.Run(by.Member, request.RequestId, $"review {request.Member}", async now =>
         {
-            var (text, member) = (Texts.Required(() => asked.Text), asked.Member ?? "");
-            return await Ask(by, branch, member, static it => it == Category.Activist) is { } refusal ? refusal
+            var (text, member) = (Texts.Required(() => request.Text), request.Member ?? "");
+            return await Validate(by, branch, member, static it => it == Category.Activist) is { } refusal ? refusal
                 : text is null ? DutyRefusals.ReviewText
                 : Changed(branch.Id, member)
                     .Audit(DutyActions.Review, member)
@@ -244,7 +244,7 @@ public sealed class PersonalDuties(
     {
         var today = calendar.DateOf(now);
         if (
-            (Rights.AskPersonnel(by, branch.Path) ?? (Approval.Bars(by, member) ? DutyRefusals.Self : null)) is
+            (Rights.AuthorizePersonnel(by, branch.Path) ?? (Approval.Bars(by, member) ? DutyRefusals.Self : null)) is
             { } refusal
         )
         {
@@ -262,7 +262,7 @@ public sealed class PersonalDuties(
         var countsOn = CountedYear.Day(forYear, day);
         if (countsOn == today || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch))
         {
-            return await Ask(by, branch, member, Rights.IsPartyMember);
+            return await Validate(by, branch, member, Rights.IsPartyMember);
         }
 
         return await BelongedOn(day) && (countsOn == day || await BelongedOn(countsOn))
@@ -278,8 +278,8 @@ public sealed class PersonalDuties(
             (await yearTalks.MembersAt(branch, at)).Any(it => it.Member == member);
     }
 
-    private async Task<Refusal?> Ask(Actor by, NodeRow branch, string member, Func<Category, bool> isMeant) =>
-        Rights.AskPersonnel(by, branch.Path)
+    private async Task<Refusal?> Validate(Actor by, NodeRow branch, string member, Func<Category, bool> isMeant) =>
+        Rights.AuthorizePersonnel(by, branch.Path)
         ?? (
             Approval.Bars(by, member) ? DutyRefusals.Self
             : branch.Kind is NodeKind.Branch or NodeKind.JointBranch

@@ -47,7 +47,7 @@ public sealed class TalkSheetReader(
             return Rulebook.Invalid;
         }
 
-        if (Rights.AskPersonnel(by, branch.Path) is { } refusal)
+        if (Rights.AuthorizePersonnel(by, branch.Path) is { } refusal)
         {
             return refusal;
         }

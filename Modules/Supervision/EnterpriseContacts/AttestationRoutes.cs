@@ -17,14 +17,14 @@ public sealed class AttestationRoutes : IRoutes
         api.MapLazyPost(
                 "/attestations/check",
                 async Task<Answer<AttestationCheck>> (
-                    ByLink asked,
+                    ByLink request,
                     HttpContext context,
                     AttestationThrottle throttle,
                     AttestationQueries attestations
                 ) =>
                     throttle.Count(Throttle.AddressOf(context)) is { } wait
                         ? Answers.Refused(Rulebook.TooMany, wait)
-                        : await attestations.Check(asked)
+                        : await attestations.Check(request)
             )
             .AllowAnonymous();
 
@@ -40,42 +40,42 @@ public sealed class AttestationRoutes : IRoutes
                     ? RightRefusals.PersonnelOnly
                     : await attestations.Of(by, enterprise, skip ?? 0)
         );
-        api.MapLazyPost("/attestations", async (AskAttestation asked, Acting by, AttestationService attestations) =>
-            Answers.Done(await attestations.Ask(by, asked))
+        api.MapLazyPost("/attestations", async (RequestAttestation request, Acting by, AttestationService attestations) =>
+            Answers.Done(await attestations.Request(by, request))
         );
         api.MapLazyPost(
             "/attestations/{id}/consent",
-            async (string id, AttestationStep asked, Acting by, AttestationService attestations) =>
-                Answers.Done(await attestations.Consent(by, id, asked))
+            async (string id, AttestationStep request, Acting by, AttestationService attestations) =>
+                Answers.Done(await attestations.Consent(by, id, request))
         );
         api.MapLazyPost(
             "/attestations/{id}/revoke",
-            async (string id, AttestationStep asked, Acting by, AttestationService attestations) =>
-                Answers.Done(await attestations.Revoke(by, id, asked))
+            async (string id, AttestationStep request, Acting by, AttestationService attestations) =>
+                Answers.Done(await attestations.Revoke(by, id, request))
         );
 
         var contact = api.MapGroup("/enterprise-contact/attestations").AllowAnonymous();
         contact.MapLazyPost(
             "/preview",
             async Task<Answer<AttestedFacts>> (
-                ByLink asked,
+                ByLink request,
                 ContactService contacts,
                 AttestationQueries attestations
             ) =>
-                await contacts.Holder(asked.Link) is { } it
+                await contacts.Holder(request.Link) is { } it
                     ? await attestations.Facts(it.Enterprise)
                     : ContactRefusals.LinkInvalid
         );
-        contact.MapLazyPost("/ask", async (AskAttestation asked, AttestationService attestations) =>
-            Answers.Done(await attestations.Ask(asked))
+        contact.MapLazyPost("/ask", async (RequestAttestation request, AttestationService attestations) =>
+            Answers.Done(await attestations.Request(request))
         );
         contact.MapLazyPost(
             "/{id}/consent",
-            async (string id, AttestationStep asked, AttestationService attestations) =>
-                Answers.Done(await attestations.Consent(null, id, asked))
+            async (string id, AttestationStep request, AttestationService attestations) =>
+                Answers.Done(await attestations.Consent(null, id, request))
         );
-        contact.MapLazyPost("/{id}/revoke", async (string id, AttestationStep asked, AttestationService attestations) =>
-            Answers.Done(await attestations.Revoke(null, id, asked))
+        contact.MapLazyPost("/{id}/revoke", async (string id, AttestationStep request, AttestationService attestations) =>
+            Answers.Done(await attestations.Revoke(null, id, request))
         );
     }
 }

@@ -41,25 +41,25 @@ public sealed class ContactPolicies(CommandRunner commands, HubDatabase database
     public async Task<ContactPolicy[]> Versions() =>
         [.. await database.Query<ContactPolicy>($"select * from contact_policy order by version desc"), Default];
 
-    public Task<Refusal?> Set(Actor by, SetContactPolicy asked) =>
-        commands.Run(by.Member, asked.RequestId, $"contact-policy {asked.Version}", async now => Rights.AskPolicy(by)
+    public Task<Refusal?> Set(Actor by, SetContactPolicy request) =>
+        commands.Run(by.Member, request.RequestId, $"contact-policy {request.Version}", async now => Rights.AuthorizePolicy(by)
                 is { } refusal
                 ? refusal
-            : Texts.Required(() => asked.Reason) is not { } reason
-            || Texts.Required(() => asked.Source) is not { } source
+            : Texts.Required(() => request.Reason) is not { } reason
+            || Texts.Required(() => request.Source) is not { } source
                 ? Rulebook.PolicyReason
-            : asked.PassMark is < 1 or > 100
-            || asked.AnswerDays is < 1 or > MaxAnswerDays
-            || asked.Since < calendar.DateOf(now)
+            : request.PassMark is < 1 or > 100
+            || request.AnswerDays is < 1 or > MaxAnswerDays
+            || request.Since < calendar.DateOf(now)
                 ? ContactRefusals.Policy
-            : asked.Version != (await Versions())[0].Version ? SettingRefusals.Changed
+            : request.Version != (await Versions())[0].Version ? SettingRefusals.Changed
             : new Changes()
-                .Audit(ContactActions.Policy, by.Node, $"version {asked.Version + 1}")
+                .Audit(ContactActions.Policy, by.Node, $"version {request.Version + 1}")
                 .Must(
                     $"""
                     insert into contact_policy (version, pass_mark, answer_days, reason, source, since)
-                    values ({asked.Version + 1}, {asked.PassMark}, {asked.AnswerDays}, {reason}, {source},
-                        {asked.Since})
+                    values ({request.Version + 1}, {request.PassMark}, {request.AnswerDays}, {reason}, {source},
+                        {request.Since})
                     """
                 ));
 }

@@ -64,15 +64,15 @@ public sealed class ContactService(
 
     /// <summary>A contact's command. It is committed only while the link is not revoked.</summary>
     internal async Task<Refusal?> Run(
-        ByLink asked,
+        ByLink input,
         string? request,
         string subject,
         Func<EnterpriseContact, DateTimeOffset, Task<Changes>> decide
     ) =>
-        await Holder(asked.Link) is not { } known
+        await Holder(input.Link) is not { } known
             ? ContactRefusals.LinkInvalid
             : await commands.Run(known.Id, request, subject, async now =>
-                await Holder(asked.Link) is not { } contact
+                await Holder(input.Link) is not { } contact
                     ? ContactRefusals.LinkInvalid
                     : new Changes()
                         .Must(
@@ -85,15 +85,15 @@ public sealed class ContactService(
     public async Task<IReadOnlyList<GivenLink>?> Of(Actor by, string enterprise) =>
         await Kept(by, enterprise) is null ? null : await Lines(enterprise);
 
-    public Task<Refusal?> Give(Actor by, string id, GiveContactLink asked) =>
-        commands.Run(by.Member, asked.RequestId, $"give-link {id} {PersonalLink.Hash(asked.Link)}", async now =>
+    public Task<Refusal?> Give(Actor by, string id, GiveContactLink request) =>
+        commands.Run(by.Member, request.RequestId, $"give-link {id} {PersonalLink.Hash(request.Link)}", async now =>
         {
-            var (today, contact, link) = (calendar.DateOf(now), Ids.New("ec-"), PersonalLink.Hash(asked.Link));
+            var (today, contact, link) = (calendar.DateOf(now), Ids.New("ec-"), PersonalLink.Hash(request.Link));
             return await Kept(by, id) is not { } enterprise ? Rulebook.NotFound
                 : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
-                : !PersonalLink.IsSound(asked.Link) ? Rulebook.Invalid
-                : Texts.Required(() => asked.Name) is not { } name ? ContactRefusals.Name
-                : asked.LastDay is not { } last || last < today || last >= today.AddYears(1) ? ContactRefusals.Year
+                : !PersonalLink.IsSound(request.Link) ? Rulebook.Invalid
+                : Texts.Required(() => request.Name) is not { } name ? ContactRefusals.Name
+                : request.LastDay is not { } last || last < today || last >= today.AddYears(1) ? ContactRefusals.Year
                 : (await Lines(id)).Any(static it => it.IsValid) ? ContactRefusals.There
                 : await database.First<string>($"select id from enterprise_contact where link = {link}") is not null
                     ? Rulebook.Conflict
@@ -110,18 +110,18 @@ public sealed class ContactService(
                     );
         });
 
-    public Task<Refusal?> Revoke(Actor by, string id, RevokeContactLink asked) =>
-        commands.Run(by.Member, asked.RequestId, $"revoke-link {id}", async now => await Kept(by, id)
+    public Task<Refusal?> Revoke(Actor by, string id, RevokeContactLink request) =>
+        commands.Run(by.Member, request.RequestId, $"revoke-link {id}", async now => await Kept(by, id)
                 is not { } enterprise
                 ? Rulebook.NotFound
-            : !(await Lines(id)).Any(it => it.IsValid && it.Id == asked.Contact) ? ContactRefusals.Gone
-            : Change(ContactActions.Revoke, enterprise, asked.Contact!)
+            : !(await Lines(id)).Any(it => it.IsValid && it.Id == request.Contact) ? ContactRefusals.Gone
+            : Change(ContactActions.Revoke, enterprise, request.Contact!)
                 .Must(
-                    $"update enterprise_contact set ended_at = {now} where id = {asked.Contact} and ended_at is null"
+                    $"update enterprise_contact set ended_at = {now} where id = {request.Contact} and ended_at is null"
                 ));
 
     private async Task<Enterprise?> Kept(Actor by, string id) =>
-        await registry.One(id) is { } it && Rights.AskPersonnel(by, it.NodePath) is null ? it : null;
+        await registry.One(id) is { } it && Rights.AuthorizePersonnel(by, it.NodePath) is null ? it : null;
 
     private Task<IReadOnlyList<GivenLink>> Lines(string enterprise) =>
         database.Query<GivenLink>(

@@ -15,22 +15,22 @@ public sealed class ContractRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/contract-filings", List).Shows(Shown.Office, ContractActions.Look);
-        api.MapLazyPost("/contract-filings", async (FileOwnContract asked, Acting by, ContractService contracts) =>
-            Answers.Done(await contracts.File(by, asked))
+        api.MapLazyPost("/contract-filings", async (FileOwnContract request, Acting by, ContractService contracts) =>
+            Answers.Done(await contracts.File(by, request))
         );
         api.MapLazyPost(
             "/contract-filings/{id}/answer",
-            async (string id, AnswerContract asked, Acting by, ContractService contracts) =>
-                Answers.Done(await contracts.Answer(by, id, asked))
+            async (string id, AnswerContract request, Acting by, ContractService contracts) =>
+                Answers.Done(await contracts.Answer(by, id, request))
         );
-        api.MapLazyPost("/enterprise-contact/filings", async (FileContract asked, ContractService contracts) =>
-                Answers.Done(await contracts.File(asked))
+        api.MapLazyPost("/enterprise-contact/filings", async (FileContract request, ContractService contracts) =>
+                Answers.Done(await contracts.File(request))
             )
             .AllowAnonymous();
         api.MapLazyPost(
             "/contract-filings/{id}/reopen",
-            async (string id, TakeStepBack asked, Acting by, ContractService contracts) =>
-                Answers.Done(await contracts.Reopen(by, id, asked))
+            async (string id, TakeStepBack request, Acting by, ContractService contracts) =>
+                Answers.Done(await contracts.Reopen(by, id, request))
         );
     }
 

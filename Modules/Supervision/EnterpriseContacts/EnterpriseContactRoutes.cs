@@ -17,13 +17,13 @@ public sealed class EnterpriseContactRoutes : IRoutes
         api.MapLazyGet("/enterprises/{id}/contact", Read).Shows(Shown.Office, ContactActions.Look);
         api.MapLazyPost(
             "/enterprises/{id}/contact",
-            async (string id, GiveContactLink asked, Acting by, ContactService contacts) =>
-                Answers.Done(await contacts.Give(by, id, asked))
+            async (string id, GiveContactLink request, Acting by, ContactService contacts) =>
+                Answers.Done(await contacts.Give(by, id, request))
         );
         api.MapLazyPost(
             "/enterprises/{id}/contact/revoke",
-            async (string id, RevokeContactLink asked, Acting by, ContactService contacts) =>
-                Answers.Done(await contacts.Revoke(by, id, asked))
+            async (string id, RevokeContactLink request, Acting by, ContactService contacts) =>
+                Answers.Done(await contacts.Revoke(by, id, request))
         );
         api.MapLazyPost("/enterprise-contact", Page).AllowAnonymous();
         api.MapLazyGet("/enterprise-contact/policy", async (Acting by, ContactPolicies policies, TimeProvider clock) =>
@@ -31,14 +31,14 @@ public sealed class EnterpriseContactRoutes : IRoutes
                 new ContactPolicyView(
                     await policies.At(clock.Now()),
                     await policies.Versions(),
-                    Rights.AskPolicy(by) is null
+                    Rights.AuthorizePolicy(by) is null
                 )
             )
         );
         api.MapLazyPost(
             "/enterprise-contact/policy",
-            async (SetContactPolicy asked, Acting by, ContactPolicies policies) =>
-                Answers.Done(await policies.Set(by, asked))
+            async (SetContactPolicy request, Acting by, ContactPolicies policies) =>
+                Answers.Done(await policies.Set(by, request))
         );
     }
 
@@ -71,14 +71,14 @@ public sealed class EnterpriseContactRoutes : IRoutes
     }
 
     private static async Task<Answer<ContactPage>> Page(
-        ByLink asked,
+        ByLink request,
         ContactService contacts,
         ContractService contracts,
         SelectionQueries selections,
         AttestationQueries attestations,
         CancellationToken cancellation
     ) =>
-        await contacts.Holder(asked.Link, cancellation) is not { } it
+        await contacts.Holder(request.Link, cancellation) is not { } it
             ? ContactRefusals.LinkInvalid
             : new ContactPage(
                 it.Name,

@@ -11,7 +11,7 @@ public sealed class Parties(OfficeService offices, Responsible responsible) : IF
 
     /// <summary>Whoever appoints the node's secretary: the level above, or the root's own officers.</summary>
     public static bool IsAbove(Actor by, string path) =>
-        (Rights.IsRoot(path) ? Rights.AskPersonnel(by, path) : Rights.AskSuperior(by, path)) is null;
+        (Rights.IsRoot(path) ? Rights.AuthorizePersonnel(by, path) : Rights.AuthorizeSuperior(by, path)) is null;
 
     /// <summary>For a node <c>n</c>: the officer keeps its files.</summary>
     internal static Sql Kept(Actor by) =>

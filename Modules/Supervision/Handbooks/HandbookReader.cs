@@ -37,7 +37,7 @@ public sealed class HandbookReader(
     /// <summary>For those who keep the roster of the organisation, there or above.</summary>
     public async Task<NodeOnRecord?> Open(Actor caller, string id, CancellationToken cancellation) =>
         await archive.Open(caller, id, cancellation) is { } place
-        && DataRights.AskRolls(place.Reader, place.Node.Path) is null
+        && DataRights.AuthorizeRolls(place.Reader, place.Node.Path) is null
             ? place
             : null;
 
@@ -174,7 +174,7 @@ public sealed class HandbookReader(
 
     /// <summary>The file of somebody who has left is no longer this reader's.</summary>
     private static HandbookPerson Kept(HandbookPerson person, Actor by) =>
-        DataRights.AskRolls(by, person.Path) is not null
+        DataRights.AuthorizeRolls(by, person.Path) is not null
             ? person with
             {
                 JoinedOn = null,

@@ -99,7 +99,7 @@ public sealed class HandbookRoutes : IRoutes
 
     private static async Task<Answer<HandbookJob>> Pack(
         string id,
-        PackHandbooks asked,
+        PackHandbooks request,
         Acting by,
         HandbookReader reader,
         HandbookPacker packer,
@@ -107,8 +107,8 @@ public sealed class HandbookRoutes : IRoutes
         TimeProvider clock
     ) =>
         await reader.Open(by, id, default) is not { } place ? Rulebook.NotFound
-        : HandbookSpan.Of(asked.From, asked.To, calendar.DateOf(clock.Now())) is not { } span ? HandbookRefusals.Span
-        : Answers.Either(await packer.Start(by, place.Node, asked.RequestId, span));
+        : HandbookSpan.Of(request.From, request.To, calendar.DateOf(clock.Now())) is not { } span ? HandbookRefusals.Span
+        : Answers.Either(await packer.Start(by, place.Node, request.RequestId, span));
 
     private static async Task<Answer> Cancel(string id, Acting by, HandbookReader reader, HandbookJobs jobs) =>
         Answers.Done(await reader.Open(by, id, default) is null ? Rulebook.NotFound : await jobs.Cancel(by, id));

@@ -49,7 +49,7 @@ public sealed class EnterprisePageRoutes : IRoutes
             named ? await enterprises.Declared(id, cancellation) : [],
             UnitSuggestion.For(await enterprises.Facts(enterprise, cancellation), policy.Value),
             await enterprises.Changes(id, cancellation),
-            enterprise.State == EnterpriseState.Active && TreeRules.AskBelow(by, enterprise.NodePath) is null,
+            enterprise.State == EnterpriseState.Active && TreeRules.AuthorizeBelow(by, enterprise.NodePath) is null,
             named,
             tied,
             await ties.Visits(id, cancellation),
@@ -57,7 +57,7 @@ public sealed class EnterprisePageRoutes : IRoutes
         )
         {
             MayReopen =
-                enterprise.State != EnterpriseState.Active && TreeRules.AskBelow(by, enterprise.NodePath) is null,
+                enterprise.State != EnterpriseState.Active && TreeRules.AuthorizeBelow(by, enterprise.NodePath) is null,
             MayOwnItsBranch =
                 enterprise is { Cover: UnitCover.Regional, NodeKind: NodeKind.Branch }
                 && await enterprises.Units(enterprise.Node) == 1,

@@ -91,24 +91,24 @@ public sealed class InstructorRoutes : IRoutes
                         node,
                         async _ =>
                             Array.FindAll(await ties.OfMember(member ?? "", cancellation), it =>
-                                Rights.AskPersonnel(by, it.Path) is null
-                                || Rights.AskPersonnel(by, it.EnterprisePath) is null
+                                Rights.AuthorizePersonnel(by, it.Path) is null
+                                || Rights.AuthorizePersonnel(by, it.EnterprisePath) is null
                             ),
                         cancellation
                     )
             )
             .Shows(Shown.Office, InstructorActions.Look);
-        api.MapLazyPost("/nodes/{id}/workers", async (string id, SetWorker asked, Acting by, Staffing staffing) =>
-            Answers.Done(await staffing.Set(by, id, asked))
+        api.MapLazyPost("/nodes/{id}/workers", async (string id, SetWorker request, Acting by, Staffing staffing) =>
+            Answers.Done(await staffing.Set(by, id, request))
         );
         api.MapLazyGet("/me/enterprises", Own).Shows(Shown.Office);
         api.MapLazyGet("/enterprises/{id}/holders", Near).Shows(Shown.Office, InstructorActions.Look);
         api.MapLazyPost("/enterprises/{id}/ties", Tie);
-        api.MapLazyPost("/enterprises/{id}/visits", async (string id, RecordVisit asked, Acting by, TieService ties) =>
-            Answers.Done(await ties.Visit(by, id, asked))
+        api.MapLazyPost("/enterprises/{id}/visits", async (string id, RecordVisit request, Acting by, TieService ties) =>
+            Answers.Done(await ties.Visit(by, id, request))
         );
-        api.MapLazyPost("/ties/{id}/end", async (string id, EndTie asked, Acting by, TieService ties) =>
-            Answers.Done(await ties.End(by, id, asked))
+        api.MapLazyPost("/ties/{id}/end", async (string id, EndTie request, Acting by, TieService ties) =>
+            Answers.Done(await ties.End(by, id, request))
         );
     }
 
@@ -137,7 +137,7 @@ public sealed class InstructorRoutes : IRoutes
             top.Id,
             top.Name,
             tied.AsOf,
-            Rights.AskPersonnel(by, top.Path) is null,
+            Rights.AuthorizePersonnel(by, top.Path) is null,
             round.Id,
             places,
             places.Sum(static it => it.Shortfall),
@@ -182,18 +182,18 @@ public sealed class InstructorRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         await enterprises.One(id, cancellation) is not { } enterprise
-        || Rights.AskPersonnel(by, enterprise.NodePath) is not null
+        || Rights.AuthorizePersonnel(by, enterprise.NodePath) is not null
             ? Rulebook.NotFound
             : showing.Look(
                 Array.FindAll(await ties.Near(enterprise.NodePath, cancellation), it =>
-                    Rights.AskPersonnel(by, it.Path) is null
+                    Rights.AuthorizePersonnel(by, it.Path) is null
                 ),
                 enterprise.Node
             );
 
-    private static async Task<Answer<TiedView>> Tie(string id, TieEnterprise asked, Acting by, TieService ties)
+    private static async Task<Answer<TiedView>> Tie(string id, TieEnterprise request, Acting by, TieService ties)
     {
-        var (refusal, result) = await ties.Tie(by, id, asked);
+        var (refusal, result) = await ties.Tie(by, id, request);
         return refusal is not null ? refusal : new TiedView(result == TieService.Overloaded);
     }
 }

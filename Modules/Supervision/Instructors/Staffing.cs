@@ -52,32 +52,32 @@ public sealed class Staffing(
     bool IFigures.AddsUp => false;
 
     /// <summary>By who keeps the files of the node and of the member.</summary>
-    public Task<Refusal?> Set(Actor by, string node, SetWorker asked) =>
-        commands.Run(by.Member, asked.RequestId, $"worker {node} {asked.Member} {asked.Ended}", async now =>
+    public Task<Refusal?> Set(Actor by, string node, SetWorker request) =>
+        commands.Run(by.Member, request.RequestId, $"worker {node} {request.Member} {request.Ended}", async now =>
         {
             if (
                 await organisation.Node(node, default) is not { } place
-                || Rights.AskPersonnel(by, place.Path) is not null
+                || Rights.AuthorizePersonnel(by, place.Path) is not null
             )
             {
                 return Rulebook.NotFound;
             }
 
-            var worker = await organisation.Actor(asked.Member ?? "", default);
+            var worker = await organisation.Actor(request.Member ?? "", default);
             var works = await database.First<string>(
-                $"select node from party_worker where member = {asked.Member ?? ""} and until is null"
+                $"select node from party_worker where member = {request.Member ?? ""} and until is null"
             );
             var changes = new Changes().TellPage(node, TieService.Notice, node);
-            return asked.Ended == true
+            return request.Ended == true
                 ? works != node
                     ? Rulebook.NotFound
                     : changes
                         .Must(
-                            $"update party_worker set until = {now} where member = {asked.Member} and node = {node} and until is null"
+                            $"update party_worker set until = {now} where member = {request.Member} and node = {node} and until is null"
                         )
-                        .Audit(InstructorActions.WorkerEnd, asked.Member!, node)
+                        .Audit(InstructorActions.WorkerEnd, request.Member!, node)
                 : worker is null
-                || Rights.AskPersonnel(by, worker.Path) is not null
+                || Rights.AuthorizePersonnel(by, worker.Path) is not null
                 || !Rights.IsPartyMember(worker.Category)
                     ? InstructorRefusals.WorkerMember
                     : works is not null

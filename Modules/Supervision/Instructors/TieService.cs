@@ -24,37 +24,37 @@ public sealed class TieService(
     /// By who keeps the files of both the enterprise's node and the post's; or by the holder, where the enterprise is
     /// offered to them.
     /// </summary>
-    public Task<CommandOutcome> Tie(Actor by, string id, TieEnterprise asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"tie {id} {asked.Member}", async now =>
+    public Task<CommandOutcome> Tie(Actor by, string id, TieEnterprise request) =>
+        commands.RunFor(by.Member, request.RequestId, $"tie {id} {request.Member}", async now =>
         {
             if (await enterprises.One(id) is not { } enterprise)
             {
                 return Rulebook.NotFound;
             }
 
-            var (running, post) = (await ties.OfEnterprises([id]), await organisation.Node(asked.Node ?? "", default));
+            var (running, post) = (await ties.OfEnterprises([id]), await organisation.Node(request.Node ?? "", default));
             var orphans = running
-                .Where(it => !it.Held && (it.Kind == asked.Kind || it.Member == asked.Member))
+                .Where(it => !it.Held && (it.Kind == request.Kind || it.Member == request.Member))
                 .ToList();
             var keeps = Keeps(by, enterprise.NodePath) || orphans.Exists(it => Keeps(by, it.Path));
             var isOffered =
-                by.Member == asked.Member
+                by.Member == request.Member
                 && orphans.Count > 0
-                && (await ties.OfferedTo(by)).Any(it => it.Tie.Enterprise == id && it.Tie.Kind == asked.Kind);
+                && (await ties.OfferedTo(by)).Any(it => it.Tie.Enterprise == id && it.Tie.Kind == request.Kind);
             if (!keeps && !isOffered)
             {
                 return
-                    by.Member == asked.Member
-                    && by.Offices.Any(it => it.Node == asked.Node)
+                    by.Member == request.Member
+                    && by.Offices.Any(it => it.Node == request.Node)
                     && Rights.IsOfficerOf(by, enterprise.NodePath)
                     ? InstructorRefusals.TieOffer
                     : Rulebook.NotFound;
             }
 
             if (
-                asked.Kind is not { } kind
+                request.Kind is not { } kind
                 || post is null
-                || await organisation.Actor(asked.Member ?? "", default) is not { } holder
+                || await organisation.Actor(request.Member ?? "", default) is not { } holder
                 || !holder.Offices.Any(it => it.Node == post.Id && TieSql.KindOf(it.Role) == kind)
                 || !(isOffered || Keeps(by, post.Path))
             )
@@ -83,8 +83,8 @@ public sealed class TieService(
                 .Answer((await ties.OfMember(holder.Member)).Length >= max ? Overloaded : "");
         });
 
-    public Task<Refusal?> End(Actor by, string id, EndTie asked) =>
-        commands.Run(by.Member, asked.RequestId, $"untie {id}", async now =>
+    public Task<Refusal?> End(Actor by, string id, EndTie request) =>
+        commands.Run(by.Member, request.RequestId, $"untie {id}", async now =>
             await ties.One(id) is not { } tie || !(Keeps(by, tie.Path) || Keeps(by, tie.EnterprisePath))
                 ? Rulebook.NotFound
                 : new Changes()
@@ -98,8 +98,8 @@ public sealed class TieService(
     /// <summary>
     /// By who is tied to the enterprise, or keeps the files of its node. One person's visits count once a day.
     /// </summary>
-    public Task<Refusal?> Visit(Actor by, string id, RecordVisit asked) =>
-        commands.Run(by.Member, asked.RequestId, $"visit {id} {asked.Withdraw:O}", async now =>
+    public Task<Refusal?> Visit(Actor by, string id, RecordVisit request) =>
+        commands.Run(by.Member, request.RequestId, $"visit {id} {request.Withdraw:O}", async now =>
         {
             if (
                 await enterprises.One(id) is not { } enterprise
@@ -117,7 +117,7 @@ public sealed class TieService(
                 .Tell(by.Member, NoticeKinds.Desk, enterprise.Node)
                 .TellPage(enterprise.Node, Notice, id);
             return enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
-                : asked.Withdraw is not { } day
+                : request.Withdraw is not { } day
                     ? changes.May(Visited(id, by.Member, calendar.DateOf(now))).Audit(InstructorActions.Visit, id)
                 : day < (await ties.Round(enterprise.NodePath)).First ? InstructorRefusals.VisitOver
                 : changes
@@ -155,5 +155,5 @@ public sealed class TieService(
     private static Sql Ended(string id, DateTimeOffset now) =>
         $"update enterprise_tie set until = {now} where id = {id} and until is null";
 
-    private static bool Keeps(Actor by, string path) => Rights.AskPersonnel(by, path) is null;
+    private static bool Keeps(Actor by, string path) => Rights.AuthorizePersonnel(by, path) is null;
 }

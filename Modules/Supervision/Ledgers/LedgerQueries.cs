@@ -29,7 +29,7 @@ public sealed class LedgerQueries(
 
     /// <summary>Those who keep the roster, and an auditor until the last finding is closed.</summary>
     public async Task<bool> MayRead(Actor by, NodeRow node) =>
-        DataRights.AskRolls(by, node.Path) is null || await audits.Conducts(by, node.Id);
+        DataRights.AuthorizeRolls(by, node.Path) is null || await audits.Conducts(by, node.Id);
 
     /// <param name="withDecisions">Reading them takes several statements a meeting.</param>
     public async Task<YearLedger> Read(Actor by, NodeRow node, Period year, bool withDecisions = true)

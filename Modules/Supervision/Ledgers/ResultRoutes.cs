@@ -17,14 +17,14 @@ public sealed class ResultRoutes : IRoutes
                 offset < 0 ? Rulebook.Invalid : await results.OfMember(by.Actor.Member, offset ?? 0)
             )
             .Shows(Shown.YearEnd | Shown.Office);
-        api.MapLazyPost("/results", async (EnterResult asked, Acting by, ResultService results) =>
-            RecordId.Of(await results.Enter(by, asked))
+        api.MapLazyPost("/results", async (EnterResult request, Acting by, ResultService results) =>
+            RecordId.Of(await results.Enter(by, request))
         );
         api.MapLazyGet("/results/people", People).Shows(Shown.Roster, ResultActions.Look);
         api.MapLazyPost(
             "/results/{id}/decide",
-            async (string id, DecideResult asked, Acting by, ResultService results) =>
-                Answers.Done(await results.Decide(by, id, asked))
+            async (string id, DecideResult request, Acting by, ResultService results) =>
+                Answers.Done(await results.Decide(by, id, request))
         );
         api.MapLazyPost("/results/{id}/leave", async (string id, Acting by, ResultService results) =>
             Answers.Done(await results.Leave(by, id))
@@ -41,7 +41,7 @@ public sealed class ResultRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         await archive.Open(by, id, cancellation) is not var (node, reader)
-        || Rights.AskPersonnel(reader, node.Path) is not null
+        || Rights.AuthorizePersonnel(reader, node.Path) is not null
             ? Rulebook.NotFound
         : offset < 0 ? Rulebook.Invalid
         : await results.OfNode(by, node, offset ?? 0);

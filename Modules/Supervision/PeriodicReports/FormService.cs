@@ -19,46 +19,46 @@ public sealed class FormService(
     /// <summary>A form without questions is shown this long before it sends itself.</summary>
     internal static readonly TimeSpan Notice = TimeSpan.FromDays(3);
 
-    public Task<CommandOutcome> Issue(Actor by, string id, IssueForm asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"issue {id} {asked.Period}", async now =>
+    public Task<CommandOutcome> Issue(Actor by, string id, IssueForm request) =>
+        commands.RunFor(by.Member, request.RequestId, $"issue {id} {request.Period}", async now =>
         {
-            if (await organisation.Node(id, default) is not { } node || Rights.AskPersonnel(by, node.Path) is not null)
+            if (await organisation.Node(id, default) is not { } node || Rights.AuthorizePersonnel(by, node.Path) is not null)
             {
                 return Rulebook.NotFound;
             }
 
             string?[] texts =
             [
-                Texts.Required(() => asked.Title),
-                Texts.Required(() => asked.Basis),
-                Texts.Required(() => asked.Purpose),
+                Texts.Required(() => request.Title),
+                Texts.Required(() => request.Basis),
+                Texts.Required(() => request.Purpose),
             ];
-            var figures = (asked.Figures ?? []).Distinct().ToArray();
-            var questions = (asked.Questions ?? [])
+            var figures = (request.Figures ?? []).Distinct().ToArray();
+            var questions = (request.Questions ?? [])
                 .Select(static it => (Text: PlainText.Clean(it?.Text), Kind: it?.Kind ?? QuestionKind.Text))
                 .ToArray();
-            var (today, period) = (calendar.DateOf(now), Period.Parse(asked.Period));
+            var (today, period) = (calendar.DateOf(now), Period.Parse(request.Period));
             var refusal =
                 !MayIssue(node) ? ReportRefusals.FormIssuer
                 : texts.Contains(null) ? ReportRefusals.FormText
                 : period is null
-                || asked.Deadline is null
+                || request.Deadline is null
                 || figures.Any(it => catalogue.Find(it) is null)
                 || questions.Any(static it => !Enum.IsDefined(it.Kind))
                     ? Rulebook.Invalid
-                : asked.Deadline < today || asked.Deadline < period.Value.First || asked.Deadline > today.AddYears(1)
+                : request.Deadline < today || request.Deadline < period.Value.First || request.Deadline > today.AddYears(1)
                     ? ReportRefusals.FormDeadline
                 : figures.Length + questions.Length == 0 ? ReportRefusals.FormEmpty
                 : questions.Length > QuestionRules.Max ? ReportRefusals.FormQuestions
                 : questions
-                    .Select(it => QuestionRules.Ask(it.Text, it.Kind, catalogue.All))
+                    .Select(it => QuestionRules.Validate(it.Text, it.Kind, catalogue.All))
                     .FirstOrDefault(static it => it is not null);
             if (refusal is not null)
             {
                 return refusal;
             }
 
-            var (form, due) = (Ids.New("rf-"), calendar.At(asked.Deadline!.Value.AddDays(1), TimeOnly.MinValue));
+            var (form, due) = (Ids.New("rf-"), calendar.At(request.Deadline!.Value.AddDays(1), TimeOnly.MinValue));
             var shown = questions.Length > 0 ? now : due - Notice;
             var changes = await Open(
                 new ReportForm(
@@ -72,7 +72,7 @@ public sealed class FormService(
                     texts[2]!,
                     period!.Value.Id,
                     string.Join(',', figures),
-                    asked.Repeats,
+                    request.Repeats,
                     shown,
                     due,
                     null
@@ -92,9 +92,9 @@ public sealed class FormService(
         });
 
     /// <summary>Ends the series. What was sent stays.</summary>
-    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawForm asked) =>
-        commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async now =>
-            await book.Form(id) is not { } form || Rights.AskPersonnel(by, form.Path) is not null
+    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawForm request) =>
+        commands.Run(by.Member, request.RequestId, $"withdraw {id}", async now =>
+            await book.Form(id) is not { } form || Rights.AuthorizePersonnel(by, form.Path) is not null
                 ? Rulebook.NotFound
                 : End(await TellBranches(form), $"series = {form.Series}", now)
                     .Audit(ReportActions.Withdraw, form.Node, id)
@@ -105,7 +105,7 @@ public sealed class FormService(
     {
         if (
             await archive.Open(by, id, cancellation) is not var (node, reader)
-            || Rights.AskPersonnel(reader, node.Path) is not null
+            || Rights.AuthorizePersonnel(reader, node.Path) is not null
         )
         {
             return null;
@@ -142,7 +142,7 @@ public sealed class FormService(
 
     private async Task<FormView?> Read(Actor by, string id, int offset, int count, CancellationToken cancellation)
     {
-        if (await book.Form(id) is not { } form || Rights.AskPersonnel(by, form.Path) is not null)
+        if (await book.Form(id) is not { } form || Rights.AuthorizePersonnel(by, form.Path) is not null)
         {
             return null;
         }

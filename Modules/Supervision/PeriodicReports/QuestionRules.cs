@@ -16,7 +16,7 @@ public static class QuestionRules
     /// <summary>Questions with the same gist are one question.</summary>
     public static string GistOf(string text) => Folded.Of(text);
 
-    public static Refusal? Ask(string text, QuestionKind kind, IEnumerable<Definition> catalogue)
+    public static Refusal? Validate(string text, QuestionKind kind, IEnumerable<Definition> catalogue)
     {
         if (GistOf(text).Length == 0 || PlainText.CodePoints(text) > MaxText)
         {

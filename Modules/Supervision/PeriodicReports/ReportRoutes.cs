@@ -24,8 +24,8 @@ public sealed class ReportRoutes : IRoutes
                 CancellationToken cancellation
             ) => offset < 0 ? Rulebook.Invalid : Answers.Found(await forms.List(by, id, offset ?? 0, cancellation))
         );
-        api.MapLazyPost("/nodes/{id}/forms", async (string id, IssueForm asked, Acting by, FormService forms) =>
-            RecordId.Of(await forms.Issue(by, id, asked))
+        api.MapLazyPost("/nodes/{id}/forms", async (string id, IssueForm request, Acting by, FormService forms) =>
+            RecordId.Of(await forms.Issue(by, id, request))
         );
         api.MapLazyGet(
             "/forms/{id}",
@@ -38,8 +38,8 @@ public sealed class ReportRoutes : IRoutes
             ) => offset < 0 ? Rulebook.Invalid : Answers.Found(await forms.Read(by, id, offset ?? 0, cancellation))
         );
         api.MapLazyGet("/forms/{id}/answers.xlsx", Export);
-        api.MapLazyPost("/forms/{id}/withdraw", async (string id, WithdrawForm asked, Acting by, FormService forms) =>
-            Answers.Done(await forms.Withdraw(by, id, asked))
+        api.MapLazyPost("/forms/{id}/withdraw", async (string id, WithdrawForm request, Acting by, FormService forms) =>
+            Answers.Done(await forms.Withdraw(by, id, request))
         );
         api.MapLazyGet(
                 "/forms/{id}/reports/{branch}",
@@ -49,13 +49,13 @@ public sealed class ReportRoutes : IRoutes
             .Shows(Shown.Office);
         api.MapLazyPost(
             "/forms/{id}/reports/{branch}",
-            async (string id, string branch, SendReport asked, Acting by, ReportService reports) =>
-                Answers.Done(await reports.Send(by, id, branch, asked))
+            async (string id, string branch, SendReport request, Acting by, ReportService reports) =>
+                Answers.Done(await reports.Send(by, id, branch, request))
         );
         api.MapLazyPost(
             "/forms/{id}/reports/{branch}/correct",
-            async (string id, string branch, CorrectAnswer asked, Acting by, ReportService reports) =>
-                Answers.Done(await reports.Correct(by, id, branch, asked))
+            async (string id, string branch, CorrectAnswer request, Acting by, ReportService reports) =>
+                Answers.Done(await reports.Correct(by, id, branch, request))
         );
     }
 

@@ -61,8 +61,8 @@ public sealed class ReportService(
         };
     }
 
-    public Task<Refusal?> Send(Actor by, string id, string branch, SendReport asked) =>
-        commands.Run(by.Member, asked.RequestId, $"report {id} {branch}", async now =>
+    public Task<Refusal?> Send(Actor by, string id, string branch, SendReport request) =>
+        commands.Run(by.Member, request.RequestId, $"report {id} {branch}", async now =>
         {
             if (await Find(by, id, branch) is not var (form, node, sentAt, sentBy))
             {
@@ -94,13 +94,13 @@ public sealed class ReportService(
                         it.Index,
                         it.Item.Kind,
                         it.Item.Gist,
-                        Text: QuestionRules.Answer(it.Item.Kind, asked.Answers?.ElementAtOrDefault(it.Index))
+                        Text: QuestionRules.Answer(it.Item.Kind, request.Answers?.ElementAtOrDefault(it.Index))
                     )
                 )
                 .ToArray();
             return Array.FindAll(answers, static it => it.Text is null) is [var wrong, ..]
                     ? ReportRefusals.AnswerTo(wrong.Index, wrong.Kind)
-                : asked.Seen is { } seen && seen != filling.Stamp ? ReportRefusals.Changed
+                : request.Seen is { } seen && seen != filling.Stamp ? ReportRefusals.Changed
                 : answers.Aggregate(
                     ReportBook.Send(form, branch, filling, by.Member, now).Audit(ReportActions.Send, branch, id),
                     (changes, it) =>
@@ -114,8 +114,8 @@ public sealed class ReportService(
         });
 
     /// <summary>The answer changes in every form that asks the same question for that period.</summary>
-    public Task<Refusal?> Correct(Actor by, string id, string branch, CorrectAnswer asked) =>
-        commands.Run(by.Member, asked.RequestId, $"correct-report {id} {branch} {asked.Question}", async now =>
+    public Task<Refusal?> Correct(Actor by, string id, string branch, CorrectAnswer request) =>
+        commands.Run(by.Member, request.RequestId, $"correct-report {id} {branch} {request.Question}", async now =>
         {
             if (await Find(by, id, branch) is not var (form, _, sentAt, _))
             {
@@ -129,21 +129,21 @@ public sealed class ReportService(
                 : null;
             if (
                 refusal is not null
-                || (await book.Questions(form)).ElementAtOrDefault(asked.Question) is not { } question
+                || (await book.Questions(form)).ElementAtOrDefault(request.Question) is not { } question
                 || !(await book.Answers(form, branch)).TryGetValue((branch, question.Gist), out var was)
             )
             {
                 return refusal ?? ReportRefusals.Answer;
             }
 
-            if (Edits.Merge(asked, asked with { Answer = was }, out var edit) is { } clash)
+            if (Edits.Merge(request, request with { Answer = was }, out var edit) is { } clash)
             {
                 return clash;
             }
 
             if (QuestionRules.Answer(question.Kind, edit.Answer) is not { } answer)
             {
-                return ReportRefusals.AnswerTo(asked.Question, question.Kind);
+                return ReportRefusals.AnswerTo(request.Question, question.Kind);
             }
 
             var isWord = question.Kind == QuestionKind.YesNo;
@@ -165,7 +165,7 @@ public sealed class ReportService(
                     )
                     .TellDesk(branch)
                     .Audit(ReportActions.Correct, branch, id)
-                    .Then(note.By(by, asked.Reason, now));
+                    .Then(note.By(by, request.Reason, now));
         });
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
@@ -245,8 +245,8 @@ public sealed class ReportService(
             is [var sent]
         && await archive.Open(by, branch) is var (node, reader)
         && (
-            Rights.AskPersonnel(reader, node.Path) is null
-            || (sent.At is not null && Rights.AskPersonnel(by, form.Path) is null)
+            Rights.AuthorizePersonnel(reader, node.Path) is null
+            || (sent.At is not null && Rights.AuthorizePersonnel(by, form.Path) is null)
         )
             ? (form, node, sent.At, sent.By)
             : null;

@@ -81,25 +81,25 @@ public sealed class ResultService(
     private const int MaxWaiting = 20;
     private static readonly DateOnly Earliest = new(2000, 1, 1);
 
-    public Task<CommandOutcome> Enter(Actor by, EnterResult asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"result {asked.Node} {asked.Day:O}", async now =>
+    public Task<CommandOutcome> Enter(Actor by, EnterResult request) =>
+        commands.RunFor(by.Member, request.RequestId, $"result {request.Node} {request.Day:O}", async now =>
         {
-            if (await Unit(by, asked.Node) is not { } node)
+            if (await Unit(by, request.Node) is not { } node)
             {
                 return Rulebook.NotFound;
             }
 
             var (id, title, link, people) = (
                 Ids.New("rs-"),
-                Texts.Required(() => asked.Title),
-                asked.Link?.Trim() ?? "",
-                (asked.People ?? []).Distinct().ToArray()
+                Texts.Required(() => request.Title),
+                request.Link?.Trim() ?? "",
+                (request.People ?? []).Distinct().ToArray()
             );
             Sql waiting =
                 $"select count(*) from result where entered_by = {by.Member} and state = {ResultState.Waiting}";
             var refusal =
                 title is null ? ResultRefusals.Title
-                : asked.Day is not { } day || day < Earliest || day > calendar.DateOf(now) ? ResultRefusals.Day
+                : request.Day is not { } day || day < Earliest || day > calendar.DateOf(now) ? ResultRefusals.Day
                 : link.Length > 0 && (link.Length > MaxText || link.Any(char.IsWhiteSpace) || !Prose.IsSafe(link))
                     ? ResultRefusals.Link
                 : people.Length > MaxPeople
@@ -107,7 +107,7 @@ public sealed class ResultService(
                 || await database.First<int>($"select count(*) from {Roster(node)} and m.id in {people}")
                     < people.Length
                     ? ResultRefusals.People
-                : Rights.AskPersonnel(by, node.Path) is not null && await database.First<int>(waiting) >= MaxWaiting
+                : Rights.AuthorizePersonnel(by, node.Path) is not null && await database.First<int>(waiting) >= MaxWaiting
                     ? ResultRefusals.ResultsWaiting
                 : null;
             return refusal
@@ -119,7 +119,7 @@ public sealed class ResultService(
                         .Must(
                             $"""
                             insert into result (id, node, title, day, link, entered_by, at, due_at, state)
-                            values ({id}, {node.Id}, {title}, {asked.Day}, {link}, {by.Member}, {now},
+                            values ({id}, {node.Id}, {title}, {request.Day}, {link}, {by.Member}, {now},
                                 {workingDays.EndOf(now, ConfirmDays)}, {ResultState.Waiting})
                             """
                         ),
@@ -130,34 +130,34 @@ public sealed class ResultService(
                 );
         });
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideResult asked) =>
-        commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.State}", async now =>
+    public Task<Refusal?> Decide(Actor by, string id, DecideResult request) =>
+        commands.Run(by.Member, request.RequestId, $"decide {id} {request.State}", async now =>
         {
-            var reason = asked.State == ResultState.Returned ? Texts.Required(() => asked.Reason) : "";
+            var reason = request.State == ResultState.Returned ? Texts.Required(() => request.Reason) : "";
             return await Read($"r.id = {id}", 0) is not { Lines: [var result] }
-                || Rights.AskPersonnel(by, result.Path) is not null
+                || Rights.AuthorizePersonnel(by, result.Path) is not null
                     ? Rulebook.NotFound
                 : await database.First<int>($"select count(*) from result r where r.id = {id} and {Decides(by)}") == 0
                     ? ResultRefusals.Secretary
-                : asked.State is not (ResultState.Confirmed or ResultState.Returned) ? Rulebook.Invalid
-                : result.State == asked.State || result.State == ResultState.Returned ? ResultRefusals.Decided
+                : request.State is not (ResultState.Confirmed or ResultState.Returned) ? Rulebook.Invalid
+                : result.State == request.State || result.State == ResultState.Returned ? ResultRefusals.Decided
                 : reason is null ? ResultRefusals.Reason
                 : new Changes()
                     .Audit(
-                        asked.State == ResultState.Confirmed ? ResultActions.Confirm : ResultActions.Return,
+                        request.State == ResultState.Confirmed ? ResultActions.Confirm : ResultActions.Return,
                         result.Node,
                         id
                     )
                     .TellDesk(result.Node)
                     .Tell(result.EnteredBy, Notice, id)
                     .Then(
-                        new FlowNotice(Flow.Result, asked.State == ResultState.Confirmed, result.Title, "/me/work")
+                        new FlowNotice(Flow.Result, request.State == ResultState.Confirmed, result.Title, "/me/work")
                         {
                             Note = reason,
                         }.Send([result.EnteredBy], by.Member, now)
                     )
                     .Must(
-                        $"update result set state = {asked.State}, decided_by = {by.Member}, reason = {reason} where id = {id} and state = {result.State}"
+                        $"update result set state = {request.State}, decided_by = {by.Member}, reason = {reason} where id = {id} and state = {result.State}"
                     );
         });
 
@@ -272,7 +272,7 @@ public sealed class ResultService(
     private async Task<NodeRow?> Unit(Actor by, string? id) =>
         await organisation.Node(id ?? by.Branch.Id, default) switch
         {
-            { } node when id is not null && Rights.AskPersonnel(by, node.Path) is not null => null,
+            { } node when id is not null && Rights.AuthorizePersonnel(by, node.Path) is not null => null,
             { Kind: NodeKind.Group, Parent: { } branch } => await organisation.Node(branch, default),
             var node => node,
         };

@@ -31,7 +31,7 @@ public sealed record FileTerm(
     /// </summary>
     public bool IsUnder(Actor actor) =>
         actor.Member != Member
-        && (Role == Role.Instructor && !IsBranch ? Rights.AskPersonnel(actor, Path) : Rights.AskSuperior(actor, Path))
+        && (Role == Role.Instructor && !IsBranch ? Rights.AuthorizePersonnel(actor, Path) : Rights.AuthorizeSuperior(actor, Path))
             is null;
 }
 

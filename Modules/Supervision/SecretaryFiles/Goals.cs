@@ -107,27 +107,27 @@ public sealed class Goals(
 
     private DateOnly Today => calendar.DateOf(clock.Now());
 
-    public Task<Refusal?> Propose(Actor by, string member, ProposeGoal asked) =>
-        commands.Run(by.Member, asked.RequestId, $"goal {member} {asked.Year}", async now =>
+    public Task<Refusal?> Propose(Actor by, string member, ProposeGoal request) =>
+        commands.Run(by.Member, request.RequestId, $"goal {member} {request.Year}", async now =>
         {
-            Sql count = $"select count(*) from goal where member = {member} and year = {asked.Year}";
-            if ((await terms.Of(by, member)).LastOrDefault(it => it.Node == asked.Node) is not { } term)
+            Sql count = $"select count(*) from goal where member = {member} and year = {request.Year}";
+            if ((await terms.Of(by, member)).LastOrDefault(it => it.Node == request.Node) is not { } term)
             {
                 return Rulebook.NotFound;
             }
 
-            var (id, text, proof) = (Ids.New("go-"), Texts.Required(() => asked.Text), proofs.Parse(asked.Proof));
-            return !IsAgreeing(term, asked.Year) ? SecretaryFileRefusals.GoalTime
+            var (id, text, proof) = (Ids.New("go-"), Texts.Required(() => request.Text), proofs.Parse(request.Proof));
+            return !IsAgreeing(term, request.Year) ? SecretaryFileRefusals.GoalTime
                 : text is null ? AssessmentRefusals.Text
                 : proof is null ? TaskRefusals.Proof
                 : await database.First<long>(count) >= Max ? SecretaryFileRefusals.MaxGoals
                 : Tell(term, by)
                     .Audit(SecretaryFileActions.Goal, member, id)
-                    .Must(Proposed(id, term, asked.Year, text, proof, by.Member, now));
+                    .Must(Proposed(id, term, request.Year, text, proof, by.Member, now));
         });
 
-    public Task<Refusal?> Step(Actor by, string id, StepGoal asked) =>
-        commands.Run(by.Member, asked.RequestId, $"goal {id} {asked.Step}", async now =>
+    public Task<Refusal?> Step(Actor by, string id, StepGoal request) =>
+        commands.Run(by.Member, request.RequestId, $"goal {id} {request.Step}", async now =>
         {
             if (
                 await Where($"g.id = {id}") is not [var goal]
@@ -137,21 +137,21 @@ public sealed class Goals(
                 return Rulebook.NotFound;
             }
 
-            var text = Texts.Required(() => asked.Text);
+            var text = Texts.Required(() => request.Text);
             var refusal =
-                asked.Step is not { } step ? Rulebook.Invalid
-                : goal.Version != asked.Version ? AssessmentRefusals.Second
-                : Ask(by, goal, term, step)
+                request.Step is not { } step ? Rulebook.Invalid
+                : goal.Version != request.Version ? AssessmentRefusals.Second
+                : Validate(by, goal, term, step)
                     ?? (
                         step is not (GoalStep.Agree or GoalStep.Withdraw) && text is null ? AssessmentRefusals.Text
-                        : step is GoalStep.Mark or GoalStep.CorrectMark && asked.Mark is null ? Rulebook.Invalid
+                        : step is GoalStep.Mark or GoalStep.CorrectMark && request.Mark is null ? Rulebook.Invalid
                         : null
                     );
             Sql same = $"where id = {id} and version = {goal.Version}";
-            var changes = Tell(term, by).Audit(SecretaryFileActions.Goal, goal.Member, $"{id} {asked.Step}");
+            var changes = Tell(term, by).Audit(SecretaryFileActions.Goal, goal.Member, $"{id} {request.Step}");
             return refusal is not null
                 ? refusal
-                : asked.Step switch
+                : request.Step switch
                 {
                     GoalStep.Agree => changes
                         .Must($"update goal set version = version + 1, agreed_by = {by.Member} {same}")
@@ -161,7 +161,7 @@ public sealed class Goals(
                         .Then(NoticeOf(goal, FlowEvent.Declined).Send([goal.ProposedBy], by.Member, now)),
                     GoalStep.Mark => changes
                         .Must(
-                            $"update goal set version = version + 1, mark = {asked.Mark}, reason = {text}, marked_by = {by.Member} {same}"
+                            $"update goal set version = version + 1, mark = {request.Mark}, reason = {text}, marked_by = {by.Member} {same}"
                         )
                         .Then(NoticeOf(goal, FlowEvent.Answered).Send([goal.Member], by.Member, now)),
                     GoalStep.Reopen => changes
@@ -170,7 +170,7 @@ public sealed class Goals(
                     GoalStep.CorrectMark => changes
                         .Must(
                             $"""
-                            update goal set version = version + 1, mark = {asked.Mark}, reason = {text},
+                            update goal set version = version + 1, mark = {request.Mark}, reason = {text},
                                 marked_by = {by.Member}, reply = null {same}
                             """
                         )
@@ -241,7 +241,7 @@ public sealed class Goals(
                     it.Goal.Reason,
                     it.Goal.MarkedBy,
                     it.Goal.Reply,
-                    [.. Enum.GetValues<GoalStep>().Where(step => Ask(by, it.Goal, it.Term!, step) is null)]
+                    [.. Enum.GetValues<GoalStep>().Where(step => Validate(by, it.Goal, it.Term!, step) is null)]
                 )
                 {
                     Amendments = [.. amended[it.Goal.Id]],
@@ -250,7 +250,7 @@ public sealed class Goals(
         ];
     }
 
-    internal Refusal? Ask(Actor by, Goal goal, FileTerm term, GoalStep step)
+    internal Refusal? Validate(Actor by, Goal goal, FileTerm term, GoalStep step)
     {
         var (isOwn, isAgreed) = (by.Member == goal.Member, goal.AgreedBy is not null);
         return step switch

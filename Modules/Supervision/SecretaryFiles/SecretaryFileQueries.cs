@@ -23,13 +23,13 @@ public sealed class SecretaryFileQueries(
     public async Task<SecretaryFile?> Read(
         Actor by,
         string member,
-        int? asked,
+        int? requested,
         CancellationToken cancellation = default
     )
     {
         var all = await terms.Of(by, member);
         var years = Years(all);
-        var year = asked ?? years.FirstOrDefault(it => it <= Today.Year);
+        var year = requested ?? years.FirstOrDefault(it => it <= Today.Year);
         if (!years.Contains(year))
         {
             return null;

@@ -22,24 +22,24 @@ public sealed class SecretaryFileRoutes : IRoutes
             .Produces<Stream>(contentType: DebriefDocument.ContentType);
         api.MapLazyPost(
             "/secretary-files/{id}/debrief",
-            async (string id, WriteDebrief asked, Acting by, SecretaryFileService files) =>
-                Answers.Done(await files.Write(by, id, asked))
+            async (string id, WriteDebrief request, Acting by, SecretaryFileService files) =>
+                Answers.Done(await files.Write(by, id, request))
         );
         api.MapLazyPost(
             "/secretary-files/{id}/objections",
-            async (string id, ObjectToFile asked, Acting by, SecretaryFileService files) =>
-                Answers.Done(await files.Object(by, id, asked))
+            async (string id, ObjectToFile request, Acting by, SecretaryFileService files) =>
+                Answers.Done(await files.Object(by, id, request))
         );
         api.MapLazyPost(
             "/file-objections/{id}/answer",
-            async (string id, AnswerObjection asked, Acting by, SecretaryFileService files) =>
-                Answers.Done(await files.Answer(by, id, asked))
+            async (string id, AnswerObjection request, Acting by, SecretaryFileService files) =>
+                Answers.Done(await files.Answer(by, id, request))
         );
-        api.MapLazyPost("/secretary-files/{id}/goals", async (string id, ProposeGoal asked, Acting by, Goals goals) =>
-            Answers.Done(await goals.Propose(by, id, asked))
+        api.MapLazyPost("/secretary-files/{id}/goals", async (string id, ProposeGoal request, Acting by, Goals goals) =>
+            Answers.Done(await goals.Propose(by, id, request))
         );
-        api.MapLazyPost("/goals/{id}/steps", async (string id, StepGoal asked, Acting by, Goals goals) =>
-            Answers.Done(await goals.Step(by, id, asked))
+        api.MapLazyPost("/goals/{id}/steps", async (string id, StepGoal request, Acting by, Goals goals) =>
+            Answers.Done(await goals.Step(by, id, request))
         );
     }
 

@@ -20,21 +20,21 @@ public sealed class SecretaryFileService(
 {
     internal const int AnswerDays = 5;
 
-    public Task<Refusal?> Write(Actor by, string member, WriteDebrief asked) =>
-        commands.Run(by.Member, asked.RequestId, $"debrief {asked.Year} {asked.Part}", async now =>
+    public Task<Refusal?> Write(Actor by, string member, WriteDebrief request) =>
+        commands.Run(by.Member, request.RequestId, $"debrief {request.Year} {request.Part}", async now =>
         {
-            var (refusal, held) = await Own(by, member, asked.Year);
-            var text = Texts.Optional(() => asked.Text);
+            var (refusal, held) = await Own(by, member, request.Year);
+            var text = Texts.Optional(() => request.Text);
             return refusal is not null ? refusal
-                : held.All(static it => it.Role != Role.Secretary) || asked.Part is null ? Rulebook.Invalid
-                : !files.IsDrafted(asked.Year) ? SecretaryFileRefusals.DebriefEarly
+                : held.All(static it => it.Role != Role.Secretary) || request.Part is null ? Rulebook.Invalid
+                : !files.IsDrafted(request.Year) ? SecretaryFileRefusals.DebriefEarly
                 : text is null ? YearEndRefusals.Text with { Rule = AssessmentRefusals.Text.Rule }
                 : new Changes()
                     .Tell(member, Oversight.Notice, held[0].Node)
                     .Must(
                         $"""
                         insert into debrief_part (member, year, part, text, at)
-                            values ({member}, {asked.Year}, {asked.Part}, {text}, {now})
+                            values ({member}, {request.Year}, {request.Part}, {text}, {now})
                         on conflict (member, year, part) do update set text = excluded.text, at = excluded.at
                         """
                     );
@@ -55,43 +55,43 @@ public sealed class SecretaryFileService(
             file.Member
         );
 
-    public Task<Refusal?> Object(Actor by, string member, ObjectToFile asked) =>
-        commands.Run(by.Member, asked.RequestId, $"object {asked.Year} {asked.Figure}", async now =>
+    public Task<Refusal?> Object(Actor by, string member, ObjectToFile request) =>
+        commands.Run(by.Member, request.RequestId, $"object {request.Year} {request.Figure}", async now =>
         {
-            var (refusal, held) = await Own(by, member, asked.Year);
+            var (refusal, held) = await Own(by, member, request.Year);
             var id = Ids.New("fo-");
             return refusal is not null ? refusal
-                : asked.Figure is null ? Rulebook.Invalid
+                : request.Figure is null ? Rulebook.Invalid
                 : held[^1] is { Role: Role.Secretary } last && Rights.IsRoot(last.Path)
                     ? SecretaryFileRefusals.ObjectionAtRoot
-                : Texts.Required(() => asked.Text) is not { } text ? AssessmentRefusals.Text
+                : Texts.Required(() => request.Text) is not { } text ? AssessmentRefusals.Text
                 : (
                     await files.Objections(
-                        $"j.member = {member} and j.year = {asked.Year} and j.figure = {asked.Figure} and j.answered_at is null"
+                        $"j.member = {member} and j.year = {request.Year} and j.figure = {request.Figure} and j.answered_at is null"
                     )
                 ).Count > 0
                     ? SecretaryFileRefusals.ObjectionOpen
                 : Oversight
                     .Tell([held[^1].Node])
-                    .Audit(SecretaryFileActions.Object, member, $"{id} {asked.Figure}")
+                    .Audit(SecretaryFileActions.Object, member, $"{id} {request.Figure}")
                     .Must(
                         $"""
                         insert into file_objection (id, member, node, year, figure, text, at, due_at)
-                        values ({id}, {member}, {held[^1].Node}, {asked.Year}, {asked.Figure}, {text}, {now},
+                        values ({id}, {member}, {held[^1].Node}, {request.Year}, {request.Figure}, {text}, {now},
                             {workingDays.EndOf(now, AnswerDays)}) on conflict do nothing
                         """
                     );
         });
 
-    public Task<Refusal?> Answer(Actor by, string id, AnswerObjection asked) =>
-        commands.Run(by.Member, asked.RequestId, $"answer {id}", async now => await files.Objections($"j.id = {id}")
+    public Task<Refusal?> Answer(Actor by, string id, AnswerObjection request) =>
+        commands.Run(by.Member, request.RequestId, $"answer {id}", async now => await files.Objections($"j.id = {id}")
                 is not [var it]
             || (await terms.Of(by, it.Member)).FirstOrDefault(held => held.Node == it.Node) is not { } term
                 ? Rulebook.NotFound
             : Approval.Bars(by, it.Member) ? RightRefusals.SuperiorOnly
             : it.Answer is not null ? AssessmentRefusals.Second
             : ApprovalOf(term, await EnteredBy(it)).Check(by) is { } refusal ? refusal
-            : Texts.Required(() => asked.Text) is not { } text ? AssessmentRefusals.Text
+            : Texts.Required(() => request.Text) is not { } text ? AssessmentRefusals.Text
             : Oversight
                 .Tell([it.Node], it.Member)
                 .Then(
@@ -143,7 +143,7 @@ public sealed class SecretaryFileService(
         {
             if (
                 Goals.TermOf(goal, visible) is { } term
-                && goals.Ask(officer, goal, term, goal.AgreedBy is null ? GoalStep.Agree : GoalStep.Mark) is null
+                && goals.Validate(officer, goal, term, goal.AgreedBy is null ? GoalStep.Agree : GoalStep.Mark) is null
             )
             {
                 matters.Add(

@@ -20,51 +20,51 @@ public sealed class Candidates(
     /// <param name="by">
     /// Null for somebody without an account. They are compared with the other candidates only, never with the roster.
     /// </param>
-    public Task<Refusal?> Apply(Actor? by, string id, EnterSelection asked) =>
-        commands.Run(by?.Member ?? PersonalLink.Hash(asked.Link), asked.RequestId, $"apply {id}", now =>
-            Enter(id, asked, asked.Link is null ? by : null, null, now)
+    public Task<Refusal?> Apply(Actor? by, string id, EnterSelection request) =>
+        commands.Run(by?.Member ?? PersonalLink.Hash(request.Link), request.RequestId, $"apply {id}", now =>
+            Enter(id, request, request.Link is null ? by : null, null, now)
         );
 
     /// <summary>
     /// An officer recommends a member whose files they keep, or somebody without an account, to whom they hand the
     /// link.
     /// </summary>
-    public Task<Refusal?> Recommend(Actor by, string id, EnterSelection asked) =>
-        commands.Run(by.Member, asked.RequestId, $"recommend {id} {asked.Member}", async now =>
+    public Task<Refusal?> Recommend(Actor by, string id, EnterSelection request) =>
+        commands.Run(by.Member, request.RequestId, $"recommend {id} {request.Member}", async now =>
         {
-            var member = asked.Member is null ? null : await organisation.Actor(asked.Member, default);
+            var member = request.Member is null ? null : await organisation.Actor(request.Member, default);
             return DeskScope.NodesOf(by).Length == 0 ? RightRefusals.PersonnelOnly
-                : asked.Member is not null && (member is null || Rights.AskPersonnel(by, member.Path) is not null)
+                : request.Member is not null && (member is null || Rights.AuthorizePersonnel(by, member.Path) is not null)
                     ? Rulebook.NotFound
-                : Approval.Bars(by, asked.Member) ? SelectionRefusals.Self
+                : Approval.Bars(by, request.Member) ? SelectionRefusals.Self
                 : new Changes()
                     .Audit(SelectionActions.Recommend, id)
-                    .Then(await Enter(id, asked, member, by.Member, now));
+                    .Then(await Enter(id, request, member, by.Member, now));
         });
 
-    public async Task<Refusal?> Take(Actor? by, TakeCandidateStep asked)
+    public async Task<Refusal?> Take(Actor? by, TakeCandidateStep request)
     {
         Sql own =
-            asked.Link is null && by is not null
-                ? (Sql)$"a.member = {by.Member} and a.id = {asked.Application ?? ""}"
-                : $"a.link = {PersonalLink.Hash(asked.Link)}";
+            request.Link is null && by is not null
+                ? (Sql)$"a.member = {by.Member} and a.id = {request.Application ?? ""}"
+                : $"a.link = {PersonalLink.Hash(request.Link)}";
         return await store.Applications(own) is not [var known]
             ? ContactRefusals.LinkInvalid
-            : await commands.Run(known.Id, asked.RequestId, $"{asked.Step} {asked.Part}", async now =>
+            : await commands.Run(known.Id, request.RequestId, $"{request.Step} {request.Part}", async now =>
                 await store.One(known.Selection) is { } selection && await store.Applications(own) is [var it]
-                    ? (await store.Tell(selection, it.Member, now)).Then(Decide(selection, it, asked, now))
+                    ? (await store.Tell(selection, it.Member, now)).Then(Decide(selection, it, request, now))
                     : ContactRefusals.LinkInvalid
             );
     }
 
-    private Changes Decide(Selection selection, Application it, TakeCandidateStep asked, DateTimeOffset now)
+    private Changes Decide(Selection selection, Application it, TakeCandidateStep request, DateTimeOffset now)
     {
         var stage = it.StageIn(selection);
         // Whoever decides about this candidate decides again. Candidates who hand in together do not overtake each other.
         var step = new Changes().Must(
             $"update selection set version = version + 1 where id = {selection.Id} and state = {selection.State}"
         );
-        return asked.Step switch
+        return request.Step switch
         {
             CandidateStep.Agree when stage == CandidateStage.Recommended => step.Must(
                 $"update selection_application set agreed_at = {now} where id = {it.Id} and agreed_at is null"
@@ -75,7 +75,7 @@ public sealed class Candidates(
                 ),
             CandidateStep.HandIn
                 when stage == CandidateStage.Test && now >= selection.ClosesAt && selection.Test is [_, ..] test =>
-                asked.Answers?.Length != test.Length
+                request.Answers?.Length != test.Length
                     ? SelectionRefusals.Answers
                     : step.Must(
                         SelectionStore.Score(
@@ -85,8 +85,8 @@ public sealed class Candidates(
                                     (question, nth) =>
                                         ChosenOptions.Of(
                                             question,
-                                            asked.Answers[nth],
-                                            asked.Choices?.ElementAtOrDefault(nth)
+                                            request.Answers[nth],
+                                            request.Choices?.ElementAtOrDefault(nth)
                                         ) == question.Key
                                 )
                                 .Count()
@@ -97,8 +97,8 @@ public sealed class Candidates(
                         )
                     ),
             CandidateStep.Dispute
-                when it.ScoresFor(selection, null).FirstOrDefault(score => score.Part == asked.Part)
-                    is { Dispute: null } score => Texts.Required(() => asked.Text) is not { } text
+                when it.ScoresFor(selection, null).FirstOrDefault(score => score.Part == request.Part)
+                    is { Dispute: null } score => Texts.Required(() => request.Text) is not { } text
                 ? ContactRefusals.Text
                 : step.Must(
                     $"""
@@ -113,7 +113,7 @@ public sealed class Candidates(
 
     private async Task<Changes> Enter(
         string id,
-        EnterSelection asked,
+        EnterSelection request,
         Actor? member,
         string? recommender,
         DateTimeOffset now
@@ -124,17 +124,17 @@ public sealed class Candidates(
             return Rulebook.NotFound;
         }
 
-        var (application, link) = (Ids.New("ap-"), member is null ? PersonalLink.Hash(asked.Link) : null);
+        var (application, link) = (Ids.New("ap-"), member is null ? PersonalLink.Hash(request.Link) : null);
         var (name, phone) = member is null
-            ? (Texts.Required(() => asked.Name), RosterWords.ToTypedPhone(asked.Phone))
-            : (member.Name, RosterWords.ToTypedPhone(asked.Phone) ?? "");
+            ? (Texts.Required(() => request.Name), RosterWords.ToTypedPhone(request.Phone))
+            : (member.Name, RosterWords.ToTypedPhone(request.Phone) ?? "");
         // The browser makes a new link each time, so somebody without an account is known by name and phone.
         Sql twice = member is null
             ? (Sql)$"link = {link} or (selection = {id} and name = {name} and phone = {phone})"
             : $"selection = {id} and member = {member.Member}";
         var refusal =
             !selection.TakesApplications(now) ? SelectionRefusals.Closed
-            : member is null && !PersonalLink.IsSound(asked.Link) ? Rulebook.Invalid
+            : member is null && !PersonalLink.IsSound(request.Link) ? Rulebook.Invalid
             : name is null ? ContactRefusals.Name
             : phone is null ? Rulebook.PhoneShape
             : member is not null
@@ -150,7 +150,7 @@ public sealed class Candidates(
                 ? SelectionRefusals.Full
             : null;
         return refusal is not null ? refusal
-            : Texts.Required(() => asked.Statement) is not { } statement ? ContactRefusals.Text
+            : Texts.Required(() => request.Statement) is not { } statement ? ContactRefusals.Text
             : (await store.Tell(selection, member?.Member, now))
                 .Then(
                     member is not null && recommender is not null ? Parties.Call(member.Member, id, now) : new Changes()

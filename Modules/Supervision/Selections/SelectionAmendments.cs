@@ -22,14 +22,14 @@ public sealed record UndecideCandidate(
 /// <summary>The committee corrects its own steps while the selection is open. The candidate reads each correction.</summary>
 public sealed class SelectionAmendments(CommandRunner commands, SelectionStore store) : IFeature
 {
-    public Task<Refusal?> CorrectScore(Actor by, string id, CorrectTestScore asked) =>
-        Run(by, id, asked.RequestId, SelectionActions.CorrectScore, asked.Application, (it, application, now) =>
+    public Task<Refusal?> CorrectScore(Actor by, string id, CorrectTestScore request) =>
+        Run(by, id, request.RequestId, SelectionActions.CorrectScore, request.Application, (it, application, now) =>
             it.Questions.Length > 0
             || Array.Find(application.Scores, static one => one.Part == ScorePart.Test) is not { } given
                 ? AmendmentRefusals.Nothing
             : given.Dispute is not null ? SelectionRefusals.MarkDisputed
             : application.CommitteeYes is not null ? SelectionRefusals.DecidedSince
-            : Edits.Merge(asked, asked with { Score = given.Score }, out var edit) is { } clash ? clash
+            : Edits.Merge(request, request with { Score = given.Score }, out var edit) is { } clash ? clash
             : edit.Score is < 0 or > 100 ? SelectionRefusals.Score
             : edit.Score == given.Score ? AmendmentRefusals.Same
             : new Changes()
@@ -42,19 +42,19 @@ public sealed class SelectionAmendments(CommandRunner commands, SelectionStore s
                 .Then(
                     (Note(AmendmentKind.TestScore, it, application) with { Was = $"{given.Score}" }).By(
                         by,
-                        asked.Reason,
+                        request.Reason,
                         now
                     )
                 )
         );
 
-    public Task<Refusal?> Undecide(Actor by, string id, UndecideCandidate asked) =>
-        Run(by, id, asked.RequestId, SelectionActions.Undecide, asked.Application, (it, application, now) =>
+    public Task<Refusal?> Undecide(Actor by, string id, UndecideCandidate request) =>
+        Run(by, id, request.RequestId, SelectionActions.Undecide, request.Application, (it, application, now) =>
             application.CommitteeYes is null
                 ? AmendmentRefusals.Nothing
                 : new Changes()
                     .Must($"update selection_application set committee_yes = null where id = {application.Id}")
-                    .Then(Note(AmendmentKind.CandidateDecision, it, application).By(by, asked.Reason, now))
+                    .Then(Note(AmendmentKind.CandidateDecision, it, application).By(by, request.Reason, now))
         );
 
     private static DecisionRecord Note(AmendmentKind kind, Selection it, Application application) =>
@@ -65,11 +65,11 @@ public sealed class SelectionAmendments(CommandRunner commands, SelectionStore s
         string id,
         string? request,
         string action,
-        string? asked,
+        string? requested,
         Func<Selection, Application, DateTimeOffset, Changes> decide
-    ) => commands.Run(by.Member, request, $"{id} {action} {asked}", async now => await store.One(id) is not { } it
+    ) => commands.Run(by.Member, request, $"{id} {action} {requested}", async now => await store.One(id) is not { } it
             || !await store.IsRunBy(by, it)
-            || await store.Application(it, asked) is not { } application
+            || await store.Application(it, requested) is not { } application
                 ? Rulebook.NotFound
             : it.State != SelectionState.Open ? SelectionRefusals.EndedSince
             : (await store.Step(it, application.Member, now))

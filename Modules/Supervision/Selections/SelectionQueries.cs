@@ -50,8 +50,8 @@ public sealed class SelectionQueries(
             ]
         );
 
-    public async Task<OwnApplication?> Own(ByLink asked) =>
-        (await Own($"a.link = {PersonalLink.Hash(asked.Link)}")).SingleOrDefault();
+    public async Task<OwnApplication?> Own(ByLink request) =>
+        (await Own($"a.link = {PersonalLink.Hash(request.Link)}")).SingleOrDefault();
 
     /// <summary>
     /// Null for all but the committee and, while it runs, the examiners. An examiner sees only those whom they score.

@@ -25,32 +25,32 @@ public sealed class SelectionRoutes : IRoutes
             "/vacancies/{id}/apply",
             async Task<Answer> (
                 string id,
-                EnterSelection asked,
+                EnterSelection request,
                 HttpContext context,
                 DeclarationThrottle throttle,
                 Candidates candidates
             ) =>
                 throttle.Count(Throttle.AddressOf(context)) is { } wait
                     ? Answers.Refused(Rulebook.TooMany, wait)
-                    : Answers.Done(await candidates.Apply(null, id, asked))
+                    : Answers.Done(await candidates.Apply(null, id, request))
         );
-        open.MapLazyPost("/applicant", async Task<Answer<OwnApplication>> (ByLink asked, SelectionQueries selections) =>
-                await selections.Own(asked) is { } own ? own : ContactRefusals.LinkInvalid
+        open.MapLazyPost("/applicant", async Task<Answer<OwnApplication>> (ByLink request, SelectionQueries selections) =>
+                await selections.Own(request) is { } own ? own : ContactRefusals.LinkInvalid
             )
             .Shows(Shown.Request);
-        open.MapLazyPost("/applicant/step", async (TakeCandidateStep asked, Candidates candidates) =>
-            Answers.Done(await candidates.Take(null, asked))
+        open.MapLazyPost("/applicant/step", async (TakeCandidateStep request, Candidates candidates) =>
+            Answers.Done(await candidates.Take(null, request))
         );
-        open.MapLazyPost("/enterprise-contact/choice", async (ChooseCandidate asked, SelectionService selections) =>
-            Answers.Done(await selections.Choose(asked))
+        open.MapLazyPost("/enterprise-contact/choice", async (ChooseCandidate request, SelectionService selections) =>
+            Answers.Done(await selections.Choose(request))
         );
 
         api.MapLazyGet("/me/selections", async (Acting by, SelectionQueries selections) =>
                 Answers.Ok(await selections.Own(by.Actor.Member))
             )
             .Shows(Shown.Request);
-        api.MapLazyPost("/me/selections/step", async (TakeCandidateStep asked, Acting by, Candidates candidates) =>
-            Answers.Done(await candidates.Take(by, asked with { Link = null }))
+        api.MapLazyPost("/me/selections/step", async (TakeCandidateStep request, Acting by, Candidates candidates) =>
+            Answers.Done(await candidates.Take(by, request with { Link = null }))
         );
 
         api.MapLazyGet(
@@ -60,54 +60,54 @@ public sealed class SelectionRoutes : IRoutes
         );
         api.MapLazyPost(
             "/selections",
-            async Task<Answer<SelectionOpened>> (OpenSelection asked, Acting by, SelectionService selections) =>
-                await selections.Open(by, asked) is var opened && opened.Refusal is { } refusal
+            async Task<Answer<SelectionOpened>> (OpenSelection request, Acting by, SelectionService selections) =>
+                await selections.Open(by, request) is var opened && opened.Refusal is { } refusal
                     ? refusal
                     : new SelectionOpened(opened.Result)
         );
         api.MapLazyGet("/selections/{id}", Read).Shows(Shown.Request, SelectionActions.Look);
         var one = api.MapGroup("/selections/{id}");
-        one.MapLazyPost("/apply", async (string id, EnterSelection asked, Acting by, Candidates candidates) =>
-            Answers.Done(await candidates.Apply(by, id, asked))
+        one.MapLazyPost("/apply", async (string id, EnterSelection request, Acting by, Candidates candidates) =>
+            Answers.Done(await candidates.Apply(by, id, request))
         );
-        one.MapLazyPost("/recommend", async (string id, EnterSelection asked, Acting by, Candidates candidates) =>
-            Answers.Done(await candidates.Recommend(by, id, asked))
+        one.MapLazyPost("/recommend", async (string id, EnterSelection request, Acting by, Candidates candidates) =>
+            Answers.Done(await candidates.Recommend(by, id, request))
         );
-        one.MapLazyPost("/examiner", async (string id, NameExaminer asked, Acting by, SelectionService selections) =>
-            Answers.Done(await selections.Name(by, id, asked))
+        one.MapLazyPost("/examiner", async (string id, NameExaminer request, Acting by, SelectionService selections) =>
+            Answers.Done(await selections.Name(by, id, request))
         );
-        one.MapLazyPost("/mark", async (string id, GiveScore asked, Acting by, SelectionService selections) =>
-            Answers.Done(await selections.Mark(by, id, asked))
+        one.MapLazyPost("/mark", async (string id, GiveScore request, Acting by, SelectionService selections) =>
+            Answers.Done(await selections.Mark(by, id, request))
         );
-        one.MapLazyPost("/examine", async (string id, GiveScore asked, Acting by, SelectionService selections) =>
-            Answers.Done(await selections.Examine(by, id, asked))
+        one.MapLazyPost("/examine", async (string id, GiveScore request, Acting by, SelectionService selections) =>
+            Answers.Done(await selections.Examine(by, id, request))
         );
         one.MapLazyPost(
             "/dispute",
-            async (string id, AnswerScoreDispute asked, Acting by, SelectionService selections) =>
-                Answers.Done(await selections.Answer(by, id, asked))
+            async (string id, AnswerScoreDispute request, Acting by, SelectionService selections) =>
+                Answers.Done(await selections.Answer(by, id, request))
         );
-        one.MapLazyPost("/decide", async (string id, DecideCandidate asked, Acting by, SelectionService selections) =>
-            Answers.Done(await selections.Decide(by, id, asked))
+        one.MapLazyPost("/decide", async (string id, DecideCandidate request, Acting by, SelectionService selections) =>
+            Answers.Done(await selections.Decide(by, id, request))
         );
-        one.MapLazyPost("/end", async (string id, EndSelection asked, Acting by, SelectionService selections) =>
-            Answers.Done(await selections.End(by, id, asked))
+        one.MapLazyPost("/end", async (string id, EndSelection request, Acting by, SelectionService selections) =>
+            Answers.Done(await selections.End(by, id, request))
         );
         one.MapLazyPost("/reopen", async (string id, TakeStepBack request, Acting by, SelectionReopening reopening) =>
             Answers.Done(await reopening.Reopen(by, id, request))
         );
-        one.MapLazyPost("/install", async (string id, InstallChosen asked, Acting by, SelectionService selections) =>
-            Answers.Done(await selections.Install(by, id, asked))
+        one.MapLazyPost("/install", async (string id, InstallChosen request, Acting by, SelectionService selections) =>
+            Answers.Done(await selections.Install(by, id, request))
         );
         api.MapLazyPost(
             "/selections/{id}/correct-mark",
-            async (string id, CorrectTestScore asked, Acting by, SelectionAmendments amendments) =>
-                Answers.Done(await amendments.CorrectScore(by, id, asked))
+            async (string id, CorrectTestScore request, Acting by, SelectionAmendments amendments) =>
+                Answers.Done(await amendments.CorrectScore(by, id, request))
         );
         api.MapLazyPost(
             "/selections/{id}/undecide",
-            async (string id, UndecideCandidate asked, Acting by, SelectionAmendments amendments) =>
-                Answers.Done(await amendments.Undecide(by, id, asked))
+            async (string id, UndecideCandidate request, Acting by, SelectionAmendments amendments) =>
+                Answers.Done(await amendments.Undecide(by, id, request))
         );
     }
 

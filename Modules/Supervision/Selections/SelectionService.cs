@@ -23,24 +23,24 @@ public sealed class SelectionService(
     private const int MinPublicDays = 10;
     private const int MaxPublicDays = 180;
 
-    public Task<CommandOutcome> Open(Actor by, OpenSelection asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"open-selection {asked.Enterprise}", async now =>
+    public Task<CommandOutcome> Open(Actor by, OpenSelection request) =>
+        commands.RunFor(by.Member, request.RequestId, $"open-selection {request.Enterprise}", async now =>
         {
             var (id, today) = (Ids.New("sl-"), calendar.DateOf(now));
-            return await registry.One(asked.Enterprise) is not { } enterprise
+            return await registry.One(request.Enterprise) is not { } enterprise
                 || !Rights.IsOfficerOf(by, enterprise.NodePath)
                     ? Rulebook.NotFound
                 : !Parties.IsAbove(by, enterprise.NodePath) ? RightRefusals.SuperiorOnly
                 : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
                 : !HasOrganisation(enterprise) ? SelectionRefusals.Organisation
-                : Texts.Required(() => asked.Title) is not { } title || Texts.Required(() => asked.Text) is not { } text
+                : Texts.Required(() => request.Title) is not { } title || Texts.Required(() => request.Text) is not { } text
                     ? SelectionRefusals.Post
-                : asked.LastDay is not { } last
+                : request.LastDay is not { } last
                 || last < today.AddDays(MinPublicDays)
                 || last > today.AddDays(MaxPublicDays)
                     ? SelectionRefusals.Days
-                : ClassRules.Clean(asked.Questions ?? []) is not { } questions ? StudyRefusals.Question
-                : QuizRules.AskReady(questions) is { } unready ? unready
+                : ClassRules.Clean(request.Questions ?? []) is not { } questions ? StudyRefusals.Question
+                : QuizRules.ValidateReady(questions) is { } unready ? unready
                 : await store.Where($"s.enterprise = {enterprise.Id} and s.state in ('Open', 'Chosen')", 1) is not []
                     ? SelectionRefusals.Running
                 : Parties
@@ -64,14 +64,14 @@ public sealed class SelectionService(
     public static bool HasOrganisation(Enterprise enterprise) =>
         enterprise.Cover != UnitCover.Regional || enterprise.NodeKind == NodeKind.Branch;
 
-    public Task<Refusal?> Name(Actor by, string id, NameExaminer asked) =>
-        ByCommittee(by, id, asked.RequestId, $"examiner {asked.Part} {asked.Member}", async (it, now) =>
+    public Task<Refusal?> Name(Actor by, string id, NameExaminer request) =>
+        ByCommittee(by, id, request.RequestId, $"examiner {request.Part} {request.Member}", async (it, now) =>
         {
-            string? Examiner(ScorePart part) => part == asked.Part ? asked.Member : it.Examiner(part);
+            string? Examiner(ScorePart part) => part == request.Part ? request.Member : it.Examiner(part);
             return it.State != SelectionState.Open ? SelectionRefusals.Step
-                : asked.Part is not (ScorePart.First or ScorePart.Second or ScorePart.Third) ? Rulebook.Invalid
-                : await organisation.Actor(asked.Member ?? "", default) is not { } examiner
-                || Rights.AskPersonnel(by, examiner.Path) is not null
+                : request.Part is not (ScorePart.First or ScorePart.Second or ScorePart.Third) ? Rulebook.Invalid
+                : await organisation.Actor(request.Member ?? "", default) is not { } examiner
+                || Rights.AuthorizePersonnel(by, examiner.Path) is not null
                     ? Rulebook.NotFound
                 : it.PartOf(examiner.Member) is not null || await store.HasEntered(examiner.Member, id)
                     ? SelectionRefusals.Examiner
@@ -90,35 +90,35 @@ public sealed class SelectionService(
         });
 
     /// <summary>The score of a test on paper.</summary>
-    public Task<Refusal?> Mark(Actor by, string id, GiveScore asked) =>
-        ByCommittee(by, id, asked.RequestId, $"mark {asked.Application}", async (it, now) => await store.Application(
+    public Task<Refusal?> Mark(Actor by, string id, GiveScore request) =>
+        ByCommittee(by, id, request.RequestId, $"mark {request.Application}", async (it, now) => await store.Application(
                 it,
-                asked.Application
+                request.Application
             )
                 is not { } application
                 ? Rulebook.NotFound
             : application.StageIn(it) != CandidateStage.Test || it.Questions.Length > 0 ? SelectionRefusals.Step
-            : await Score(by, it, application, ScorePart.Test, asked.Score, now));
+            : await Score(by, it, application, ScorePart.Test, request.Score, now));
 
     /// <summary>An examiner's score. It is final, because afterwards the other's may be seen.</summary>
-    public Task<Refusal?> Examine(Actor by, string id, GiveScore asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{id} examine {asked.Application}", async now => await store.One(id)
+    public Task<Refusal?> Examine(Actor by, string id, GiveScore request) =>
+        commands.Run(by.Member, request.RequestId, $"{id} examine {request.Application}", async now => await store.One(id)
                 is not { } it
             || it.PartOf(by.Member) is not { } part
-            || await store.Application(it, asked.Application) is not { } application
+            || await store.Application(it, request.Application) is not { } application
                 ? Rulebook.NotFound
             : !application.Awaits(it, by.Member) ? SelectionRefusals.Step
-            : await Score(by, it, application, part, asked.Score, now));
+            : await Score(by, it, application, part, request.Score, now));
 
-    public Task<Refusal?> Answer(Actor by, string id, AnswerScoreDispute asked) =>
-        ByCommittee(by, id, asked.RequestId, $"dispute {asked.Application} {asked.Part}", async (it, now) =>
-            await store.Application(it, asked.Application) is not { } application ? Rulebook.NotFound
-            : application.ScoresFor(it, by.Member).FirstOrDefault(given => given.Part == asked.Part)
+    public Task<Refusal?> Answer(Actor by, string id, AnswerScoreDispute request) =>
+        ByCommittee(by, id, request.RequestId, $"dispute {request.Application} {request.Part}", async (it, now) =>
+            await store.Application(it, request.Application) is not { } application ? Rulebook.NotFound
+            : application.ScoresFor(it, by.Member).FirstOrDefault(given => given.Part == request.Part)
                 is not { IsDisputed: true } score
                 ? SelectionRefusals.Step
             : SelectionStore.CheckReviewer(by, it, score) is { } refusal ? refusal
-            : Texts.Required(() => asked.Text) is not { } text ? ContactRefusals.Text
-            : asked.Score is < 0 or > 100 ? SelectionRefusals.Score
+            : Texts.Required(() => request.Text) is not { } text ? ContactRefusals.Text
+            : request.Score is < 0 or > 100 ? SelectionRefusals.Score
             : (await store.Step(it, null, now))
                 .Then(Call(application, now))
                 .Audit(SelectionActions.Dispute, id, application.Id)
@@ -126,57 +126,57 @@ public sealed class SelectionService(
                     $"update selection_dispute set answer = {text}, answered_by = {by.Member}, answered_at = {now} where application = {application.Id} and part = {score.Part}"
                 )
                 .Must(
-                    $"update selection_score set score = {asked.Score ?? score.Score} where application = {application.Id} and part = {score.Part}"
+                    $"update selection_score set score = {request.Score ?? score.Score} where application = {application.Id} and part = {score.Part}"
                 )
         );
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideCandidate asked) =>
-        ByCommittee(by, id, asked.RequestId, $"decide {asked.Application} {asked.Yes}", async (it, now) =>
-            await store.Application(it, asked.Application) is not { } application ? Rulebook.NotFound
+    public Task<Refusal?> Decide(Actor by, string id, DecideCandidate request) =>
+        ByCommittee(by, id, request.RequestId, $"decide {request.Application} {request.Yes}", async (it, now) =>
+            await store.Application(it, request.Application) is not { } application ? Rulebook.NotFound
             : application.CommitteeYes is not null || !IsShortlisted(it, application) ? SelectionRefusals.Step
             : (await store.Step(it, application.Member, now))
                 .Audit(SelectionActions.Decide, id, application.Id)
-                .Must($"update selection_application set committee_yes = {asked.Yes} where id = {application.Id}")
+                .Must($"update selection_application set committee_yes = {request.Yes} where id = {application.Id}")
         );
 
-    public Task<Refusal?> Choose(ChooseCandidate asked) =>
-        contacts.Run(asked, asked.RequestId, $"choose {asked.Application} {asked.Yes}", async (contact, now) =>
+    public Task<Refusal?> Choose(ChooseCandidate request) =>
+        contacts.Run(request, request.RequestId, $"choose {request.Application} {request.Yes}", async (contact, now) =>
             await store.Where($"s.enterprise = {contact.Enterprise} and s.state = 'Open'", 1) is not [var it]
-            || await store.Application(it, asked.Application) is not { } application
+            || await store.Application(it, request.Application) is not { } application
             || !IsShortlisted(it, application)
                 ? Rulebook.NotFound
             : application.EnterpriseYes is not null ? SelectionRefusals.Step
             : (await store.Step(it, application.Member, now))
                 .Audit(SelectionActions.Decide, it.Node, application.Id)
-                .Must($"update selection_application set enterprise_yes = {asked.Yes} where id = {application.Id}")
+                .Must($"update selection_application set enterprise_yes = {request.Yes} where id = {application.Id}")
         );
 
     /// <summary>Where the chosen person can take the post or stand at once, that is part of the same commit.</summary>
-    public Task<Refusal?> End(Actor by, string id, EndSelection asked) =>
-        ByCommittee(by, id, asked.RequestId, $"end {asked.Application} {asked.Result}", async (it, now) =>
+    public Task<Refusal?> End(Actor by, string id, EndSelection request) =>
+        ByCommittee(by, id, request.RequestId, $"end {request.Application} {request.Result}", async (it, now) =>
         {
             var applications = await store.Applications($"a.selection = {id} and a.withdrawn_at is null");
-            var chosen = Array.Find(applications, one => one.Id == asked.Application);
+            var chosen = Array.Find(applications, one => one.Id == request.Application);
             var refusal =
                 it.State is SelectionState.Done or SelectionState.Closed ? SelectionRefusals.Step
-                : asked.Application is null ? null
+                : request.Application is null ? null
                 : now < it.ClosesAt ? SelectionRefusals.Public
                 : !it.IsRunning ? EnterpriseRefusals.Ended
                 : chosen?.StageIn(it) != CandidateStage.Agreed ? SelectionRefusals.Yeses
-                : asked.Result is not (SelectionResult.Appointment or SelectionResult.Candidacy) ? Rulebook.Invalid
-                : asked
+                : request.Result is not (SelectionResult.Appointment or SelectionResult.Candidacy) ? Rulebook.Invalid
+                : request
                     is {
                         Result: SelectionResult.Appointment,
                         Years: null or < OfficeService.MinYears or > OfficeService.MaxYears
                     }
                     ? OfficeRefusals.Term
                 : null;
-            if (refusal is not null || Texts.Required(() => asked.Answer) is not { } answer)
+            if (refusal is not null || Texts.Required(() => request.Answer) is not { } answer)
             {
                 return refusal ?? ContactRefusals.Text;
             }
 
-            var ended = it with { Result = chosen is null ? null : asked.Result, Years = asked.Years ?? 0 };
+            var ended = it with { Result = chosen is null ? null : request.Result, Years = request.Years ?? 0 };
             var installed = chosen is null ? null : await Install(by, ended, chosen, chosen.Member, now);
             var state =
                 installed is null ? SelectionState.Closed
@@ -196,13 +196,13 @@ public sealed class SelectionService(
             );
         });
 
-    public Task<Refusal?> Install(Actor by, string id, InstallChosen asked) =>
-        ByCommittee(by, id, asked.RequestId, "install", async (it, now) =>
+    public Task<Refusal?> Install(Actor by, string id, InstallChosen request) =>
+        ByCommittee(by, id, request.RequestId, "install", async (it, now) =>
             it.State != SelectionState.Chosen || await store.Application(it, it.Chosen) is not { } chosen
                 ? SelectionRefusals.Step
                 : (await store.Step(it, chosen.Member, now))
                     .Must($"update selection set state = 'Done' where id = {id}")
-                    .Then(await Install(by, it, chosen, chosen.Member ?? asked.Member, now))
+                    .Then(await Install(by, it, chosen, chosen.Member ?? request.Member, now))
         );
 
     /// <summary>The test and the examiners are behind them, and they are still in.</summary>
@@ -236,7 +236,7 @@ public sealed class SelectionService(
                         now
                     )
                 )
-            : Rights.Ask(person.Category, person.Relation, Right.Stand) is { } refusal ? refusal
+            : Rights.Authorize(person.Category, person.Relation, Right.Stand) is { } refusal ? refusal
             : await database.First<string>(
                 $"select id from election where node = {it.Node} and stage not in ('Confirmed', 'Cancelled')"
             )

@@ -112,19 +112,19 @@ public sealed class Proofs(
         };
 
     /// <summary>The proofs with their origins: a ratio that has not moved yet counts as 0.</summary>
-    public async Task<Proof[]> Begin(IEnumerable<(Proof Proof, ProofScope Scope)> asked) =>
-        Array.ConvertAll(await Read(asked), static it =>
+    public async Task<Proof[]> Begin(IEnumerable<(Proof Proof, ProofScope Scope)> requested) =>
+        Array.ConvertAll(await Read(requested), static it =>
             it.Ratio?.Tenths is { } now && now < it.Proof.Target ? it.Proof with { Origin = now } : it.Proof
         );
 
     /// <summary>The evidence of each, in their order. A ratio that several share is read once.</summary>
     public async Task<Evidence[]> Read(
-        IEnumerable<(Proof Proof, ProofScope Scope)> asked,
+        IEnumerable<(Proof Proof, ProofScope Scope)> requested,
         CancellationToken cancellation = default
     )
     {
         var (ratios, all) = (new Dictionary<(string, string, int), Counted>(), new List<Evidence>());
-        foreach (var (proof, scope) in asked)
+        foreach (var (proof, scope) in requested)
         {
             var key = (proof.Subject, scope.Node, scope.Year);
             all.Add(

@@ -23,12 +23,12 @@ public sealed class TaskAmendments(
     TaskReminders reminders
 ) : IFeature
 {
-    public Task<Refusal?> Rename(Actor by, string id, RenameTaskBook asked) =>
-        commands.Run(by.Member, asked.RequestId, $"rename-book {id}", async _ =>
+    public Task<Refusal?> Rename(Actor by, string id, RenameTaskBook request) =>
+        commands.Run(by.Member, request.RequestId, $"rename-book {id}", async _ =>
         {
             var (refusal, book) = await books.Issued(by, id);
             return refusal is not null ? refusal
-                : Edits.Merge(asked, asked with { Title = book!.Title }, out var edit) is { } clash ? clash
+                : Edits.Merge(request, request with { Title = book!.Title }, out var edit) is { } clash ? clash
                 : Texts.Required(() => edit.Title) is not { } title ? AssessmentRefusals.Text
                 : Oversight
                     .Tell([book.Node])
@@ -36,13 +36,13 @@ public sealed class TaskAmendments(
                     .Audit(TaskActions.Rename, book.Node, id);
         });
 
-    public Task<Refusal?> Correct(Actor by, string id, CorrectMeasure asked) =>
-        Run(by, id, asked.RequestId, TaskActions.Correct, async (it, now) => it.Version != asked.Version
+    public Task<Refusal?> Correct(Actor by, string id, CorrectMeasure request) =>
+        Run(by, id, request.RequestId, TaskActions.Correct, async (it, now) => it.Version != request.Version
                 ? AssessmentRefusals.Second
             : it.State != MeasureState.Open ? TaskRefusals.Stage
-            : Texts.Required(() => asked.Area) is not { } area
-            || Texts.Required(() => asked.Task) is not { } task
-            || Texts.Required(() => asked.Title) is not { } title
+            : Texts.Required(() => request.Area) is not { } area
+            || Texts.Required(() => request.Task) is not { } task
+            || Texts.Required(() => request.Title) is not { } title
                 ? AssessmentRefusals.Text
             : (area, task, title) == (it.Area, it.Task, it.Title) ? AmendmentRefusals.Same
             : await HasTwin(it with { Area = area, Task = task, Title = title }) ? TaskRefusals.Twin
@@ -56,14 +56,14 @@ public sealed class TaskAmendments(
                 .Then(
                     (Note(AmendmentKind.MeasureText, it) with { Was = $"{it.Area} · {it.Task} · {it.Title}" }).By(
                         by,
-                        asked.Reason,
+                        request.Reason,
                         now
                     )
                 ));
 
     /// <summary>One that was accepted or dropped is open again, with its deadline and the reminders that are left.</summary>
-    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack asked) =>
-        Run(by, id, asked.RequestId, TaskActions.Reopen, async (it, now) => it.State
+    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack request) =>
+        Run(by, id, request.RequestId, TaskActions.Reopen, async (it, now) => it.State
                 is not (MeasureState.Done or MeasureState.Dropped)
                 ? AmendmentRefusals.Nothing
             : !MayReopen(it) ? TaskRefusals.Proven
@@ -77,7 +77,7 @@ public sealed class TaskAmendments(
                     where id = {id} and version = {it.Version} and state = {it.State}
                     """
                 )
-                .Then(Note(AmendmentKind.MeasureReopened, it).By(by, asked.Reason, now)));
+                .Then(Note(AmendmentKind.MeasureReopened, it).By(by, request.Reason, now)));
 
     internal static bool MayReopen(Measure it) =>
         it is { State: MeasureState.Dropped } or { State: MeasureState.Done, Proof: ProofKind.Account };

@@ -24,7 +24,7 @@ public sealed class TaskQueries(
     /// </summary>
     public Task<IReadOnlyList<TaskBook>> List(Actor by, int from, CancellationToken cancellation = default)
     {
-        var (near, posts) = (DeskScope.Near(DeskScope.NodesOf(by, Oversight.AskReads)), PostsOf(by));
+        var (near, posts) = (DeskScope.Near(DeskScope.NodesOf(by, Oversight.AuthorizeReads)), PostsOf(by));
         return database.Query<TaskBook>(
             $"""
             {Books} where b.node in ({near}) or b.id in (
@@ -104,7 +104,7 @@ public sealed class TaskQueries(
                     held.Holds(by, it.Path, it.Role),
                     [
                         .. Enum.GetValues<MeasureStep>()
-                            .Where(step => TaskRules.Ask(by, it, state, step, held).LeavesOpen()),
+                            .Where(step => TaskRules.Validate(by, it, state, step, held).LeavesOpen()),
                     ],
                     [.. history[it.Id]]
                 )
@@ -203,7 +203,7 @@ public sealed class TaskQueries(
 
         Matter? MatterOf(Measure it) =>
             it.State == MeasureState.HandedIn
-                ? TaskRules.Ask(officer, it, MeasureStep.Accept, held).LeavesOpen()
+                ? TaskRules.Validate(officer, it, MeasureStep.Accept, held).LeavesOpen()
                     ? new Matter(MatterKind.Task, it.Book, it.Title, it.HandedInAt, null) { Variant = "account" }
                     : null
                 : held.Holds(officer, it.Path, it.Role)

@@ -21,8 +21,8 @@ public sealed class TaskRoutes : IRoutes
         );
         api.MapLazyGet("/task-books/template.xlsx", Template).Produces<Stream>(contentType: File.ContentType);
         api.MapLazyGet("/task-books/ratios", (Proofs proofs) => Answers.Ok<Definition[]>([.. proofs.Ratios]));
-        api.MapLazyPost("/nodes/{id}/task-books", async (string id, OpenTaskBook asked, Acting by, TaskService tasks) =>
-            Begun.Of(await tasks.Open(by, id, asked))
+        api.MapLazyPost("/nodes/{id}/task-books", async (string id, OpenTaskBook request, Acting by, TaskService tasks) =>
+            Begun.Of(await tasks.Open(by, id, request))
         );
         api.MapLazyGet("/task-books/{id}", Read).Shows(Shown.Office, TaskActions.Look);
         api.MapLazyGet(
@@ -32,27 +32,27 @@ public sealed class TaskRoutes : IRoutes
         );
         api.MapLazyPost(
             "/task-books/{id}/measures",
-            async (string id, AddMeasures asked, Acting by, TaskService tasks) =>
-                Answers.Done((await tasks.Add(by, id, asked)).Refusal)
+            async (string id, AddMeasures request, Acting by, TaskService tasks) =>
+                Answers.Done((await tasks.Add(by, id, request)).Refusal)
         );
         api.MapLazyPost("/task-books/{id}/import", Import).TakesTable();
-        api.MapLazyPost("/measures/{id}/steps", async (string id, StepMeasure asked, Acting by, TaskService tasks) =>
-            Answers.Done(await tasks.Step(by, id, asked))
+        api.MapLazyPost("/measures/{id}/steps", async (string id, StepMeasure request, Acting by, TaskService tasks) =>
+            Answers.Done(await tasks.Step(by, id, request))
         );
         api.MapLazyPost(
             "/task-books/{id}/rename",
-            async (string id, RenameTaskBook asked, Acting by, TaskAmendments amendments) =>
-                Answers.Done(await amendments.Rename(by, id, asked))
+            async (string id, RenameTaskBook request, Acting by, TaskAmendments amendments) =>
+                Answers.Done(await amendments.Rename(by, id, request))
         );
         api.MapLazyPost(
             "/measures/{id}/correct",
-            async (string id, CorrectMeasure asked, Acting by, TaskAmendments amendments) =>
-                Answers.Done(await amendments.Correct(by, id, asked))
+            async (string id, CorrectMeasure request, Acting by, TaskAmendments amendments) =>
+                Answers.Done(await amendments.Correct(by, id, request))
         );
         api.MapLazyPost(
             "/measures/{id}/reopen",
-            async (string id, TakeStepBack asked, Acting by, TaskAmendments amendments) =>
-                Answers.Done(await amendments.Reopen(by, id, asked))
+            async (string id, TakeStepBack request, Acting by, TaskAmendments amendments) =>
+                Answers.Done(await amendments.Reopen(by, id, request))
         );
     }
 

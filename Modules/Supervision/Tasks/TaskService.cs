@@ -22,18 +22,18 @@ public sealed class TaskService(
     private const int MaxYears = 5;
 
     /// <summary>Answers the id of the book.</summary>
-    public Task<CommandOutcome> Open(Actor by, string node, OpenTaskBook asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"task-book {node}", async now =>
+    public Task<CommandOutcome> Open(Actor by, string node, OpenTaskBook request) =>
+        commands.RunFor(by.Member, request.RequestId, $"task-book {node}", async now =>
         {
             var id = Ids.New("tb-");
             var post = by
                 .Offices.Where(it =>
-                    it.Node == node && Rights.AskPersonnel(by with { Offices = [it] }, it.Path) is null
+                    it.Node == node && Rights.AuthorizePersonnel(by with { Offices = [it] }, it.Path) is null
                 )
                 .MinBy(static it => it.Role);
             return await oversight.Open(by, node) is null ? Rulebook.NotFound
                 : post is null ? RightRefusals.PersonnelOnly
-                : Texts.Required(() => asked.Title) is not { } title ? AssessmentRefusals.Text
+                : Texts.Required(() => request.Title) is not { } title ? AssessmentRefusals.Text
                 : new Changes()
                     .Must(Opened(id, node, post.Role, title, now))
                     .Audit(TaskActions.Open, node, id)
@@ -41,16 +41,16 @@ public sealed class TaskService(
         });
 
     /// <summary>Answers how many were new.</summary>
-    public Task<CommandOutcome> Add(Actor by, string id, AddMeasures asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"measures {id}", async now =>
+    public Task<CommandOutcome> Add(Actor by, string id, AddMeasures request) =>
+        commands.RunFor(by.Member, request.RequestId, $"measures {id}", async now =>
         {
             var (forbidden, book) = await Issued(by, id);
             if (
                 (
                     forbidden
                     ?? (
-                        asked.Measures is not { Length: > 0 } ? Rulebook.Invalid
-                        : asked.Measures.Length > MaxMeasures ? TaskRefusals.BookSize
+                        request.Measures is not { Length: > 0 } ? Rulebook.Invalid
+                        : request.Measures.Length > MaxMeasures ? TaskRefusals.BookSize
                         : null
                     )
                 ) is
@@ -60,10 +60,10 @@ public sealed class TaskService(
                 return refusal;
             }
 
-            var nodes = await Nodes(book!, asked.Measures!);
+            var nodes = await Nodes(book!, request.Measures!);
             if (
-                asked
-                    .Measures!.Select(it => Ask(it, nodes, calendar.DateOf(now)))
+                request
+                    .Measures!.Select(it => Validate(it, nodes, calendar.DateOf(now)))
                     .FirstOrDefault(static it => it is not null) is
                 { } wrong
             )
@@ -78,7 +78,7 @@ public sealed class TaskService(
                 .ToHashSet();
             MeasurePlan[] plans =
             [
-                .. asked
+                .. request
                     .Measures!.Select(Clean)
                     .Where(it => taken.Add((it.Area!, it.Task!, it.Title!, it.Lead!.Node, it.Lead.Role))),
             ];
@@ -126,32 +126,32 @@ public sealed class TaskService(
             );
         });
 
-    public Task<Refusal?> Step(Actor by, string id, StepMeasure asked) =>
-        commands.Run(by.Member, asked.RequestId, $"measure {id} {asked.Step}", async now =>
+    public Task<Refusal?> Step(Actor by, string id, StepMeasure request) =>
+        commands.Run(by.Member, request.RequestId, $"measure {id} {request.Step}", async now =>
         {
             if (await tasks.Measures($"m.id = {id}") is not [var it] || !TaskQueries.Sees(by, it))
             {
                 return Rulebook.NotFound;
             }
 
-            var (text, moves) = (Texts.Required(() => asked.Text), asked.Step == MeasureStep.Move);
+            var (text, moves) = (Texts.Required(() => request.Text), request.Step == MeasureStep.Move);
             var held = await holders.Of([it.Path, it.BookPath]);
             var refusal =
-                asked.Step is not { } step ? Rulebook.Invalid
-                : it.Version != asked.Version ? AssessmentRefusals.Second
-                : TaskRules.Ask(by, it, TaskQueries.StateOf(it, (await tasks.Evidence([it]))[0]), step, held)
+                request.Step is not { } step ? Rulebook.Invalid
+                : it.Version != request.Version ? AssessmentRefusals.Second
+                : TaskRules.Validate(by, it, TaskQueries.StateOf(it, (await tasks.Evidence([it]))[0]), step, held)
                     ?? (
                         text is null && step != MeasureStep.Accept ? AssessmentRefusals.Text
                         : !moves ? null
-                        : AskDeadline(asked.Day, calendar.DateOf(now))
-                            ?? (asked.Day == it.Deadline ? Rulebook.Invalid : null)
+                        : ValidateDeadline(request.Day, calendar.DateOf(now))
+                            ?? (request.Day == it.Deadline ? Rulebook.Invalid : null)
                     );
             if (refusal is not null)
             {
                 return refusal;
             }
 
-            var state = asked.Step switch
+            var state = request.Step switch
             {
                 MeasureStep.HandIn => MeasureState.HandedIn,
                 MeasureStep.Accept => MeasureState.Done,
@@ -159,8 +159,8 @@ public sealed class TaskService(
                 _ => MeasureState.Open,
             };
             // A new deadline has its own reminders. An account that is returned takes up the old ones where they stopped.
-            var (deadline, reminded) = moves ? (asked.Day!.Value, TaskReminder.None) : (it.Deadline, it.Reminded);
-            var outcome = asked.Step switch
+            var (deadline, reminded) = moves ? (request.Day!.Value, TaskReminder.None) : (it.Deadline, it.Reminded);
+            var outcome = request.Step switch
             {
                 MeasureStep.Accept => FlowEvent.Granted,
                 MeasureStep.Return => FlowEvent.Declined,
@@ -170,8 +170,8 @@ public sealed class TaskService(
             var notice = new FlowNotice(Flow.Task, outcome, it.Title, PageOf(it.Book)) { Note = text };
             return Oversight
                 .Tell([it.BookNode, it.Node])
-                .Then(notice.Send(asked.Step == MeasureStep.HandIn ? [] : held.At(it.Path, it.Role), by.Member, now))
-                .Audit(TaskActions.Step, it.Node, $"{id} {asked.Step}")
+                .Then(notice.Send(request.Step == MeasureStep.HandIn ? [] : held.At(it.Path, it.Role), by.Member, now))
+                .Audit(TaskActions.Step, it.Node, $"{id} {request.Step}")
                 .Must(
                     $"""
                     update task_measure set state = {state}, deadline = {deadline}, version = version + 1,
@@ -184,7 +184,7 @@ public sealed class TaskService(
                     Stepped(
                         id,
                         it.Version + 1,
-                        asked.Step!.Value,
+                        request.Step!.Value,
                         text ?? "",
                         moves ? it.Deadline : null,
                         by.Member,
@@ -260,17 +260,17 @@ public sealed class TaskService(
         $"insert into task_step (measure, version, step, text, day, actor, at) values ({id}, {version}, {step}, {text}, {day}, {by}, {at})";
 
     /// <param name="nodes">The paths of the organisations that may be named.</param>
-    internal Refusal? Ask(MeasurePlan? it, IReadOnlyDictionary<string, string> nodes, DateOnly today) =>
+    internal Refusal? Validate(MeasurePlan? it, IReadOnlyDictionary<string, string> nodes, DateOnly today) =>
         it is null || Clean(it) is not { Area: not null, Task: not null, Title: not null } ? AssessmentRefusals.Text
         : it.Support?.Length > MaxSupport
         || !PostsOf(it)
             .All(post => post is { Node: not null } && nodes.ContainsKey(post.Node) && Rights.IsOfficer(post.Role))
             ? TaskRefusals.Post
-        : AskDeadline(it.Deadline, today) ?? (proofs.Parse(it.Proof) is null ? TaskRefusals.Proof : null);
+        : ValidateDeadline(it.Deadline, today) ?? (proofs.Parse(it.Proof) is null ? TaskRefusals.Proof : null);
 
     private static string PageOf(string book) => $"/org/tasks/{book}";
 
-    private static Refusal? AskDeadline(DateOnly? day, DateOnly today) =>
+    private static Refusal? ValidateDeadline(DateOnly? day, DateOnly today) =>
         day >= today && day <= today.AddYears(MaxYears) ? null : TaskRefusals.DeadlinePast;
 
     private static IEnumerable<TaskPost?> PostsOf(MeasurePlan? it) => [it?.Lead, .. it?.Support ?? []];

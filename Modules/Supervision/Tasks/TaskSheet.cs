@@ -164,7 +164,7 @@ public sealed class TaskSheet(
             plans.Add(Plan(row, above.Area, above.Task, units, reading));
             if (
                 reading.Problems.Count == before
-                && tasks.Ask(plans[^1], paths, calendar.DateOf(clock.Now())) is { } wrong
+                && tasks.Validate(plans[^1], paths, calendar.DateOf(clock.Now())) is { } wrong
             )
             {
                 var field =

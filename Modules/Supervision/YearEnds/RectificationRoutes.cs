@@ -28,8 +28,8 @@ public sealed class RectificationRoutes : IRoutes
         api.MapLazyGet("/nodes/{id}/rectifications", List).Shows(Shown.YearEnd, YearEndActions.Look);
         api.MapLazyPost(
             "/nodes/{id}/rectifications",
-            async (string id, AddRectification asked, Acting by, RectificationService service) =>
-                RecordId.Of(await service.Add(by, id, asked))
+            async (string id, AddRectification request, Acting by, RectificationService service) =>
+                RecordId.Of(await service.Add(by, id, request))
         );
         api.MapLazyGet("/me/rectifications", async (Acting by, RectificationQueries queries) =>
                 Answers.Ok(new OwnRectificationsView(await queries.Of(by.Actor)))
@@ -37,23 +37,23 @@ public sealed class RectificationRoutes : IRoutes
             .Shows(Shown.YearEnd);
         api.MapLazyPost(
             "/rectifications/{id}/correct",
-            async (string id, CorrectRectification asked, Acting by, RectificationService service) =>
-                Answers.Done(await service.Correct(by, id, asked))
+            async (string id, CorrectRectification request, Acting by, RectificationService service) =>
+                Answers.Done(await service.Correct(by, id, request))
         );
         api.MapLazyPost(
             "/rectifications/{id}/finish",
-            async (string id, FinishRectification asked, Acting by, RectificationService service) =>
-                Answers.Done(await service.Finish(by, id, asked))
+            async (string id, FinishRectification request, Acting by, RectificationService service) =>
+                Answers.Done(await service.Finish(by, id, request))
         );
         api.MapLazyPost(
             "/rectifications/{id}/reopen",
-            async (string id, TakeStepBack asked, Acting by, RectificationService service) =>
-                Answers.Done(await service.Reopen(by, id, asked))
+            async (string id, TakeStepBack request, Acting by, RectificationService service) =>
+                Answers.Done(await service.Reopen(by, id, request))
         );
         api.MapLazyPost(
             "/rectifications/{id}/withdraw",
-            async (string id, TakeStepBack asked, Acting by, RectificationService service) =>
-                Answers.Done(await service.Withdraw(by, id, asked))
+            async (string id, TakeStepBack request, Acting by, RectificationService service) =>
+                Answers.Done(await service.Withdraw(by, id, request))
         );
     }
 

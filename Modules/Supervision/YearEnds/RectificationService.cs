@@ -39,40 +39,40 @@ public sealed class RectificationService(
     private const int MaxYearsLater = 2;
 
     /// <summary>Answers the id.</summary>
-    public Task<CommandOutcome> Add(Actor by, string node, AddRectification asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"rectification {node} {asked.Year}", async now =>
+    public Task<CommandOutcome> Add(Actor by, string node, AddRectification request) =>
+        commands.RunFor(by.Member, request.RequestId, $"rectification {node} {request.Year}", async now =>
         {
-            var (refusal, year) = await door.OpenFiles(by, node, asked.Year);
+            var (refusal, year) = await door.OpenFiles(by, node, request.Year);
             var (id, problem, measure) = (
                 Ids.New("rc-"),
-                Texts.Required(() => asked.Problem),
-                Texts.Required(() => asked.Measure)
+                Texts.Required(() => request.Problem),
+                Texts.Required(() => request.Measure)
             );
             return refusal
-                ?? AskLine(asked.Year, problem, measure, asked.Due)
-                ?? await AskOwner(node, asked.Member)
+                ?? ValidateLine(request.Year, problem, measure, request.Due)
+                ?? await ValidateOwner(node, request.Member)
                 ?? ((await rectifications.Of(year!)).Length >= MaxLines ? YearEndRefusals.TooMany : null)
-                ?? Changed(node, id, asked.Member!)
-                    .Then(Assigned(by, asked.Member!, now))
+                ?? Changed(node, id, request.Member!)
+                    .Then(Assigned(by, request.Member!, now))
                     .Must(
                         $"""
                         insert into rectification (id, node, year, problem, measure, member, due, state, result, at, assigned_at, version)
-                        values ({id}, {node}, {asked.Year}, {problem}, {measure}, {asked.Member}, {asked.Due}, 'Open', '', {now}, {now}, 0)
+                        values ({id}, {node}, {request.Year}, {problem}, {measure}, {request.Member}, {request.Due}, 'Open', '', {now}, {now}, 0)
                         """
                     )
                     .Answer(id);
         });
 
-    public Task<Refusal?> Correct(Actor by, string id, CorrectRectification asked) =>
-        commands.Run(by.Member, asked.RequestId, $"correct {id}", async now =>
+    public Task<Refusal?> Correct(Actor by, string id, CorrectRectification request) =>
+        commands.Run(by.Member, request.RequestId, $"correct {id}", async now =>
         {
             if (await Open(by, id, forOwner: false) is not { } it)
             {
                 return Rulebook.NotFound;
             }
 
-            var stored = asked with { Problem = it.Problem, Measure = it.Measure, Member = it.Member, Due = it.Due };
-            var clash = Edits.Merge(asked, stored, out var edit);
+            var stored = request with { Problem = it.Problem, Measure = it.Measure, Member = it.Member, Due = it.Due };
+            var clash = Edits.Merge(request, stored, out var edit);
             var (problem, measure, isHandedOn) = (
                 Texts.Required(() => edit.Problem),
                 Texts.Required(() => edit.Measure),
@@ -81,8 +81,8 @@ public sealed class RectificationService(
             var was = $"{it.Problem} · {it.Measure} · {it.Due.Text()}";
             return clash
                 ?? (it.State == RectificationState.Withdrawn ? YearEndRefusals.State : null)
-                ?? AskLine(it.Year, problem, measure, edit.Due)
-                ?? (isHandedOn ? await AskOwner(it.Node, edit.Member) : null)
+                ?? ValidateLine(it.Year, problem, measure, edit.Due)
+                ?? (isHandedOn ? await ValidateOwner(it.Node, edit.Member) : null)
                 ?? Update(
                         it,
                         $"problem = {problem}, measure = {measure}, member = {edit.Member}, due = {edit.Due}, assigned_at = {(isHandedOn ? now : it.AssignedAt)}"
@@ -94,37 +94,37 @@ public sealed class RectificationService(
                             {
                                 WasMember = isHandedOn ? it.Member : null,
                             }
-                        ).By(by, asked.Reason, now)
+                        ).By(by, request.Reason, now)
                     );
         });
 
-    public Task<Refusal?> Finish(Actor by, string id, FinishRectification asked) =>
-        commands.Run(by.Member, asked.RequestId, $"finish {id}", async now => await Open(by, id, forOwner: true)
+    public Task<Refusal?> Finish(Actor by, string id, FinishRectification request) =>
+        commands.Run(by.Member, request.RequestId, $"finish {id}", async now => await Open(by, id, forOwner: true)
                 is not { } it
                 ? Rulebook.NotFound
             : it.State != RectificationState.Open ? YearEndRefusals.State
-            : Texts.Required(() => asked.Result) is not { } result ? YearEndRefusals.Result
-            : asked.Day is not { } day || day.Year < it.Year || day > calendar.DateOf(now) ? YearEndRefusals.DoneOn
+            : Texts.Required(() => request.Result) is not { } result ? YearEndRefusals.Result
+            : request.Day is not { } day || day.Year < it.Year || day > calendar.DateOf(now) ? YearEndRefusals.DoneOn
             : Update(it, $"state = 'Done', result = {result}, done_on = {day}"));
 
     /// <summary>Takes back a result, or a withdrawal. The person in charge can take back only the first.</summary>
-    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack asked) =>
-        commands.Run(by.Member, asked.RequestId, $"reopen {id}", async now => await Open(by, id, forOwner: true)
+    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack request) =>
+        commands.Run(by.Member, request.RequestId, $"reopen {id}", async now => await Open(by, id, forOwner: true)
                 is not { } it
                 ? Rulebook.NotFound
             : it.State == RectificationState.Open ? YearEndRefusals.State
             : Update(it, $"state = 'Open', result = '', done_on = null")
-                .Then(Record(AmendmentKind.RectificationReopened, it, it.Result).By(by, asked.Reason, now)));
+                .Then(Record(AmendmentKind.RectificationReopened, it, it.Result).By(by, request.Reason, now)));
 
-    public Task<Refusal?> Withdraw(Actor by, string id, TakeStepBack asked) =>
-        commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async now => await Open(by, id, forOwner: false)
+    public Task<Refusal?> Withdraw(Actor by, string id, TakeStepBack request) =>
+        commands.Run(by.Member, request.RequestId, $"withdraw {id}", async now => await Open(by, id, forOwner: false)
                 is not { } it
                 ? Rulebook.NotFound
             : it.State == RectificationState.Withdrawn ? YearEndRefusals.State
             : Update(it, $"state = 'Withdrawn'")
-                .Then(Record(AmendmentKind.RectificationWithdrawn, it, "").By(by, asked.Reason, now)));
+                .Then(Record(AmendmentKind.RectificationWithdrawn, it, "").By(by, request.Reason, now)));
 
-    private static Refusal? AskLine(int year, string? problem, string? measure, DateOnly? due) =>
+    private static Refusal? ValidateLine(int year, string? problem, string? measure, DateOnly? due) =>
         problem is null || measure is null ? YearEndRefusals.Problem
         : due?.Year - year is >= 0 and <= MaxYearsLater ? null
         : YearEndRefusals.Due;
@@ -144,7 +144,7 @@ public sealed class RectificationService(
                 $"update rectification set {values}, version = version + 1 where id = {it.Id} and version = {it.Version}"
             );
 
-    private async Task<Refusal?> AskOwner(string node, string? member) =>
+    private async Task<Refusal?> ValidateOwner(string node, string? member) =>
         (await rectifications.People(node)).Any(it => it.Member == member) ? null : YearEndRefusals.Owner;
 
     private async Task<Rectification?> Open(Actor by, string id, bool forOwner)
@@ -158,6 +158,6 @@ public sealed class RectificationService(
         }
 
         var isOwner = it is { HasLeft: false, State: not RectificationState.Withdrawn } && it.Member == by.Member;
-        return (forOwner && isOwner) || Rights.AskPersonnel(reader, node.Path) is null ? it : null;
+        return (forOwner && isOwner) || Rights.AuthorizePersonnel(reader, node.Path) is null ? it : null;
     }
 }

@@ -20,14 +20,14 @@ public sealed class SelfReviewRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/me/self-review", Own).Shows(Shown.SelfReview | Shown.Office).GuardsPrivateTexts();
-        api.MapLazyPost("/me/self-review", async (SaveSelfReview asked, Acting by, SelfReviewService service) =>
-            Answers.Done(await service.Save(by, asked))
+        api.MapLazyPost("/me/self-review", async (SaveSelfReview request, Acting by, SelfReviewService service) =>
+            Answers.Done(await service.Save(by, request))
         );
         api.MapLazyPost("/me/self-review/file", Upload).Takes<Stream>("application/octet-stream");
         api.MapLazyPost(
             "/me/self-review/withdraw",
-            async (WithdrawSelfReview asked, Acting by, SelfReviewService service) =>
-                Answers.Done(await service.Withdraw(by, asked))
+            async (WithdrawSelfReview request, Acting by, SelfReviewService service) =>
+                Answers.Done(await service.Withdraw(by, request))
         );
         api.MapLazyGet("/self-reviews/{id}/file", File)
             .Shows(Shown.SelfReview, YearEndActions.ReadReviews)
@@ -61,7 +61,7 @@ public sealed class SelfReviewRoutes : IRoutes
     {
         PaperReceiver.AllowSize(context);
         return Answers.Done(
-            await service.AskHandIn(by, year ?? 0)
+            await service.AuthorizeHandIn(by, year ?? 0)
                 ?? await receiver.Receive(context, by, name, (title, file) =>
                     service.Attach(by, year!.Value, requestId, title, file)
                 )
@@ -100,12 +100,12 @@ public sealed class SelfReviewRoutes : IRoutes
 
     private static async Task<Answer<SelfReviewReminders>> Remind(
         string id,
-        RemindOfSelfReviews asked,
+        RemindOfSelfReviews request,
         Acting by,
         SelfReviewService service
     )
     {
-        var outcome = await service.Remind(by, id, asked);
+        var outcome = await service.Remind(by, id, request);
         return outcome.Refusal
             ?? Answers.Ok(new SelfReviewReminders(int.Parse(outcome.Result, CultureInfo.InvariantCulture)));
     }

@@ -28,21 +28,21 @@ public sealed class SelfReviewService(
     HubCalendar calendar
 ) : IFeature
 {
-    public async Task<Refusal?> AskHandIn(Actor by, int year) =>
+    public async Task<Refusal?> AuthorizeHandIn(Actor by, int year) =>
         !await reviews.MayHandIn(by) ? YearEndRefusals.ReviewAuthor
         : door.Years.Contains(year) ? await accounts.CheckEarlier(by.Member, (await reviews.Find(by.Member, year))?.At)
         : YearEndRefusals.Year;
 
-    public Task<Refusal?> Save(Actor by, SaveSelfReview asked) =>
-        commands.Run(by.Member, asked.RequestId, $"self-review {asked.Year}", async now =>
+    public Task<Refusal?> Save(Actor by, SaveSelfReview request) =>
+        commands.Run(by.Member, request.RequestId, $"self-review {request.Year}", async now =>
         {
-            if (await AskHandIn(by, asked.Year) is { } refusal)
+            if (await AuthorizeHandIn(by, request.Year) is { } refusal)
             {
                 return refusal;
             }
 
-            var stored = await reviews.Find(by.Member, asked.Year);
-            if (Edits.Merge(asked, asked with { Text = stored?.Text }, out var edit) is { } clash)
+            var stored = await reviews.Find(by.Member, request.Year);
+            if (Edits.Merge(request, request with { Text = stored?.Text }, out var edit) is { } clash)
             {
                 return clash;
             }
@@ -50,7 +50,7 @@ public sealed class SelfReviewService(
             var text = Texts.Optional(() => edit.Text);
             return text is null || (text.Length == 0 && stored?.Media is null)
                 ? YearEndRefusals.ReviewText
-                : Replace(by, asked.Year, stored, text, stored?.Media, now);
+                : Replace(by, request.Year, stored, text, stored?.Media, now);
         });
 
     /// <summary>Takes a file whose content was checked, in place of an earlier one.</summary>
@@ -67,19 +67,19 @@ public sealed class SelfReviewService(
             return Replace(by, year, stored, stored?.Text ?? "", file.Id, now);
         });
 
-    public Task<Refusal?> Withdraw(Actor by, WithdrawSelfReview asked) =>
-        commands.Run(by.Member, asked.RequestId, $"withdraw self-review {asked.Year}", async now =>
-            await reviews.Find(by.Member, asked.Year) is { } stored
+    public Task<Refusal?> Withdraw(Actor by, WithdrawSelfReview request) =>
+        commands.Run(by.Member, request.RequestId, $"withdraw self-review {request.Year}", async now =>
+            await reviews.Find(by.Member, request.Year) is { } stored
                 ? await accounts.CheckEarlier(by.Member, stored.At)
-                    ?? Replace(by, asked.Year, stored, asked.FileOnly ? stored.Text : "", null, now)
+                    ?? Replace(by, request.Year, stored, request.FileOnly ? stored.Text : "", null, now)
                 : Rulebook.NotFound
         );
 
     /// <summary>Each person at most once a day. Answers how many were reminded.</summary>
-    public Task<CommandOutcome> Remind(Actor by, string node, RemindOfSelfReviews asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"remind self-reviews {node} {asked.Year}", async now =>
+    public Task<CommandOutcome> Remind(Actor by, string node, RemindOfSelfReviews request) =>
+        commands.RunFor(by.Member, request.RequestId, $"remind self-reviews {node} {request.Year}", async now =>
         {
-            if (await door.OpenFiles(by, node, asked.Year) is ({ } refusal, _))
+            if (await door.OpenFiles(by, node, request.Year) is ({ } refusal, _))
             {
                 return refusal;
             }
@@ -87,8 +87,8 @@ public sealed class SelfReviewService(
             string[] members = [.. (await door.PartyMembers(node, now)).Select(static it => it.Member)];
             var spared = await database.Query<string>(
                 $"""
-                select member from self_review where member in {members} and year = {asked.Year}
-                union select member from self_review_reminder where member in {members} and year = {asked.Year}
+                select member from self_review where member in {members} and year = {request.Year}
+                union select member from self_review_reminder where member in {members} and year = {request.Year}
                     and at >= {calendar.At(calendar.DateOf(now), TimeOnly.MinValue)}
                 """
             );
@@ -100,10 +100,10 @@ public sealed class SelfReviewService(
                     .Insert(
                         $"self_review_reminder (member, year, at)",
                         due,
-                        member => $"{member}, {asked.Year}, {now}",
+                        member => $"{member}, {request.Year}, {now}",
                         $"on conflict (member, year) do update set at = excluded.at"
                     )
-                    .Audit(YearEndActions.Remind, node, $"{asked.Year}")
+                    .Audit(YearEndActions.Remind, node, $"{request.Year}")
                     .Answer($"{due.Length}");
         });
 

@@ -16,7 +16,7 @@ public sealed record OpenYear(NodeOnRecord Place, int Year)
     public bool IsBranch => Node.Kind is NodeKind.Branch or NodeKind.JointBranch;
 
     /// <summary>A 党务干事 keeps the roster, but not the files.</summary>
-    public bool KeepsFiles => Rights.AskPersonnel(Place.Reader, Node.Path) is null;
+    public bool KeepsFiles => Rights.AuthorizePersonnel(Place.Reader, Node.Path) is null;
 }
 
 /// <summary>Decides who opens a year's end, and which years there are.</summary>
@@ -38,7 +38,7 @@ public sealed class YearEndDoor(NodeArchive archive, HubDatabase database, HubCa
         ];
 
     public async Task<(Refusal? Refusal, OpenYear? Year)> Open(Actor by, string node, int? year) =>
-        await archive.Open(by, node) is not { } place || DataRights.AskRolls(place.Reader, place.Node.Path) is not null
+        await archive.Open(by, node) is not { } place || DataRights.AuthorizeRolls(place.Reader, place.Node.Path) is not null
             ? (Rulebook.NotFound, null)
         : place.Node.Kind == NodeKind.Group ? (YearEndRefusals.NoBranch, null)
         : Years.Contains(year ?? Years[0]) ? (null, new OpenYear(place, year ?? Years[0]))

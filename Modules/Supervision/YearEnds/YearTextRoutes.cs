@@ -16,8 +16,8 @@ public sealed class YearTextRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/nodes/{id}/year-texts", Read).Shows(Shown.YearEnd | Shown.Office, YearEndActions.Look);
-        api.MapLazyPost("/nodes/{id}/year-texts", async (string id, SaveYearText asked, Acting by, YearTexts texts) =>
-            Answers.Done(await texts.Save(by, id, asked))
+        api.MapLazyPost("/nodes/{id}/year-texts", async (string id, SaveYearText request, Acting by, YearTexts texts) =>
+            Answers.Done(await texts.Save(by, id, request))
         );
         api.MapLazyGet("/nodes/{id}/year-texts.docx", Export)
             .Shows(Shown.YearEnd | Shown.Office, YearEndActions.Look)

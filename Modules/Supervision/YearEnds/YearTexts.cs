@@ -49,22 +49,22 @@ public sealed class YearTexts(CommandRunner commands, HubDatabase database, Year
             rows.FirstOrDefault(it => (it.Year, it.Paper, it.Part) == (of, paper, part)).Text ?? "";
     }
 
-    public Task<Refusal?> Save(Actor by, string node, SaveYearText asked) =>
+    public Task<Refusal?> Save(Actor by, string node, SaveYearText request) =>
         commands.Run(
             by.Member,
-            asked.RequestId,
-            $"year-text {node} {asked.Year} {asked.Paper} {asked.Part}",
+            request.RequestId,
+            $"year-text {node} {request.Year} {request.Paper} {request.Part}",
             async now =>
             {
-                var isNextPlan = asked.Paper == YearPaper.Plan && !door.Years.Contains(asked.Year);
-                var (refusal, year) = await door.OpenFiles(by, node, isNextPlan ? asked.Year - 1 : asked.Year);
-                if ((refusal ?? await AskWrite(year!, asked)) is { } refused)
+                var isNextPlan = request.Paper == YearPaper.Plan && !door.Years.Contains(request.Year);
+                var (refusal, year) = await door.OpenFiles(by, node, isNextPlan ? request.Year - 1 : request.Year);
+                if ((refusal ?? await ValidateWrite(year!, request)) is { } refused)
                 {
                     return refused;
                 }
 
-                var stored = await Stored(by, node, asked) ?? "";
-                if (Edits.Merge(asked, asked with { Text = stored }, out var edit) is { } clash)
+                var stored = await Stored(by, node, request) ?? "";
+                if (Edits.Merge(request, request with { Text = stored }, out var edit) is { } clash)
                 {
                     return clash;
                 }
@@ -74,7 +74,7 @@ public sealed class YearTexts(CommandRunner commands, HubDatabase database, Year
                     ? YearEndRefusals.Text
                     : Write(by, node, edit with { Text = text }, stored, now)
                         .TellDesk(node)
-                        .Audit(YearEndActions.Write, node, $"{asked.Year} {asked.Paper}");
+                        .Audit(YearEndActions.Write, node, $"{request.Year} {request.Paper}");
             }
         );
 
@@ -121,8 +121,8 @@ public sealed class YearTexts(CommandRunner commands, HubDatabase database, Year
                 $"select text from year_text where node = {node} and year = {it.Year} and paper = {it.Paper} and part = {it.Part}"
             );
 
-    private async Task<Refusal?> AskWrite(OpenYear year, SaveYearText asked) =>
-        asked switch
+    private async Task<Refusal?> ValidateWrite(OpenYear year, SaveYearText request) =>
+        request switch
         {
             { Paper: null }
             or { Part: null }
@@ -156,7 +156,7 @@ public sealed class YearTexts(CommandRunner commands, HubDatabase database, Year
                 it.Name,
                 it.Member == reader.Member,
                 it.Member == reader.Member
-                || Rights.AskSuperior(reader, year.Node.Path) is null
+                || Rights.AuthorizeSuperior(reader, year.Node.Path) is null
                 || written.All(row => row.Member != it.Member)
                     ? PartsOf(part =>
                         written.FirstOrDefault(row => (row.Member, row.Part) == (it.Member, part)).Text ?? ""

@@ -14,7 +14,7 @@ public sealed class SpareKeys(HubDatabase database)
     /// Names how the other processes are asked to <see cref="PutBack"/> a key. It has to throw unless all have answered,
     /// because a key that nobody has voids its vote.
     /// </summary>
-    public void AskOthers(Func<string, string, Task> ask) => _seals?.AskOthers = ask;
+    public void FetchFromPeers(Func<string, string, Task> ask) => _seals?.AskOthers = ask;
 
     public Task PutBack(string owner, string seal) => _seals?.IsLacking(owner, seal) ?? Task.CompletedTask;
 

@@ -30,7 +30,7 @@ internal sealed class TablePollSeals(HubDatabase database) : PollSeals(database)
     private readonly ConcurrentDictionary<(string Gathering, string Poll), byte[]> _held = new();
     private int _replaced;
 
-    /// <inheritdoc cref="SpareKeys.AskOthers"/>
+    /// <inheritdoc cref="SpareKeys.FetchFromPeers"/>
     public Func<string, string, Task>? AskOthers { get; set; }
 
     public override async Task<byte[][]> Keys(string gathering, string poll)

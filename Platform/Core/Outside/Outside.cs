@@ -135,17 +135,17 @@ public sealed class Outside : IFeature, IDisposable
 
     private async ValueTask<Stream> Connect(SocketsHttpConnectionContext context, CancellationToken cancellation)
     {
-        var (host, asked) = (context.DnsEndPoint.Host, context.InitialRequestMessage);
+        var (host, requested) = (context.DnsEndPoint.Host, context.InitialRequestMessage);
         var target =
-            asked.Method == HttpMethod.Connect
-                ? new Uri($"https://{asked.Headers.Host}").IdnHost
-                : asked.RequestUri!.IdnHost;
+            requested.Method == HttpMethod.Connect
+                ? new Uri($"https://{requested.Headers.Host}").IdnHost
+                : requested.RequestUri!.IdnHost;
         var places = await Dns.GetHostAddressesAsync(host, cancellation);
         if (!IsTrusted(target))
         {
             // The company's own proxy may lie within. Where it cannot be known here what a name leads to, the proxy has to know.
             var ends =
-                host == target && asked.Method != HttpMethod.Connect ? places : await Known(target, cancellation);
+                host == target && requested.Method != HttpMethod.Connect ? places : await Known(target, cancellation);
             if (ends.Length > 0 && !Array.Exists(ends, IsOutside))
             {
                 throw new HttpRequestException(

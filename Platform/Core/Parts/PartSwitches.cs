@@ -49,9 +49,9 @@ public sealed class PartSwitches(
             ? last.States
             : (_last = new Reading(Stopwatch.GetTimestamp(), await Read(cancellation))).States;
 
-    public async Task<Refusal?> Switch(Actor by, SwitchPart asked)
+    public async Task<Refusal?> Switch(Actor by, SwitchPart request)
     {
-        var refusal = await Store(by, asked);
+        var refusal = await Store(by, request);
         var stored = Stopwatch.GetTimestamp();
         // A timer can fire a little early.
         while (refusal is null && Stopwatch.GetElapsedTime(stored) < Trust)
@@ -62,15 +62,15 @@ public sealed class PartSwitches(
         return refusal;
     }
 
-    private Task<Refusal?> Store(Actor by, SwitchPart asked) =>
-        commands.Run(by.Member, asked.RequestId, $"switch {asked.Part} {asked.On}", async _ =>
+    private Task<Refusal?> Store(Actor by, SwitchPart request) =>
+        commands.Run(by.Member, request.RequestId, $"switch {request.Part} {request.On}", async _ =>
         {
-            if (Rights.AskPolicy(by) is { } refusal)
+            if (Rights.AuthorizePolicy(by) is { } refusal)
             {
                 return refusal;
             }
 
-            if (asked is not { Part: { } part, On: { } on } || !Enum.IsDefined(part))
+            if (request is not { Part: { } part, On: { } on } || !Enum.IsDefined(part))
             {
                 return Rulebook.Invalid;
             }

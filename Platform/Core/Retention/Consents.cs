@@ -41,10 +41,10 @@ public sealed class Consents(HubDatabase database, CommandRunner commands, IEnum
     }
 
     // The audit does not say which kind it was: that somebody had health data is health data.
-    public Task<Refusal?> Withdraw(Actor by, WithdrawConsent asked) =>
-        commands.Run(by.Member, asked.RequestId, "consent", async _ =>
+    public Task<Refusal?> Withdraw(Actor by, WithdrawConsent request) =>
+        commands.Run(by.Member, request.RequestId, "consent", async _ =>
         {
-            if (asked.Field is not { } field || !Enum.IsDefined(field))
+            if (request.Field is not { } field || !Enum.IsDefined(field))
             {
                 return Rulebook.Invalid;
             }

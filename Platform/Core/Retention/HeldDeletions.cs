@@ -22,18 +22,18 @@ public sealed class HeldDeletions(HubDatabase database) : IFeature, IWatch
             : [];
 
     /// <summary>False: that amount of that kind does not wait.</summary>
-    public Task<bool> Confirm(string by, ConfirmRetention asked, DateTimeOffset now) =>
+    public Task<bool> Confirm(string by, ConfirmRetention request, DateTimeOffset now) =>
         database.WriteAsync(
             async (connection, transaction) =>
             {
                 Sql allow =
-                    $"update deletion set allowed = held, held = 0 where kind = {asked.Kind} and held = {asked.Count} and held > 0";
+                    $"update deletion set allowed = held, held = 0 where kind = {request.Kind} and held = {request.Count} and held > 0";
                 if (await transaction.Execute(allow) == 0)
                 {
                     return false;
                 }
 
-                AuditFact fact = new(now, by, RetentionActions.Allow, "retention", $"{asked.Kind} {asked.Count}");
+                AuditFact fact = new(now, by, RetentionActions.Allow, "retention", $"{request.Kind} {request.Count}");
                 await AuditRows.AppendAsync(database, connection, transaction, [fact], default);
                 return true;
             },

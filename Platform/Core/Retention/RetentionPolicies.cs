@@ -43,23 +43,23 @@ public sealed class RetentionPolicies(HubDatabase database, CommandRunner comman
             ? new(days, KeptUnit.Days)
             : UsualOf(kind);
 
-    public async Task<Refusal?> Set(Operator by, SetRetention asked)
+    public async Task<Refusal?> Set(Operator by, SetRetention request)
     {
-        var refusal = await commands.Run(await Decide(asked), by.Id);
+        var refusal = await commands.Run(await Decide(request), by.Id);
         // The runner decides again only what has a request id.
-        return refusal == Rulebook.Overtaken ? await commands.Run(await Decide(asked), by.Id) : refusal;
+        return refusal == Rulebook.Overtaken ? await commands.Run(await Decide(request), by.Id) : refusal;
     }
 
-    private async Task<Changes> Decide(SetRetention asked)
+    private async Task<Changes> Decide(SetRetention request)
     {
-        if (RangeOf(asked.Kind) is not { } range)
+        if (RangeOf(request.Kind) is not { } range)
         {
             return RetentionRefusals.Policy;
         }
 
-        var (stored, usual) = ((await Changed()).FirstOrDefault(it => it.Kind == asked.Kind), UsualOf(asked.Kind));
+        var (stored, usual) = ((await Changed()).FirstOrDefault(it => it.Kind == request.Kind), UsualOf(request.Kind));
         var days = stored?.Days ?? (usual.Unit == KeptUnit.Years ? usual.Count * DaysOfYear : usual.Count);
-        if (Edits.Merge(asked, asked with { Days = days, Reason = stored?.Reason }, out var edit) is { } clash)
+        if (Edits.Merge(request, request with { Days = days, Reason = stored?.Reason }, out var edit) is { } clash)
         {
             return clash;
         }
@@ -68,11 +68,11 @@ public sealed class RetentionPolicies(HubDatabase database, CommandRunner comman
         return edit.Days < range.Least || edit.Days > range.Most || reason is null
             ? RetentionRefusals.Policy
             : new Changes()
-                .Audit(RetentionActions.Policy, "retention", $"{asked.Kind} {edit.Days}")
+                .Audit(RetentionActions.Policy, "retention", $"{request.Kind} {edit.Days}")
                 .Must(
                     $"""
                     insert into retention_policy (kind, days, reason, at)
-                        values ({asked.Kind}, {edit.Days}, {reason}, {clock.Now()})
+                        values ({request.Kind}, {edit.Days}, {reason}, {clock.Now()})
                     on conflict (kind) do update set days = excluded.days, reason = excluded.reason,
                         at = excluded.at
                     where retention_policy.days = {days} and retention_policy.reason = {stored?.Reason ?? ""}

@@ -61,5 +61,5 @@ public sealed record LevelAbove(string Path, Refusal Refusal, IReadOnlyList<Acto
         return isVacant || IsAbove(by) ? null : Refusal;
     }
 
-    private bool IsAbove(Actor officer) => Rights.AskSuperior(officer, Path) is null;
+    private bool IsAbove(Actor officer) => Rights.AuthorizeSuperior(officer, Path) is null;
 }

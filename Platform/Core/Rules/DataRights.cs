@@ -10,22 +10,22 @@ public static class DataRights
     private static readonly Role[] Auditors = [Role.Secretary, Role.Discipline, Role.DisciplineSecretary];
 
     /// <summary>Keeps the rolls of a node and below: reads, imports and exports them. A 党务干事 does too.</summary>
-    public static Refusal? AskRolls(Actor actor, string nodePath) =>
+    public static Refusal? AuthorizeRolls(Actor actor, string nodePath) =>
         Holds(actor, nodePath, RollKeepers) ? null : RightRefusals.DataRolls;
 
     /// <summary>Sees registration numbers of others: who answers for the rolls.</summary>
-    public static Refusal? AskNumbers(Actor actor, string nodePath) =>
+    public static Refusal? AuthorizeNumbers(Actor actor, string nodePath) =>
         Holds(actor, nodePath, Role.Secretary, Role.Organisation) ? null : RightRefusals.DataNumbers;
 
     /// <summary>Reads the audit of a node and below.</summary>
-    public static Refusal? AskAudit(Actor actor, string nodePath) =>
+    public static Refusal? AuthorizeAudit(Actor actor, string nodePath) =>
         Holds(actor, nodePath, Auditors) ? null : RightRefusals.DataAudit;
 
     /// <summary>
     /// Decides a correction of a member of the node; never one's own. What a vote hangs on (category, relation) is for
     /// an office above the member's own organisation, except at the root, above which there is none.
     /// </summary>
-    public static Refusal? AskCorrection(Actor actor, string member, NodeKind kind, string nodePath, bool standing)
+    public static Refusal? AuthorizeCorrection(Actor actor, string member, NodeKind kind, string nodePath, bool standing)
     {
         if (Approval.Bars(actor, member))
         {
@@ -33,7 +33,7 @@ public static class DataRights
         }
 
         return !Holds(actor, nodePath, Keepers) ? RightRefusals.DataRolls
-            : standing ? AskStanding(actor, kind, nodePath)
+            : standing ? AuthorizeStanding(actor, kind, nodePath)
             : null;
     }
 
@@ -41,14 +41,14 @@ public static class DataRights
     /// Decides what a vote hangs on, for people of the node: who is registered there, and as what. An office above the branch
     /// does, also for a group of the branch; the root's own officers where there is none above.
     /// </summary>
-    public static Refusal? AskStanding(Actor actor, NodeKind kind, string nodePath) =>
-        AskAboveBranch(actor, kind, nodePath, Keepers);
+    public static Refusal? AuthorizeStanding(Actor actor, NodeKind kind, string nodePath) =>
+        AuthorizeAboveBranch(actor, kind, nodePath, Keepers);
 
-    /// <summary>Enters somebody new who will vote: as <see cref="AskStanding"/>, and a 党务干事 in the same place too.</summary>
-    public static Refusal? AskEnrol(Actor actor, NodeKind kind, string nodePath) =>
-        AskAboveBranch(actor, kind, nodePath, RollKeepers);
+    /// <summary>Enters somebody new who will vote: as <see cref="AuthorizeStanding"/>, and a 党务干事 in the same place too.</summary>
+    public static Refusal? AuthorizeEnrol(Actor actor, NodeKind kind, string nodePath) =>
+        AuthorizeAboveBranch(actor, kind, nodePath, RollKeepers);
 
-    private static Refusal? AskAboveBranch(Actor actor, NodeKind kind, string nodePath, Role[] roles)
+    private static Refusal? AuthorizeAboveBranch(Actor actor, NodeKind kind, string nodePath, Role[] roles)
     {
         var branchPath = kind == NodeKind.Group ? NodePaths.Above(nodePath) ?? nodePath : nodePath;
         var isRoot = branchPath.AsSpan().Count('/') == 2;
@@ -65,9 +65,9 @@ public static class DataRights
     /// Decides whether people vote whose relation is elsewhere: an office above the node and above the branch. A branch
     /// founds its groups and brings in their guests itself, and would else give them votes too.
     /// </summary>
-    public static Refusal? AskVotes(Actor actor, NodeKind kind, string nodePath) =>
-        Rights.AskSuperior(actor, nodePath)
-        ?? (AskStanding(actor, kind, nodePath) is null ? null : RightRefusals.SuperiorOnly);
+    public static Refusal? AuthorizeVotes(Actor actor, NodeKind kind, string nodePath) =>
+        Rights.AuthorizeSuperior(actor, nodePath)
+        ?? (AuthorizeStanding(actor, kind, nodePath) is null ? null : RightRefusals.SuperiorOnly);
 
     /// <summary>Paths of the nodes whose rolls the actor keeps.</summary>
     public static IReadOnlyList<string> Rolls(Actor actor) => PathsOf(actor, RollKeepers);

@@ -65,7 +65,7 @@ public static class Privacy
         return settings.Audience switch
         {
             Audience.Members => Rights.Convenes(viewer, subject.Path) || IsFellow(viewer, subject, settings),
-            Audience.Officers => Rights.AskOfficer(viewer, subject.Path) is null,
+            Audience.Officers => Rights.AuthorizeOfficer(viewer, subject.Path) is null,
             _ => false,
         };
     }
@@ -82,5 +82,5 @@ public static class Privacy
             : subject.Path;
 
     private static bool IsOfficerOfTheBranch(Actor viewer, string path) =>
-        viewer.Offices.Any(o => o.Path == path && Rights.AskOfficer(viewer with { Offices = [o] }, path) is null);
+        viewer.Offices.Any(o => o.Path == path && Rights.AuthorizeOfficer(viewer with { Offices = [o] }, path) is null);
 }

@@ -27,7 +27,7 @@ public static partial class Rights
     /// <summary>
     /// Whether an officer moderates on a node: secretary, deputy, organisation, publicity; a group leader on the group.
     /// </summary>
-    public static Refusal? AskOfficer(Actor actor, string nodePath) =>
+    public static Refusal? AuthorizeOfficer(Actor actor, string nodePath) =>
         actor.Offices.Any(o => Moderates(o.Role) && nodePath.StartsWith(o.Path, StringComparison.Ordinal))
             ? null
             : RightRefusals.OfficerOnly;
@@ -45,7 +45,7 @@ public static partial class Rights
     /// Whether somebody may call a gathering for a node. Anyone who <see cref="Convenes"/> there may. In a virtual branch or life
     /// group, so may any member if its policy allows it. The current texts must be signed first, and a suspended branch cannot meet.
     /// </summary>
-    public static Refusal? AskSummon(Actor actor, string nodePath)
+    public static Refusal? AuthorizeSummon(Actor actor, string nodePath)
     {
         var own = actor.Memberships.FirstOrDefault(m => m.Path == nodePath);
         var terms = own?.Terms ?? MembershipTerms.None;
@@ -83,7 +83,7 @@ public static partial class Rights
     /// <summary>
     /// Null: nothing stands between the member and a session of the node. Else the text to sign first.
     /// </summary>
-    public static Refusal? AskSigned(Actor actor, string nodePath) =>
+    public static Refusal? AuthorizeSigned(Actor actor, string nodePath) =>
         actor.Memberships.Any(m => m.Path == nodePath && m.Terms.HasFlag(MembershipTerms.MustSign))
             ? RightRefusals.VirtualSign
             : null;
@@ -91,7 +91,7 @@ public static partial class Rights
     /// <summary>
     /// Whether an officer may see how the hub itself runs: one who moderates at the root of the tree.
     /// </summary>
-    public static Refusal? AskOperator(Actor actor) =>
+    public static Refusal? AuthorizeOperator(Actor actor) =>
         actor.Offices.Any(static o => Moderates(o.Role) && IsRoot(o.Path)) ? null : RightRefusals.OperatorOnly;
 
     /// <summary>Whether an officer keeps the files of the root, and so records what is decided above Hub.</summary>
@@ -99,14 +99,14 @@ public static partial class Rights
         actor.TrustedOffices.Any(static o => KeepsFiles(o.Role) && IsRoot(o.Path));
 
     /// <summary>Whether an officer sets policies that hold for the whole organisation: the root's secretary.</summary>
-    public static Refusal? AskPolicy(Actor actor) =>
+    public static Refusal? AuthorizePolicy(Actor actor) =>
         actor.Offices.Any(static o => o.Role == Role.Secretary && IsRoot(o.Path)) ? null : RightRefusals.PolicyOnly;
 
     /// <summary>
     /// Whether an officer answers the consultations of a node: its committee alone. An office above it opens nothing,
     /// and the refusal says that there is nothing. What members founded themselves has no desk.
     /// </summary>
-    public static Refusal? AskDesk(Actor actor, string node) =>
+    public static Refusal? AuthorizeDesk(Actor actor, string node) =>
         actor.TrustedOffices.Any(o => o.Node == node && DeskRoles.Contains(o.Role) && !OutsideTree.IsOutside(o.Path))
             ? null
             : Rulebook.NotFound;
@@ -121,7 +121,7 @@ public static partial class Rights
     /// Whether an officer keeps the files of the people of a node (development, declarations, named lists): secretary,
     /// deputy or organisation officer of the node or of one above it.
     /// </summary>
-    public static Refusal? AskPersonnel(Actor actor, string nodePath) =>
+    public static Refusal? AuthorizePersonnel(Actor actor, string nodePath) =>
         actor.TrustedOffices.Any(o =>
             KeepsFiles(o.Role)
             && !OutsideTree.IsOutside(o.Path)
@@ -134,7 +134,7 @@ public static partial class Rights
     /// Whether an officer decides about a node from above: secretary, deputy or organisation officer of a node above
     /// it. Nobody stands above the root of the tree.
     /// </summary>
-    public static Refusal? AskSuperior(Actor actor, string nodePath) =>
+    public static Refusal? AuthorizeSuperior(Actor actor, string nodePath) =>
         actor.TrustedOffices.Any(o =>
             KeepsFiles(o.Role)
             && o.Path.Length < nodePath.Length
@@ -147,8 +147,8 @@ public static partial class Rights
     /// Whether an officer may appoint to and dismiss from a post of a node: the organisation above it, and for posts
     /// that are not elected the node itself. The root records the appointments made above it.
     /// </summary>
-    public static Refusal? AskAppoint(Actor actor, Role role, NodeKind kind, string nodePath) =>
-        !IsElected(role, kind) || IsRoot(nodePath) ? AskPersonnel(actor, nodePath) : AskSuperior(actor, nodePath);
+    public static Refusal? AuthorizeAppoint(Actor actor, Role role, NodeKind kind, string nodePath) =>
+        !IsElected(role, kind) || IsRoot(nodePath) ? AuthorizePersonnel(actor, nodePath) : AuthorizeSuperior(actor, nodePath);
 
     /// <summary>
     /// Every post is, except instructors, clerks, those who lead a group, and finance officers above the branches.
@@ -186,7 +186,7 @@ public static partial class Rights
 
     private static bool KeepsFiles(Role role) => role is Role.Secretary or Role.Deputy or Role.Organisation;
 
-    /// <summary>Roles that moderate (<see cref="AskOfficer"/>).</summary>
+    /// <summary>Roles that moderate (<see cref="AuthorizeOfficer"/>).</summary>
     public static readonly Role[] ModeratorRoles =
     [
         Role.Secretary,

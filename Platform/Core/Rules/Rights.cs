@@ -11,39 +11,39 @@ public static partial class Rights
     /// <summary>
     /// At home. Null: allowed. Else the rule that refuses. Source: rules §1; 流动党员 vote at the home branch.
     /// </summary>
-    public static Refusal? Ask(Category category, Relation relation, Right right) =>
-        Ask(new Belonging(category, relation), right);
+    public static Refusal? Authorize(Category category, Relation relation, Right right) =>
+        Authorize(new Belonging(category, relation), right);
 
     /// <summary>
     /// At home or at a membership beside it. While a transfer runs the standing is still the source's, so the vote is
     /// asked for and answered there.
     /// </summary>
-    public static Refusal? Ask(Belonging place, Right right) =>
+    public static Refusal? Authorize(Belonging place, Right right) =>
         place.Kind switch
         {
-            MembershipKind.Home => AskHome(place, right),
+            MembershipKind.Home => AuthorizeHome(place, right),
             MembershipKind.Seat => right is Right.Attend or Right.AskQuestions ? null : RightRefusals.Seat,
             MembershipKind.Card => IsVoting(right) && place.Category == Category.Full ? RightRefusals.Card
             : right == Right.PayDuesHere && IsPartyMember(place.Category) ? null
-            : AskHome(place, right),
+            : AuthorizeHome(place, right),
             _ => right == Right.Attend ? null
             : IsVoting(right) ? RightRefusals.Informal
             : right == Right.PayDuesHere ? RightRefusals.DuesAtHome
-            : AskHome(place, right),
+            : AuthorizeHome(place, right),
         };
 
     /// <summary>Whether the electorate of a poll takes them in. Null: it does. Else the rule that refuses.</summary>
-    public static Refusal? Ask(Belonging place, Electorate electorate) =>
+    public static Refusal? Authorize(Belonging place, Electorate electorate) =>
         electorate switch
         {
             Electorate.Everyone => null,
             Electorate.Members => IsPartyMember(place.Category) ? null : RightRefusals.NotMember,
-            _ => Ask(place, Right.Vote),
+            _ => Authorize(place, Right.Vote),
         };
 
-    /// <inheritdoc cref="Ask(Belonging, Electorate)" />
-    public static Refusal? Ask(Category category, Relation relation, Electorate electorate) =>
-        Ask(new Belonging(category, relation), electorate);
+    /// <inheritdoc cref="Authorize(Belonging, Electorate)" />
+    public static Refusal? Authorize(Category category, Relation relation, Electorate electorate) =>
+        Authorize(new Belonging(category, relation), electorate);
 
     /// <summary>正式党员, 预备党员 and those under disciplinary probation: the Party's members.</summary>
     public static bool IsPartyMember(Category category) =>
@@ -70,7 +70,7 @@ public static partial class Rights
             OrganisingRoles.Contains(office.Role) && !OutsideTree.IsOutside(office.Path)
         );
 
-    private static Refusal? AskHome(Belonging place, Right right)
+    private static Refusal? AuthorizeHome(Belonging place, Right right)
     {
         var (category, relation) = (place.Category, place.Relation);
         return right switch
@@ -87,7 +87,7 @@ public static partial class Rights
             Right.PayDuesHere => !IsPartyMember(category) ? RightRefusals.NotMember
             : relation is Relation.Registered or Relation.ActivityCard ? null
             : RightRefusals.RelationElsewhere,
-            _ => AskVoting(place),
+            _ => AuthorizeVoting(place),
         };
     }
 
@@ -97,7 +97,7 @@ public static partial class Rights
     private static bool AttendsByInvitation(Category category) =>
         IsInDevelopment(category) || category is Category.SeatHolder or Category.Guest;
 
-    private static Refusal? AskVoting(Belonging place) =>
+    private static Refusal? AuthorizeVoting(Belonging place) =>
         place.Category switch
         {
             Category.Full => place.Relation == Relation.Registered || place.Granted

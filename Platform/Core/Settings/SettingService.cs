@@ -72,30 +72,30 @@ public sealed class SettingService(
     }
 
     /// <summary>Refused where somebody else has changed one of them since the operator saw it.</summary>
-    public Task<Refusal?> Save(string by, SaveSettings asked) =>
-        asked.Edits is not { Count: > 0 and <= MaxEdits }
-        || asked.Edits.Any(static edit => edit is not { Key: not null, Value: not null })
-        || asked.Edits.DistinctBy(static edit => edit.Key).Count() < asked.Edits.Count
+    public Task<Refusal?> Save(string by, SaveSettings request) =>
+        request.Edits is not { Count: > 0 and <= MaxEdits }
+        || request.Edits.Any(static edit => edit is not { Key: not null, Value: not null })
+        || request.Edits.DistinctBy(static edit => edit.Key).Count() < request.Edits.Count
             ? Task.FromResult<Refusal?>(Rulebook.Invalid)
             : Run(
                 by,
-                asked.RequestId,
-                $"settings {string.Join(' ', asked.Edits.Select(static edit => $"{edit.Key}@{edit.Seen}"))}",
-                _ => asked.Edits
+                request.RequestId,
+                $"settings {string.Join(' ', request.Edits.Select(static edit => $"{edit.Key}@{edit.Seen}"))}",
+                _ => request.Edits
             );
 
     /// <summary>
     /// Gives each setting of a save the value that it had before. Refused where one of them was changed again since.
     /// </summary>
-    public Task<Refusal?> Undo(string by, UndoSettings asked) =>
-        Run(by, asked.RequestId, $"undo settings {asked.Save}", history =>
+    public Task<Refusal?> Undo(string by, UndoSettings request) =>
+        Run(by, request.RequestId, $"undo settings {request.Save}", history =>
             [
                 .. history
-                    .Changes.Where(change => change.Save == asked.Save)
+                    .Changes.Where(change => change.Save == request.Save)
                     .Select(change => new SettingEdit(
                         change.Name,
                         history
-                            .Changes.LastOrDefault(before => before.Name == change.Name && before.Position < asked.Save)
+                            .Changes.LastOrDefault(before => before.Name == change.Name && before.Position < request.Save)
                             ?.Value
                             ?? "",
                         change.Position

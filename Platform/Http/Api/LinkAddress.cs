@@ -16,7 +16,7 @@ public sealed class LinkAddress(LinkAddressStore store, OwnAddress own, OwnHttps
     /// <summary>A caller can name any host, so only the officers of the top organisation are believed.</summary>
     public async Task Learn(Actor actor, HttpRequest request, CancellationToken cancellation)
     {
-        if (Listening is null || Rights.AskOperator(actor) is not null)
+        if (Listening is null || Rights.AuthorizeOperator(actor) is not null)
         {
             return;
         }

@@ -78,12 +78,12 @@ public sealed class SchemeGate(RequestDelegate next, WebSettings settings, OwnHt
     private string SecureAddress(HttpRequest request, ServedCertificate? served)
     {
         var connection = request.HttpContext.Connection;
-        var (asked, port) = request.Host.HasValue
+        var (requested, port) = request.Host.HasValue
             ? (new HostString(request.Host.ToUriComponent()).Host, OwnHttps.PortOf(request))
             : ($"{connection.LocalIpAddress}", connection.LocalPort);
         var host =
             settings.Url is null && served is not null
-                ? OwnHttps.HostUnder(Uri.UriSchemeHttps, served.Covers(asked) ? asked : served.Host ?? asked, port)
+                ? OwnHttps.HostUnder(Uri.UriSchemeHttps, served.Covers(requested) ? requested : served.Host ?? requested, port)
                 : _hosts.Secure;
         return UriHelper.BuildAbsolute(Uri.UriSchemeHttps, host, path: request.Path, query: request.QueryString);
     }

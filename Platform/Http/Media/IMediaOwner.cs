@@ -13,7 +13,7 @@ public interface IMediaOwner
     bool Owns(MediaPlace place);
 
     /// <summary>Null if the member may upload there now.</summary>
-    Task<Refusal?> AskUploadAsync(MediaPlace place, string member, CancellationToken cancellation);
+    Task<Refusal?> AuthorizeUploadAsync(MediaPlace place, string member, CancellationToken cancellation);
 
     Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation);
 

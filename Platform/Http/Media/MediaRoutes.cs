@@ -71,7 +71,7 @@ public sealed class MediaRoutes : IRoutes
         var place = new MediaPlace(OrNull(gathering), OrNull(consultation), OrNull(transfer));
         var owner = owners.Single(owner => owner.Owns(place));
         // Asked before a byte of the body is read.
-        if (await owner.AskUploadAsync(place, member, cancellation) is { } refusal)
+        if (await owner.AuthorizeUploadAsync(place, member, cancellation) is { } refusal)
         {
             return Answers.Refused(refusal);
         }
@@ -87,7 +87,7 @@ public sealed class MediaRoutes : IRoutes
             size.MaxRequestBodySize = max;
         }
 
-        using var turn = await allowance.AskAsync(member, context.Request.ContentLength ?? max, chat, cancellation);
+        using var turn = await allowance.ReserveAsync(member, context.Request.ContentLength ?? max, chat, cancellation);
         if (turn.Refusal is { } full)
         {
             return Answers.Refused(full);

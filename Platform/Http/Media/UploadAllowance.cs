@@ -46,7 +46,7 @@ public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<Uplo
     /// <summary>
     /// To be disposed of when the upload of <paramref name="bytes"/> is over, also where it is refused.
     /// </summary>
-    public async Task<Turn> AskAsync(string member, long bytes, bool ownLimit, CancellationToken cancellation)
+    public async Task<Turn> ReserveAsync(string member, long bytes, bool ownLimit, CancellationToken cancellation)
     {
         if (IsReached)
         {

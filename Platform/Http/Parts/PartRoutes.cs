@@ -11,8 +11,8 @@ public sealed class PartRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/parts", Read);
-        api.MapLazyPost("/parts", async (SwitchPart asked, Acting by, PartSwitches parts) =>
-            Answers.Done(await parts.Switch(by, asked))
+        api.MapLazyPost("/parts", async (SwitchPart request, Acting by, PartSwitches parts) =>
+            Answers.Done(await parts.Switch(by, request))
         );
     }
 
@@ -21,7 +21,7 @@ public sealed class PartRoutes : IRoutes
         var states = await parts.Read(cancellation);
         return new PartsView(
             [.. Enum.GetValues<OptionalPart>().Select(it => new PartView(it, states.IsOn(it), PartStates.BaseOf(it)))],
-            Rights.AskPolicy(by) is null
+            Rights.AuthorizePolicy(by) is null
         );
     }
 }

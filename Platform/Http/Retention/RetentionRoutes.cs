@@ -14,20 +14,20 @@ public sealed class RetentionRoutes : IRoutes
         system.MapLazyGet("/retention", static async (RetentionJob job, CancellationToken cancellation) =>
             Answers.Ok(await job.Read(cancellation))
         );
-        system.MapLazyPost("/retention", static async (SetRetention asked, Operating by, RetentionPolicies policies) =>
-            Answers.Done(await policies.Set(by, asked))
+        system.MapLazyPost("/retention", static async (SetRetention request, Operating by, RetentionPolicies policies) =>
+            Answers.Done(await policies.Set(by, request))
         );
         system.MapLazyPost(
             "/retention/confirm",
-            static async (ConfirmRetention asked, Operating by, IRetentionHolds holds, TimeProvider clock) =>
-                Answers.Done(await holds.Confirm(((Operator)by).Id, asked, clock.GetUtcNow()))
+            static async (ConfirmRetention request, Operating by, IRetentionHolds holds, TimeProvider clock) =>
+                Answers.Done(await holds.Confirm(((Operator)by).Id, request, clock.GetUtcNow()))
         );
 
         api.MapLazyGet("/me/consents", static async (Acting by, Consents consents) =>
             Answers.Ok(await consents.Of(by.Actor.Member))
         );
-        api.MapLazyPost("/me/consents/withdraw", static async (WithdrawConsent asked, Acting by, Consents consents) =>
-            Answers.Done(await consents.Withdraw(by, asked))
+        api.MapLazyPost("/me/consents/withdraw", static async (WithdrawConsent request, Acting by, Consents consents) =>
+            Answers.Done(await consents.Withdraw(by, request))
         );
     }
 }

@@ -27,7 +27,7 @@ public sealed class Addresses(
 
     /// <summary>Sends a code to a mail address, or to the phone that the roster has for the member.</summary>
     /// <returns>Why not, and how long to wait where that helps.</returns>
-    public async Task<(Refusal? Refusal, TimeSpan? Wait)> Ask(string member, Way channel, string? typed)
+    public async Task<(Refusal? Refusal, TimeSpan? Wait)> RequestCode(string member, Way channel, string? typed)
     {
         var address = channel switch
         {
@@ -60,14 +60,14 @@ public sealed class Addresses(
         );
         if (noted == 0)
         {
-            var asked = await database.Query<DateTimeOffset>(
+            var requested = await database.Query<DateTimeOffset>(
                 $"select at {Since(2)} order by at desc limit {Limits[2].Most}"
             );
             return (
                 Rulebook.TooMany,
                 Limits
-                    .Where(limit => asked.Count >= limit.Most)
-                    .Select(limit => asked[limit.Most - 1] + limit.Within - now)
+                    .Where(limit => requested.Count >= limit.Most)
+                    .Select(limit => requested[limit.Most - 1] + limit.Within - now)
                     .DefaultIfEmpty()
                     .Max()
             );
@@ -136,16 +136,16 @@ public sealed class Addresses(
                 order by at desc limit 1
             """
         )
-            is { } asked
-        && asked.At > clock.Now() - Life
+            is { } requested
+        && requested.At > clock.Now() - Life
         && await database.Execute(
             $"""
             update address_code set tries = tries + 1 where member = {member} and channel = {channel}
-                and at = {asked.At} and tries < {RightCode.MaxTries}
+                and at = {requested.At} and tries < {RightCode.MaxTries}
             """
         ) > 0
-        && Hash(member, code?.Trim() ?? "") == asked.Hash
-            ? new RightCode(member, channel, asked.Address, asked.At)
+        && Hash(member, code?.Trim() ?? "") == requested.Hash
+            ? new RightCode(member, channel, requested.Address, requested.At)
             : null;
 
     /// <summary>

@@ -14,13 +14,13 @@ public sealed class InboxRoutes : IRoutes
     {
         api.MapLazyPost(
             "/me/inbox/read",
-            async Task<Answer> (InboxReadRequest asked, HttpContext context, InboxService inbox) =>
-                Shape.Id(asked.Place) && (asked.Until is not { } until || Moments.Is(until))
+            async Task<Answer> (InboxReadRequest request, HttpContext context, InboxService inbox) =>
+                Shape.Id(request.Place) && (request.Until is not { } until || Moments.Is(until))
                     ? Answers.Done(
                         await inbox.Read(
                             context.User.Member(),
-                            asked.Place,
-                            asked.Until is { } shown ? DateTimeOffset.FromUnixTimeMilliseconds(shown) : null
+                            request.Place,
+                            request.Until is { } shown ? DateTimeOffset.FromUnixTimeMilliseconds(shown) : null
                         )
                     )
                     : Rulebook.Invalid
@@ -36,8 +36,8 @@ public sealed class InboxRoutes : IRoutes
                     )
                 )
         );
-        api.MapLazyPost("/me/phone/quiet", async (QuietRequest asked, HttpContext context, InboxService inbox) =>
-            Answers.Done(await inbox.Silence(context.User.Member(), asked.Starts, asked.Ends))
+        api.MapLazyPost("/me/phone/quiet", async (QuietRequest request, HttpContext context, InboxService inbox) =>
+            Answers.Done(await inbox.Silence(context.User.Member(), request.Starts, request.Ends))
         );
         // Which channels have been set up: there is no button for others.
         api.MapLazyGet("/channels", static (IEnumerable<IChannel> channels, Sms sms) =>
@@ -51,20 +51,20 @@ public sealed class InboxRoutes : IRoutes
         );
         api.MapLazyPost(
             "/me/phone/code",
-            async Task<Answer> (CodeRequest asked, HttpContext context, Addresses addresses) =>
+            async Task<Answer> (CodeRequest request, HttpContext context, Addresses addresses) =>
             {
-                var (refusal, wait) = await addresses.Ask(context.User.Member(), asked.Channel, asked.Address);
+                var (refusal, wait) = await addresses.RequestCode(context.User.Member(), request.Channel, request.Address);
                 return wait is { } again ? Answers.Refused(refusal!, again) : Answers.Done(refusal);
             }
         );
-        api.MapLazyPost("/me/phone/confirm", async (ConfirmRequest asked, HttpContext context, Addresses addresses) =>
-            Answers.Done(await addresses.Confirm(context.User.Member(), asked.Channel, asked.Code))
+        api.MapLazyPost("/me/phone/confirm", async (ConfirmRequest request, HttpContext context, Addresses addresses) =>
+            Answers.Done(await addresses.Confirm(context.User.Member(), request.Channel, request.Code))
         );
-        api.MapLazyPost("/me/phone/choose", async (ChooseRequest asked, HttpContext context, InboxService inbox) =>
-            Answers.Done(await inbox.Choose(context.User.Member(), asked.Channel))
+        api.MapLazyPost("/me/phone/choose", async (ChooseRequest request, HttpContext context, InboxService inbox) =>
+            Answers.Done(await inbox.Choose(context.User.Member(), request.Channel))
         );
-        api.MapLazyPost("/me/phone/forget", async (ForgetRequest asked, HttpContext context, Addresses addresses) =>
-            Answers.Done(await addresses.Forget(context.User.Member(), asked.Channel))
+        api.MapLazyPost("/me/phone/forget", async (ForgetRequest request, HttpContext context, Addresses addresses) =>
+            Answers.Done(await addresses.Forget(context.User.Member(), request.Channel))
         );
         api.MapLazyGet("/me/phone/push", static async (WebPush push) => Answers.Ok(new PushKey(await push.Key())));
         api.MapLazyPost("/me/phone/push", async (PushBrowser browser, HttpContext context, WebPush push) =>

@@ -12,14 +12,14 @@ public sealed class PhoneChangeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyPost("/me/phone/change/code", Ask);
-        api.MapLazyPost("/me/phone/change", async (NewPhoneCode asked, HttpContext context, PhoneChanges phones) =>
-            Answers.Done(await phones.Confirm(context.User.Member(), asked.Code))
+        api.MapLazyPost("/me/phone/change/code", RequestCode);
+        api.MapLazyPost("/me/phone/change", async (NewPhoneCode request, HttpContext context, PhoneChanges phones) =>
+            Answers.Done(await phones.Confirm(context.User.Member(), request.Code))
         );
     }
 
-    private static async Task<Answer> Ask(
-        NewPhone asked,
+    private static async Task<Answer> RequestCode(
+        NewPhone request,
         HttpContext context,
         AccountService accounts,
         SignInDesk desk,
@@ -28,7 +28,7 @@ public sealed class PhoneChangeRoutes : IRoutes
     )
     {
         var member = context.User.Member();
-        if (asked.Password is not { Length: > 0 and <= PasswordPolicy.Longest * 2 } password)
+        if (request.Password is not { Length: > 0 and <= PasswordPolicy.Longest * 2 } password)
         {
             return Rulebook.Invalid;
         }
@@ -39,7 +39,7 @@ public sealed class PhoneChangeRoutes : IRoutes
             return refused;
         }
 
-        var (refusal, wait) = await phones.Ask(member, asked.Phone);
+        var (refusal, wait) = await phones.RequestCode(member, request.Phone);
         return wait is { } again ? Answers.Refused(refusal!, again) : Answers.Done(refusal);
     }
 }

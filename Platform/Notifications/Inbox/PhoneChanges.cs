@@ -10,9 +10,9 @@ namespace Platform.Notifications;
 public sealed class PhoneChanges(HubDatabase database, Addresses addresses, Sms sms) : IFeature
 {
     /// <returns>Why not, and how long to wait where that helps.</returns>
-    public async Task<(Refusal? Refusal, TimeSpan? Wait)> Ask(string member, string? typed)
+    public async Task<(Refusal? Refusal, TimeSpan? Wait)> RequestCode(string member, string? typed)
     {
-        if (await AskAllowed(member) is { } refusal)
+        if (await ValidateAllowed(member) is { } refusal)
         {
             return (refusal, null);
         }
@@ -24,7 +24,7 @@ public sealed class PhoneChanges(HubDatabase database, Addresses addresses, Sms 
 
     public async Task<Refusal?> Confirm(string member, string? code)
     {
-        if (await AskAllowed(member) is { } refusal)
+        if (await ValidateAllowed(member) is { } refusal)
         {
             return refusal;
         }
@@ -53,6 +53,6 @@ public sealed class PhoneChanges(HubDatabase database, Addresses addresses, Sms 
     }
 
     /// <summary>An officer who may still hold the account must not leave a phone of their own on it.</summary>
-    private async Task<Refusal?> AskAllowed(string member) =>
+    private async Task<Refusal?> ValidateAllowed(string member) =>
         !sms.IsOn || await IdentityLock.IsOn(database, member) ? AddressRefusals.PhoneByOfficer : null;
 }

@@ -14,13 +14,13 @@ public sealed class PhoneResets(HubDatabase database, Addresses addresses, TimeP
     /// <summary>
     /// Sends a code if the phone can reset a password and has not had too many. Never throws: no caller waits for it.
     /// </summary>
-    public async Task Ask(string phone)
+    public async Task RequestCode(string phone)
     {
         try
         {
             if (await Owner(phone) is { } member)
             {
-                await addresses.Ask(member, Way.Sms, typed: null);
+                await addresses.RequestCode(member, Way.Sms, typed: null);
             }
         }
         catch (Exception fault)

@@ -15,13 +15,13 @@ public sealed class ResetRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/password/reset", (Sms sms) => Answers.Ok(new ResetView(sms.IsOn))).AllowAnonymous();
-        api.MapLazyPost("/password/reset/code", Ask).AllowAnonymous();
+        api.MapLazyPost("/password/reset/code", RequestCode).AllowAnonymous();
         api.MapLazyPost("/password/reset", Reset).AllowAnonymous();
     }
 
-    private static Answer Ask(ResetCodeRequest asked, HttpContext context, PhoneResets resets, SignInThrottle throttle)
+    private static Answer RequestCode(ResetCodeRequest request, HttpContext context, PhoneResets resets, SignInThrottle throttle)
     {
-        if (RosterWords.ToTypedPhone(asked.Phone) is not { } phone)
+        if (RosterWords.ToTypedPhone(request.Phone) is not { } phone)
         {
             return Answers.Refused(Rulebook.PhoneShape);
         }
@@ -32,12 +32,12 @@ public sealed class ResetRoutes : IRoutes
         }
 
         // Not awaited: only a member's phone takes time.
-        _ = Task.Run(() => resets.Ask(phone));
+        _ = Task.Run(() => resets.RequestCode(phone));
         return Answers.Done(null);
     }
 
     private static async Task<Answer> Reset(
-        ResetRequest asked,
+        ResetRequest request,
         HttpContext context,
         PhoneResets resets,
         MemberQueries members,
@@ -48,7 +48,7 @@ public sealed class ResetRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (RosterWords.ToTypedPhone(asked.Phone) is not { } phone)
+        if (RosterWords.ToTypedPhone(request.Phone) is not { } phone)
         {
             return Answers.Refused(Rulebook.PhoneShape);
         }
@@ -66,14 +66,14 @@ public sealed class ResetRoutes : IRoutes
         }
 
         // Judged first without the member, so that a password which is weak for anybody costs none of the five tries.
-        var next = asked.Next ?? "";
+        var next = request.Next ?? "";
         if (policy.Advise(next, member: null) is { } weak)
         {
             return Answers.Refused(AccountRefusals.PasswordWeak, "next", weak);
         }
 
         // The slow hash runs meanwhile and hides the write that counts a try for a member's phone.
-        var trying = Task.Run(() => resets.Try(phone, asked.Code), CancellationToken.None);
+        var trying = Task.Run(() => resets.Try(phone, request.Code), CancellationToken.None);
         var hash = passwords.Hash(next);
         if (await trying is not { } code)
         {

@@ -32,9 +32,9 @@ internal sealed class AppToken(Func<Task<(string Text, TimeSpan Left)>> fetch, T
 
     private async Task<(string Text, DateTimeOffset RenewAt)> Fetch()
     {
-        var asked = clock.Now();
+        var requested = clock.Now();
         var (text, left) = await fetch();
         // Near its end a provider may return the same token again, and it blocks those who keep asking.
-        return (text, asked + (left > 2 * Early ? left - Early : left / 2));
+        return (text, requested + (left > 2 * Early ? left - Early : left / 2));
     }
 }

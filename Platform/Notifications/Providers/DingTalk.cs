@@ -59,7 +59,7 @@ public sealed class DingTalk(
 
     private protected override string Browser => "DingTalk";
 
-    public override Uri Ask(string state) =>
+    public override Uri BuildSignInUrl(string state) =>
         new(
             _app.Or(DingTalkOptions.Host, "https://login.dingtalk.com"),
             $"/oauth2/auth?client_id={_app.Key}"
@@ -107,9 +107,9 @@ public sealed class DingTalk(
     private async Task<Delivery> Follow(long task, IReadOnlyCollection<string> addresses)
     {
         var (undecided, refused, dropped) = (addresses.ToArray(), Array.Empty<string>(), Array.Empty<string>());
-        for (var asked = 0; asked < Questions.Length && undecided.Length > 0; asked++)
+        for (var requested = 0; requested < Questions.Length && undecided.Length > 0; requested++)
         {
-            await Task.Delay(Questions[asked]);
+            await Task.Delay(Questions[requested]);
             if (await Result(task) is not { } reply)
             {
                 break;

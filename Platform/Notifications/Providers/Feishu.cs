@@ -85,7 +85,7 @@ public sealed class Feishu(
 
     private protected override string Browser => "Lark";
 
-    public override Uri Ask(string state) =>
+    public override Uri BuildSignInUrl(string state) =>
         new(
             _app.Or(FeishuOptions.Host, "https://accounts.feishu.cn"),
             $"/open-apis/authen/v1/authorize?client_id={_app.App}"

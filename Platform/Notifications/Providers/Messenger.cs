@@ -120,10 +120,10 @@ public abstract class Messenger : IChannel, IProvider, ITriable
 
     /// <summary>Where the app says who holds the phone, and comes back from with a code.</summary>
     /// <param name="state">Letters and digits.</param>
-    public abstract Uri Ask(string state);
+    public abstract Uri BuildSignInUrl(string state);
 
-    Task<Uri?> IProvider.Ask(string state, string verifier, bool inApp) =>
-        Task.FromResult<Uri?>(inApp ? Ask(state) : Scan(state));
+    Task<Uri?> IProvider.BuildSignInUrl(string state, string verifier, bool inApp) =>
+        Task.FromResult<Uri?>(inApp ? BuildSignInUrl(state) : Scan(state));
 
     public async Task<OutsidePerson?> Who(string code, string verifier)
     {
@@ -153,7 +153,7 @@ public abstract class Messenger : IChannel, IProvider, ITriable
     private protected abstract Task<Tried> Examine();
 
     /// <summary>The page with a QR code to scan with the app. Most show one at the same address.</summary>
-    private protected virtual Uri Scan(string state) => Ask(state);
+    private protected virtual Uri Scan(string state) => BuildSignInUrl(state);
 
     /// <summary>The app's token and the time that it has left. The provider gives all web nodes the same one.</summary>
     private protected abstract Task<(string Text, TimeSpan Left)> Token();

@@ -52,7 +52,7 @@ public sealed class WeCom(
 
     private protected override string Browser => "wxwork";
 
-    public override Uri Ask(string state) =>
+    public override Uri BuildSignInUrl(string state) =>
         new(
             _app.Or(WeComOptions.Host, "https://open.weixin.qq.com"),
             $"/connect/oauth2/authorize?appid={_app.Corp}"

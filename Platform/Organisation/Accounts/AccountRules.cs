@@ -9,13 +9,13 @@ public static class AccountRules
     /// so there another officer who keeps its files does. Posts in what members
     /// founded themselves do not count: they govern nobody in the tree, and their holder's file is kept like any member's.
     /// </summary>
-    public static Refusal? AskCode(Actor by, Actor member) =>
+    public static Refusal? AuthorizeCode(Actor by, Actor member) =>
         Approval.Bars(by, member.Member) ? AccountRefusals.Own
-        : Rights.AskPersonnel(by, member.Path) is not null ? Rulebook.NotFound
+        : Rights.AuthorizePersonnel(by, member.Path) is not null ? Rulebook.NotFound
         : member.Offices.All(office =>
             OutsideTree.IsOutside(office.Path)
-            || Rights.AskSuperior(by, office.Path) is null
-            || (Rights.IsRoot(office.Path) && Rights.AskPersonnel(by, office.Path) is null)
+            || Rights.AuthorizeSuperior(by, office.Path) is null
+            || (Rights.IsRoot(office.Path) && Rights.AuthorizePersonnel(by, office.Path) is null)
         )
             ? null
         : AccountRefusals.Above;

@@ -136,17 +136,17 @@ public sealed class Identities(
     /// <summary>
     /// Whoever has the 工号 at the company can sign in as the member, so entering it follows the rules of a sign-in code.
     /// </summary>
-    public Task<Refusal?> Set(Actor by, string member, SetStaffNumber asked) =>
-        commands.Run(by.Member, asked.RequestId, $"staff-number {member}", async now =>
+    public Task<Refusal?> Set(Actor by, string member, SetStaffNumber request) =>
+        commands.Run(by.Member, request.RequestId, $"staff-number {member}", async now =>
         {
             var stored = await database.First<string>($"select staff_number from member where id = {member}");
-            var clash = Edits.Merge(asked, asked with { StaffNumber = stored }, out var edit);
+            var clash = Edits.Merge(request, request with { StaffNumber = stored }, out var edit);
             var staffNumber = RosterWords.ToStaffNumber(edit.StaffNumber);
             var refusal =
                 await organisation.Actor(member, default) is not { } actor
-                || Rights.AskPersonnel(by, actor.Path) is not null
+                || Rights.AuthorizePersonnel(by, actor.Path) is not null
                     ? Rulebook.NotFound
-                : AccountRules.AskCode(by, actor) is not null ? AccountRefusals.StaffNumberAbove
+                : AccountRules.AuthorizeCode(by, actor) is not null ? AccountRefusals.StaffNumberAbove
                 : staffNumber is null && !string.IsNullOrWhiteSpace(edit.StaffNumber) ? AccountRefusals.StaffNumberShape
                 : IdentityCard.IsWholeIn(staffNumber ?? "") ? AccountRefusals.StaffNumberIdentityCard
                 : clash;

@@ -82,25 +82,25 @@ public sealed class MessagePolicies(HubDatabase database, CommandRunner commands
         await database.First<MessagePolicy>($"{Columns} order by version desc limit 1", cancellation)
         ?? MessagePolicy.Usual;
 
-    public Task<Refusal?> Set(Actor by, SetMessagePolicy asked) =>
-        commands.Run(by.Member, asked.RequestId, $"message-policy/{asked.Version}", async now =>
+    public Task<Refusal?> Set(Actor by, SetMessagePolicy request) =>
+        commands.Run(by.Member, request.RequestId, $"message-policy/{request.Version}", async now =>
         {
             var (reason, source, last) = (
-                Texts.Required(() => asked.Reason),
-                Texts.Required(() => asked.Source),
+                Texts.Required(() => request.Reason),
+                Texts.Required(() => request.Source),
                 await Latest()
             );
-            var refusal = Rights.AskPolicy(by)
+            var refusal = Rights.AuthorizePolicy(by)
                 ?? (
                     reason is null || source is null ? Rulebook.PolicyReason
-                    : asked.Founded is < 0 or > MessagePolicy.MaxFounded
-                    || asked.Sms < 0
-                    || asked.ProofMonths is < 1 or > MessagePolicy.MaxProofMonths
-                    || asked.OutsideDays is < 1 or > MessagePolicy.MaxOutsideDays
-                    || asked.FactorOver < 0
-                    || !Moments.Is(asked.Since)
+                    : request.Founded is < 0 or > MessagePolicy.MaxFounded
+                    || request.Sms < 0
+                    || request.ProofMonths is < 1 or > MessagePolicy.MaxProofMonths
+                    || request.OutsideDays is < 1 or > MessagePolicy.MaxOutsideDays
+                    || request.FactorOver < 0
+                    || !Moments.Is(request.Since)
                         ? Rulebook.Invalid
-                    : asked.Version != last.Version ? OfficeRefusals.VotePolicyVersion
+                    : request.Version != last.Version ? OfficeRefusals.VotePolicyVersion
                     : null
                 );
             return refusal is not null
@@ -110,9 +110,9 @@ public sealed class MessagePolicies(HubDatabase database, CommandRunner commands
                         $"""
                         insert into message_policy (version, topic, founded, sms, proof_months, outside_days,
                             factor_over, reason, source, since, decided_by, at)
-                        values ({last.Version + 1}, {asked.Topic}, {asked.Founded}, {asked.Sms},
-                            {asked.ProofMonths ?? last.ProofMonths}, {asked.OutsideDays ?? last.OutsideDays},
-                            {asked.FactorOver ?? last.FactorOver}, {reason}, {source}, {asked.Since}, {by.Member},
+                        values ({last.Version + 1}, {request.Topic}, {request.Founded}, {request.Sms},
+                            {request.ProofMonths ?? last.ProofMonths}, {request.OutsideDays ?? last.OutsideDays},
+                            {request.FactorOver ?? last.FactorOver}, {reason}, {source}, {request.Since}, {by.Member},
                             {now})
                         """
                     )

@@ -11,7 +11,7 @@ namespace Platform.Organisation;
 [method: ExplicitConstructor]
 public sealed record AccountDoubt(DateTimeOffset Since, bool IsReset, bool HasAsked, bool HasWitness);
 
-public sealed record AskConfirmation(string? RequestId);
+public sealed record RequestConfirmation(string? RequestId);
 
 /// <summary>What the holder of an account under <see cref="IdentityLock"/> can learn and do about it.</summary>
 public sealed class UnconfirmedAccounts(CommandRunner commands, HubDatabase database, OwnerChecks checks)
@@ -39,7 +39,7 @@ public sealed class UnconfirmedAccounts(CommandRunner commands, HubDatabase data
         );
 
     /// <summary>Puts the account on the officers' desks. A first code is not there by itself unless the branch keeps dues.</summary>
-    public Task<Refusal?> Ask(Actor by, AskConfirmation request) =>
+    public Task<Refusal?> Request(Actor by, RequestConfirmation request) =>
         commands.Run(by.Member, request.RequestId, "ask-confirmation", async _ =>
             await Find(by.Member) is not null
             && (await WaitsFor(by)).Posts is []

@@ -14,11 +14,11 @@ public sealed class ClubRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/nodes/{id}/clubs", Read);
-        api.MapLazyPost("/nodes/{id}/clubs", async (string id, LinkClub asked, Acting by, ClubService clubs) =>
-            Answers.Done(await clubs.Link(by, id, asked))
+        api.MapLazyPost("/nodes/{id}/clubs", async (string id, LinkClub request, Acting by, ClubService clubs) =>
+            Answers.Done(await clubs.Link(by, id, request))
         );
-        api.MapLazyPost("/nodes/{id}/clubs/end", async (string id, UnlinkClub asked, Acting by, ClubService clubs) =>
-            Answers.Done(await clubs.Unlink(by, id, asked))
+        api.MapLazyPost("/nodes/{id}/clubs/end", async (string id, UnlinkClub request, Acting by, ClubService clubs) =>
+            Answers.Done(await clubs.Unlink(by, id, request))
         );
     }
 
@@ -45,7 +45,7 @@ public sealed class ClubRoutes : IRoutes
                             b.Id,
                             b.Name,
                             b.Since,
-                            ClubService.Leads(by, id) || TreeRules.AskBelow(by, b.Path) is null
+                            ClubService.Leads(by, id) || TreeRules.AuthorizeBelow(by, b.Path) is null
                         )),
                     ],
                     false,
@@ -67,7 +67,7 @@ public sealed class ClubRoutes : IRoutes
             new ClubLinksView(
                 await history.Clubs(id, since, cancellation),
                 [],
-                TreeRules.AskBelow(place.Actor, place.Node.Path) is null,
+                TreeRules.AuthorizeBelow(place.Actor, place.Node.Path) is null,
                 new ActivityView(year, own, byClubs)
             )
         );

@@ -26,22 +26,22 @@ public sealed class ClubService(CommandRunner commands, HubDatabase database, IO
     public const int MaxBranches = 10;
     public const int MaxLines = 200;
 
-    public Task<Refusal?> Link(Actor by, string branch, LinkClub asked) =>
-        commands.Run(by.Member, asked.RequestId, $"link {asked.Club} {branch}", async now =>
+    public Task<Refusal?> Link(Actor by, string branch, LinkClub request) =>
+        commands.Run(by.Member, request.RequestId, $"link {request.Club} {branch}", async now =>
         {
             var node = await organisation.Node(branch, default);
-            var club = await Find(asked.Club, node);
-            return AskLink(by, node, club) is { } refusal
+            var club = await Find(request.Club, node);
+            return AuthorizeLink(by, node, club) is { } refusal
                 ? refusal
                 : Change(ClubActions.Link, branch, club!.Id).Must(LinkSql(club.Id, branch, now, by.Member));
         });
 
-    public Task<Refusal?> Unlink(Actor by, string branch, UnlinkClub asked) =>
-        commands.Run(by.Member, asked.RequestId, $"unlink {asked.Club} {branch}", async now =>
+    public Task<Refusal?> Unlink(Actor by, string branch, UnlinkClub request) =>
+        commands.Run(by.Member, request.RequestId, $"unlink {request.Club} {branch}", async now =>
         {
             var node = await organisation.Node(branch, default);
-            var club = await Find(asked.Club, node);
-            return AskUnlink(by, node, club) is { } refusal
+            var club = await Find(request.Club, node);
+            return AuthorizeUnlink(by, node, club) is { } refusal
                 ? refusal
                 : Change(ClubActions.Unlink, branch, club!.Id)
                     .Must(
@@ -127,9 +127,9 @@ public sealed class ClubService(CommandRunner commands, HubDatabase database, IO
                 """
             );
 
-    private static Refusal? AskLink(Actor by, NodeRow? branch, ClubRow? club) =>
-        AskSeen(by, branch, club)
-        ?? TreeRules.AskBelow(by, branch!.Path)
+    private static Refusal? AuthorizeLink(Actor by, NodeRow? branch, ClubRow? club) =>
+        AuthorizeSeen(by, branch, club)
+        ?? TreeRules.AuthorizeBelow(by, branch!.Path)
         ?? (
             !Takes(branch.Kind) ? ClubRefusals.Branch
             : club!.Linked > 0 ? TreeRefusals.Same
@@ -138,16 +138,16 @@ public sealed class ClubService(CommandRunner commands, HubDatabase database, IO
             : null
         );
 
-    private static Refusal? AskUnlink(Actor by, NodeRow? branch, ClubRow? club) =>
-        AskSeen(by, branch, club)
+    private static Refusal? AuthorizeUnlink(Actor by, NodeRow? branch, ClubRow? club) =>
+        AuthorizeSeen(by, branch, club)
         ?? (
-            !Leads(by, club!.Id) && TreeRules.AskBelow(by, branch!.Path) is not null ? ClubRefusals.Officer
+            !Leads(by, club!.Id) && TreeRules.AuthorizeBelow(by, branch!.Path) is not null ? ClubRefusals.Officer
             : club.Linked == 0 ? TreeRefusals.Same
             : null
         );
 
     // For who neither sees the branch nor leads the club there is no such link.
-    private static Refusal? AskSeen(Actor by, NodeRow? branch, ClubRow? club) =>
+    private static Refusal? AuthorizeSeen(Actor by, NodeRow? branch, ClubRow? club) =>
         branch is not null
         && club is not null
         && TreeRules.InTree(branch.Kind)

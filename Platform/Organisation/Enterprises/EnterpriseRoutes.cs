@@ -17,40 +17,40 @@ public sealed class EnterpriseRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/enterprises", List);
-        api.MapLazyPost("/enterprises", (RegisterEnterprise asked, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.Register(by, asked))
+        api.MapLazyPost("/enterprises", (RegisterEnterprise request, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.Register(by, request))
         );
         var enterprise = api.MapGroup("/enterprises/{id}");
-        enterprise.MapLazyPost("/amend", (string id, AmendEnterprise asked, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.Amend(by, id, asked))
+        enterprise.MapLazyPost("/amend", (string id, AmendEnterprise request, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.Amend(by, id, request))
         );
-        enterprise.MapLazyPost("/cover", (string id, CoverEnterprise asked, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.Cover(by, id, asked))
+        enterprise.MapLazyPost("/cover", (string id, CoverEnterprise request, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.Cover(by, id, request))
         );
-        enterprise.MapLazyPost("/declare", (string id, DeclareMember asked, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.Declare(by, id, asked))
+        enterprise.MapLazyPost("/declare", (string id, DeclareMember request, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.Declare(by, id, request))
         );
-        enterprise.MapLazyPost("/withdraw", (string id, WithdrawMember asked, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.Withdraw(by, id, asked))
+        enterprise.MapLazyPost("/withdraw", (string id, WithdrawMember request, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.Withdraw(by, id, request))
         );
-        enterprise.MapLazyPost("/seat", (string id, GrantSeat asked, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.Seat(by, id, asked))
+        enterprise.MapLazyPost("/seat", (string id, GrantSeat request, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.Seat(by, id, request))
         );
-        enterprise.MapLazyPost("/end-seat", (string id, EndSeat asked, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.EndSeat(by, id, asked))
+        enterprise.MapLazyPost("/end-seat", (string id, EndSeat request, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.EndSeat(by, id, request))
         );
         enterprise.MapLazyPost(
             "/mass",
-            async (string id, SetMassOrganisation asked, Acting by, MassOrganisations masses) =>
-                Answers.Done(await masses.Set(by, id, asked))
+            async (string id, SetMassOrganisation request, Acting by, MassOrganisations masses) =>
+                Answers.Done(await masses.Set(by, id, request))
         );
         enterprise.MapLazyPost(
             "/reopen",
-            (string id, ReopenEnterprise asked, Acting by, EnterpriseReopening reopening) =>
-                TreeRoutes.Done(reopening.Reopen(by, id, asked))
+            (string id, ReopenEnterprise request, Acting by, EnterpriseReopening reopening) =>
+                TreeRoutes.Done(reopening.Reopen(by, id, request))
         );
-        enterprise.MapLazyPost("/end", (string id, EndEnterprise asked, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.End(by, id, asked))
+        enterprise.MapLazyPost("/end", (string id, EndEnterprise request, Acting by, EnterpriseService service) =>
+            TreeRoutes.Done(service.End(by, id, request))
         );
     }
 

@@ -78,37 +78,37 @@ public sealed class EnterpriseService(
     internal const int MaxStaff = 10_000_000;
     internal const int MaxDeclared = 500;
 
-    public Task<OrganisationAnswer> Register(Actor by, RegisterEnterprise asked)
+    public Task<OrganisationAnswer> Register(Actor by, RegisterEnterprise request)
     {
-        var fields = Fields.Of(asked.Name, asked.Region, asked.Industry, asked.Staff) with
+        var fields = Fields.Of(request.Name, request.Region, request.Industry, request.Staff) with
         {
-            Kind = asked.Kind,
-            Large = asked.Large,
+            Kind = request.Kind,
+            Large = request.Large,
         };
         return tree.Run(
             by,
-            asked.RequestId,
+            request.RequestId,
             EnterpriseActions.Register,
-            $"register {asked.Id} {asked.Node}{asked.Cover} {fields}",
+            $"register {request.Id} {request.Node}{request.Cover} {fields}",
             async change =>
             {
-                if (!RequestId.IsValid(asked.Id))
+                if (!RequestId.IsValid(request.Id))
                 {
                     return Rulebook.Invalid;
                 }
 
-                if (await nodes.Seen(by, asked.Node) is not { } node)
+                if (await nodes.Seen(by, request.Node) is not { } node)
                 {
                     return Rulebook.NotFound;
                 }
 
-                var id = asked.Id!;
-                var cover = asked.Cover ?? await UsualCover(id, fields.Name, node);
-                var refusal = TreeRules.AskBelow(by, node.Path)
+                var id = request.Id!;
+                var cover = request.Cover ?? await UsualCover(id, fields.Name, node);
+                var refusal = TreeRules.AuthorizeBelow(by, node.Path)
                     ?? (
                         id.Length != IdLength || !id.StartsWith("e-", StringComparison.Ordinal)
                             ? EnterpriseRefusals.Id
-                            : fields.Ask()
+                            : fields.Validate()
                     )
                     ?? (await registry.One(id) is not null ? Rulebook.Conflict : null)
                     ?? await CheckCover(id, node, cover)
@@ -132,7 +132,7 @@ public sealed class EnterpriseService(
         );
     }
 
-    public Task<OrganisationAnswer> Amend(Actor by, string id, AmendEnterprise asked)
+    public Task<OrganisationAnswer> Amend(Actor by, string id, AmendEnterprise request)
     {
         static Fields FieldsOf(AmendEnterprise it) =>
             Fields.Of(it.Name, it.Region, it.Industry, it.Staff) with
@@ -144,25 +144,25 @@ public sealed class EnterpriseService(
         return Change(
             by,
             id,
-            asked.RequestId,
+            request.RequestId,
             EnterpriseActions.Amend,
-            $"amend {id} {FieldsOf(asked)}",
+            $"amend {id} {FieldsOf(request)}",
             async (enterprise, change) =>
             {
-                var stored = asked with
+                var stored = request with
                 {
                     Name = enterprise.Name,
                     Region = enterprise.Region,
                     Industry = enterprise.Industry,
                     Staff = enterprise.Staff,
-                    Kind = asked.Kind is null ? null : enterprise.Kind,
-                    Large = asked.Large is null ? null : enterprise.Large,
+                    Kind = request.Kind is null ? null : enterprise.Kind,
+                    Large = request.Large is null ? null : enterprise.Large,
                 };
-                var clash = Edits.Merge(asked, stored, out var edit);
+                var clash = Edits.Merge(request, stored, out var edit);
                 var fields = FieldsOf(edit);
                 var isRenamed = (fields.Name, fields.Region) != (enterprise.Name, enterprise.Region);
                 var refusal = clash
-                    ?? fields.Ask()
+                    ?? fields.Validate()
                     ?? (isRenamed ? await CheckName(id, fields, enterprise.NodePath) : null);
                 return refusal is not null
                     ? refusal
@@ -182,23 +182,23 @@ public sealed class EnterpriseService(
         );
     }
 
-    public Task<OrganisationAnswer> Cover(Actor by, string id, CoverEnterprise asked) =>
+    public Task<OrganisationAnswer> Cover(Actor by, string id, CoverEnterprise request) =>
         Change(
             by,
             id,
-            asked.RequestId,
+            request.RequestId,
             EnterpriseActions.Cover,
-            $"cover {id} {asked.Node}{asked.Cover}",
+            $"cover {id} {request.Node}{request.Cover}",
             async (enterprise, change) =>
             {
-                if (await nodes.One(asked.Node) is not { } node)
+                if (await nodes.One(request.Node) is not { } node)
                 {
                     return Rulebook.NotFound;
                 }
 
                 var stays = node.Id == enterprise.Node;
-                var cover = asked.Cover ?? (stays ? enterprise.Cover : await UsualCover(id, enterprise.Name, node));
-                var refusal = TreeRules.AskBelow(by, node.Path)
+                var cover = request.Cover ?? (stays ? enterprise.Cover : await UsualCover(id, enterprise.Name, node));
+                var refusal = TreeRules.AuthorizeBelow(by, node.Path)
                     ?? (stays && cover == enterprise.Cover ? TreeRefusals.Same : await CheckCover(id, node, cover));
                 if (refusal is not null)
                 {
@@ -212,20 +212,20 @@ public sealed class EnterpriseService(
             }
         );
 
-    public Task<OrganisationAnswer> Declare(Actor by, string id, DeclareMember asked)
+    public Task<OrganisationAnswer> Declare(Actor by, string id, DeclareMember request)
     {
-        var name = PlainText.Clean(asked.Name);
+        var name = PlainText.Clean(request.Name);
         return Change(
             by,
             id,
-            asked.RequestId,
+            request.RequestId,
             EnterpriseActions.Declare,
-            $"declare {id} {asked.Category} {name}",
+            $"declare {id} {request.Category} {name}",
             async (enterprise, change) =>
             {
                 if (
-                    Texts.Required(() => asked.Name) is null
-                    || asked.Category is not { } category
+                    Texts.Required(() => request.Name) is null
+                    || request.Category is not { } category
                     || !Enum.IsDefined(category)
                     || category is Category.SeatHolder or Category.Guest or Category.Instructor
                 )
@@ -233,7 +233,7 @@ public sealed class EnterpriseService(
                     return Rulebook.Invalid;
                 }
 
-                var (member, refusal) = await Person(asked.Number, name);
+                var (member, refusal) = await Person(request.Number, name);
                 if (refusal is not null)
                 {
                     return refusal;
@@ -261,36 +261,36 @@ public sealed class EnterpriseService(
         );
     }
 
-    public Task<OrganisationAnswer> Withdraw(Actor by, string id, WithdrawMember asked) =>
+    public Task<OrganisationAnswer> Withdraw(Actor by, string id, WithdrawMember request) =>
         Change(
             by,
             id,
-            asked.RequestId,
+            request.RequestId,
             EnterpriseActions.Withdraw,
-            $"withdraw {id} {asked.Id}",
+            $"withdraw {id} {request.Id}",
             async (enterprise, change) =>
-                (await registry.Declared(id)).FirstOrDefault(d => d.Id == asked.Id) is not { } declared
+                (await registry.Declared(id)).FirstOrDefault(d => d.Id == request.Id) is not { } declared
                     ? Rulebook.NotFound
                     : TreeService
                         .Touch(enterprise.Node)
                         .Must(
-                            $"update enterprise_member set ended_at = {change.At} where id = {asked.Id} and ended_at is null"
+                            $"update enterprise_member set ended_at = {change.At} where id = {request.Id} and ended_at is null"
                         )
-                        .Answer(OrganisationAnswer.Text(asked.Id!))
-                        .Then(await guard.BeforeEnd(declared.Member, asked.OtherCause))
+                        .Answer(OrganisationAnswer.Text(request.Id!))
+                        .Then(await guard.BeforeEnd(declared.Member, request.OtherCause))
         );
 
-    public Task<OrganisationAnswer> Seat(Actor by, string id, GrantSeat asked)
+    public Task<OrganisationAnswer> Seat(Actor by, string id, GrantSeat request)
     {
-        var name = PlainText.Clean(asked.Name);
-        return Change(by, id, asked.RequestId, SeatActions.Grant, $"seat {id} {name}", async (enterprise, change) =>
+        var name = PlainText.Clean(request.Name);
+        return Change(by, id, request.RequestId, SeatActions.Grant, $"seat {id} {name}", async (enterprise, change) =>
         {
             if (enterprise.Cover == UnitCover.Own || enterprise.HolderId is not null)
             {
                 return enterprise.Cover == UnitCover.Own ? EnterpriseRefusals.HasBranch : EnterpriseRefusals.SeatTaken;
             }
 
-            var (member, refusal) = await Person(asked.Number, name);
+            var (member, refusal) = await Person(request.Number, name);
             if (refusal is not null || member is null)
             {
                 return refusal ?? EnterpriseRefusals.Member;
@@ -314,30 +314,30 @@ public sealed class EnterpriseService(
         });
     }
 
-    public Task<OrganisationAnswer> EndSeat(Actor by, string id, EndSeat asked) =>
-        Change(by, id, asked.RequestId, SeatActions.End, $"end-seat {id}", async (enterprise, change) =>
+    public Task<OrganisationAnswer> EndSeat(Actor by, string id, EndSeat request) =>
+        Change(by, id, request.RequestId, SeatActions.End, $"end-seat {id}", async (enterprise, change) =>
             enterprise.HolderId is null
                 ? EnterpriseRefusals.SeatNone
                 : Vacate(TreeService.Touch(enterprise.Seat, enterprise.HolderId), enterprise, change)
                     .Answer(OrganisationAnswer.Text(id))
         );
 
-    public Task<OrganisationAnswer> End(Actor by, string id, EndEnterprise asked) =>
+    public Task<OrganisationAnswer> End(Actor by, string id, EndEnterprise request) =>
         Change(
             by,
             id,
-            asked.RequestId,
+            request.RequestId,
             EnterpriseActions.End,
-            $"end {id} {asked.Into} {asked.To}",
+            $"end {id} {request.Into} {request.To}",
             async (enterprise, change) =>
             {
-                var (merged, staff) = (!string.IsNullOrEmpty(asked.Into), 0);
+                var (merged, staff) = (!string.IsNullOrEmpty(request.Into), 0);
                 if (merged)
                 {
                     if (
-                        asked.Into == id
-                        || await registry.One(asked.Into) is not { } into
-                        || TreeRules.AskBelow(by, into.NodePath) is not null
+                        request.Into == id
+                        || await registry.One(request.Into) is not { } into
+                        || TreeRules.AuthorizeBelow(by, into.NodePath) is not null
                     )
                     {
                         return Rulebook.NotFound;
@@ -357,9 +357,9 @@ public sealed class EnterpriseService(
 
                 // Its own organisation ends by the same rules as any other; without a target it stays, and so do its members.
                 var fold =
-                    string.IsNullOrEmpty(asked.To) ? new Changes().Answer(OrganisationAnswer.Text(id))
+                    string.IsNullOrEmpty(request.To) ? new Changes().Answer(OrganisationAnswer.Text(id))
                     : enterprise.Cover != UnitCover.Own ? TreeRefusals.Target
-                    : await tree.Fold(by, enterprise.Node, asked.To, "merged", change);
+                    : await tree.Fold(by, enterprise.Node, request.To, "merged", change);
                 if (fold.Refusal is not null)
                 {
                     return fold;
@@ -370,7 +370,7 @@ public sealed class EnterpriseService(
                     .Must(
                         $"""
                         update enterprise set state = {(merged ? EnterpriseState.Merged : EnterpriseState.Closed)},
-                            merged_into = nullif({asked.Into ?? ""}, ''), passed_staff = {staff}
+                            merged_into = nullif({request.Into ?? ""}, ''), passed_staff = {staff}
                         where id = {id}
                         """
                     );
@@ -378,13 +378,13 @@ public sealed class EnterpriseService(
                 {
                     // Namesakes are two people only if each is linked to a member of their own.
                     changes
-                        .Must($"update enterprise set staff = staff + {staff} where id = {asked.Into}")
+                        .Must($"update enterprise set staff = staff + {staff} where id = {request.Into}")
                         .May(
                             $"""
-                            update enterprise_member set enterprise = {asked.Into}, passed_from = {id}
+                            update enterprise_member set enterprise = {request.Into}, passed_from = {id}
                             where enterprise = {id} and ended_at is null and not exists (
                                 select 1 from enterprise_member d
-                                where d.enterprise = {asked.Into} and d.ended_at is null
+                                where d.enterprise = {request.Into} and d.ended_at is null
                                     and coalesce(d.member = enterprise_member.member, d.name = enterprise_member.name))
                             """
                         );
@@ -399,18 +399,18 @@ public sealed class EnterpriseService(
     /// Founds the organisation of an enterprise in one commit: the node, the cover, those of its people whom the officer may
     /// place, and the end of the seat.
     /// </summary>
-    public Task<OrganisationAnswer> Found(Actor by, FoundNode asked) => tree.Found(by, asked, async (node, change) =>
+    public Task<OrganisationAnswer> Found(Actor by, FoundNode request) => tree.Found(by, request, async (node, change) =>
         {
-            if (await registry.One(asked.Enterprise) is not { } enterprise)
+            if (await registry.One(request.Enterprise) is not { } enterprise)
             {
                 return Rulebook.NotFound;
             }
 
-            var cover = asked.Kind == NodeKind.JointBranch ? UnitCover.Joint : UnitCover.Own;
-            var refusal = TreeRules.AskBelow(by, enterprise.NodePath)
+            var cover = request.Kind == NodeKind.JointBranch ? UnitCover.Joint : UnitCover.Own;
+            var refusal = TreeRules.AuthorizeBelow(by, enterprise.NodePath)
                 ?? (
                     enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
-                    : asked.Kind
+                    : request.Kind
                         is not (NodeKind.Branch or NodeKind.JointBranch or NodeKind.GeneralBranch or NodeKind.Committee)
                         ? TreeRefusals.Kind
                     : enterprise.Cover == UnitCover.Own ? EnterpriseRefusals.HasBranch
@@ -477,7 +477,7 @@ public sealed class EnterpriseService(
             && await organisation.Standing(holder, default) is { } head
             && Rights.IsPartyMember(head.Category)
             && await organisation.Actor(holder, default) is { } there
-            && TreeRules.AskBelow(by, there.Path) is null
+            && TreeRules.AuthorizeBelow(by, there.Path) is null
         )
         {
             movers.Add(head);
@@ -496,7 +496,7 @@ public sealed class EnterpriseService(
     ) => tree.Run(by, request, action, subject, async change => await registry.One(id) is not { } enterprise
             || !Rights.IsOfficerOf(by, enterprise.NodePath)
                 ? Rulebook.NotFound
-            : TreeRules.AskBelow(by, enterprise.NodePath) is { } refusal ? refusal
+            : TreeRules.AuthorizeBelow(by, enterprise.NodePath) is { } refusal ? refusal
             : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
             : await decide(enterprise, change));
 
@@ -594,7 +594,7 @@ public sealed class EnterpriseService(
         public static Fields Of(string? name, string? region, string? industry, int? staff) =>
             new(PlainText.Clean(name), PlainText.Clean(region), PlainText.Clean(industry), staff ?? 0);
 
-        public Refusal? Ask() =>
+        public Refusal? Validate() =>
             !Enum.IsDefined(Kind ?? UnitKind.Company) ? Rulebook.Invalid
             : PlainText.CodePoints(Name) is 0 or > RosterPath.MaxName ? EnterpriseRefusals.Name
             : PlainText.CodePoints(Region) > MaxField

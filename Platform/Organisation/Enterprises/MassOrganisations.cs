@@ -27,27 +27,27 @@ public sealed class MassOrganisations(
 {
     private static readonly DateOnly Earliest = new(1921, 1, 1);
 
-    public Task<Refusal?> Set(Actor by, string id, SetMassOrganisation asked) =>
-        commands.Run(by.Member, asked.RequestId, $"mass {id} {asked.Kind} {asked.FoundedOn:O}", async now =>
+    public Task<Refusal?> Set(Actor by, string id, SetMassOrganisation request) =>
+        commands.Run(by.Member, request.RequestId, $"mass {id} {request.Kind} {request.FoundedOn:O}", async now =>
         {
             if (
                 await registry.One(id) is not { } enterprise
-                || Rights.AskPersonnel(by, enterprise.NodePath) is not null
+                || Rights.AuthorizePersonnel(by, enterprise.NodePath) is not null
             )
             {
                 return Rulebook.NotFound;
             }
 
             var changes = new Changes()
-                .Audit(EnterpriseActions.Mass, id, $"{asked.Kind} {asked.FoundedOn:O}")
+                .Audit(EnterpriseActions.Mass, id, $"{request.Kind} {request.FoundedOn:O}")
                 .TellPage(enterprise.Node, "coverage", id);
             return enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
-                : asked.Kind is not { } kind
+                : request.Kind is not { } kind
                 || !Enum.IsDefined(kind)
-                || asked.FoundedOn < Earliest
-                || asked.FoundedOn > calendar.DateOf(now)
+                || request.FoundedOn < Earliest
+                || request.FoundedOn > calendar.DateOf(now)
                     ? EnterpriseRefusals.MassFounded
-                : asked.FoundedOn is not { } day
+                : request.FoundedOn is not { } day
                     ? changes.May($"delete from mass_organisation where enterprise = {id} and kind = {kind}")
                 : (await Of(id)).Any(it => it.Kind == kind) ? EnterpriseRefusals.MassEntered
                 : changes.Must(Founded(id, kind, day, by.Member, now));

@@ -41,17 +41,17 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Name
         ];
 
     /// <param name="node">One whose files the officer keeps.</param>
-    public Task<Refusal?> Decide(Actor by, NodeRow node, DecideClaims asked) =>
-        commands.Run(by.Member, asked.RequestId, $"claims {node.Id}", async now =>
+    public Task<Refusal?> Decide(Actor by, NodeRow node, DecideClaims request) =>
+        commands.Run(by.Member, request.RequestId, $"claims {node.Id}", async now =>
         {
-            if (asked is not { Claims.Length: > 0 and <= AtOnce, Confirm: { } confirm })
+            if (request is not { Claims.Length: > 0 and <= AtOnce, Confirm: { } confirm })
             {
                 return Rulebook.Invalid;
             }
 
-            var chosen = (await Judged(by, node.Path, now)).FindAll(it => asked.Claims.Contains(it.Claim.Id));
+            var chosen = (await Judged(by, node.Path, now)).FindAll(it => request.Claims.Contains(it.Claim.Id));
             return
-                chosen.Count < asked.Claims.Distinct().Count()
+                chosen.Count < request.Claims.Distinct().Count()
                 || (confirm && !chosen.TrueForAll(static it => it.MayBeConfirmed))
                 ? InvitationRefusals.Claim
                 : chosen.Aggregate(await news.Around(node.Path), (all, it) =>

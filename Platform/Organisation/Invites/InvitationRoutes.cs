@@ -71,7 +71,7 @@ public sealed class InvitationRoutes : IRoutes
         var own = people
             .Take(Slips.AtOnce)
             .ToLookup(it =>
-                !officers.TryGetValue(it.Member, out var officer) || AccountRules.AskCode(by, officer) is null
+                !officers.TryGetValue(it.Member, out var officer) || AccountRules.AuthorizeCode(by, officer) is null
             );
         return new InviteesView(
             [.. own[true]],
@@ -83,7 +83,7 @@ public sealed class InvitationRoutes : IRoutes
 
     private static async Task<Answer<SlipsView>> Issue(
         string id,
-        SlipsRequest asked,
+        SlipsRequest request,
         Acting by,
         NodeDoor door,
         Slips slips,
@@ -93,7 +93,7 @@ public sealed class InvitationRoutes : IRoutes
         var (refusal, node) = await OpenAsync(door, id, by, cancellation);
         if (
             node is null
-            || asked.Members is not { Length: > 0 and <= Slips.AtOnce } members
+            || request.Members is not { Length: > 0 and <= Slips.AtOnce } members
             || members.Any(string.IsNullOrEmpty)
         )
         {
@@ -109,7 +109,7 @@ public sealed class InvitationRoutes : IRoutes
 
     private static async Task<Answer<GroupCode>> Code(
         string id,
-        GroupCodeRequest asked,
+        GroupCodeRequest request,
         Acting by,
         NodeDoor door,
         GroupCodes codes,
@@ -117,12 +117,12 @@ public sealed class InvitationRoutes : IRoutes
     )
     {
         var (refusal, node) = await OpenAsync(door, id, by, cancellation);
-        return node is null ? refusal! : Answers.Either(await codes.Show(by, node.Id, asked.Renew));
+        return node is null ? refusal! : Answers.Either(await codes.Show(by, node.Id, request.Renew));
     }
 
     private static async Task<Answer> Decide(
         string id,
-        DecideClaims asked,
+        DecideClaims request,
         Acting by,
         NodeDoor door,
         ClaimDesk claims,
@@ -130,7 +130,7 @@ public sealed class InvitationRoutes : IRoutes
     )
     {
         var (refusal, node) = await OpenAsync(door, id, by, cancellation);
-        return Answers.Done(node is null ? refusal : await claims.Decide(by, node, asked));
+        return Answers.Done(node is null ? refusal : await claims.Decide(by, node, request));
     }
 
     private static async Task<(Refusal? Refusal, NodeRow? Node)> OpenAsync(
@@ -140,6 +140,6 @@ public sealed class InvitationRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         await door.OpenAsync(id, by, cancellation) is not { Node: var node } ? (Rulebook.NotFound, null)
-        : Rights.AskPersonnel(by, node.Path) is { } refusal ? (refusal, null)
+        : Rights.AuthorizePersonnel(by, node.Path) is { } refusal ? (refusal, null)
         : (null, node);
 }

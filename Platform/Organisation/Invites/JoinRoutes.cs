@@ -23,16 +23,16 @@ public sealed class JoinRoutes : IRoutes
     }
 
     private static async Task<Answer<InvitedView>> Slip(
-        InvitationRequest asked,
+        InvitationRequest request,
         Slips slips,
         InvitationQueries queries
     ) =>
-        await slips.Find(asked.Code ?? "") is { } holder
+        await slips.Find(request.Code ?? "") is { } holder
             ? new InvitedView(holder.Member.Name, holder.Branch, await queries.HasOwnPhone(holder.Member.Member))
             : InvitationRefusals.Slip;
 
     private static async Task<Answer<MeView>> Accept(
-        AcceptSlipRequest asked,
+        AcceptSlipRequest request,
         HttpContext context,
         Slips slips,
         MemberQueries members,
@@ -42,53 +42,53 @@ public sealed class JoinRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await slips.Find(asked.Code ?? "") is not { Member.Member: var member } holder)
+        if (await slips.Find(request.Code ?? "") is not { Member.Member: var member } holder)
         {
             return InvitationRefusals.Slip;
         }
 
         var profile = await members.Profile(member, cancellation);
-        var (refused, hash) = await passwords.HashAsync(context, asked.Password, (policy, password) =>
+        var (refused, hash) = await passwords.HashAsync(context, request.Password, (policy, password) =>
             policy.Advise(password, profile)
         );
         return refused is not null ? refused
             : await slips.Accept(holder, hash) is { } refusal ? refusal
-            : await me.AnswerAsync(await desk.AdmitAsync(context, member, hash, asked.Device), cancellation);
+            : await me.AnswerAsync(await desk.AdmitAsync(context, member, hash, request.Device), cancellation);
     }
 
-    private static async Task<Answer<InvitingView>> Group(InvitationRequest asked, GroupCodes codes) =>
-        await codes.Find(asked.Code) is { } node ? new InvitingView(node.Name) : InvitationRefusals.Group;
+    private static async Task<Answer<InvitingView>> Group(InvitationRequest request, GroupCodes codes) =>
+        await codes.Find(request.Code) is { } node ? new InvitingView(node.Name) : InvitationRefusals.Group;
 
     private static async Task<Answer<OwnClaim>> Claim(
-        ClaimRequest asked,
+        ClaimRequest request,
         HttpContext context,
         GroupCodes codes,
         Claims claims,
         FirstPasswords passwords
     )
     {
-        if (await codes.Find(asked.Code) is not { } node)
+        if (await codes.Find(request.Code) is not { } node)
         {
             return InvitationRefusals.Group;
         }
 
-        if (asked.Ticket is not { Length: >= MinTicket and <= MaxTicket } ticket)
+        if (request.Ticket is not { Length: >= MinTicket and <= MaxTicket } ticket)
         {
             return Rulebook.Invalid;
         }
 
-        if (RosterWords.ToName(Texts.Required(() => asked.Name) ?? "") is not { Length: > 0 } name)
+        if (RosterWords.ToName(Texts.Required(() => request.Name) ?? "") is not { Length: > 0 } name)
         {
             return InvitationRefusals.Name;
         }
 
-        if (RosterWords.ToTypedPhone(asked.Phone) is not { } phone)
+        if (RosterWords.ToTypedPhone(request.Phone) is not { } phone)
         {
             return Rulebook.PhoneShape;
         }
 
         // Judged by what was typed: advice that came from the roster would tell who is on it.
-        var (refused, hash) = await passwords.HashAsync(context, asked.Password, (policy, password) =>
+        var (refused, hash) = await passwords.HashAsync(context, request.Password, (policy, password) =>
             policy.AdviseStranger(password, name, phone)
         );
         return refused is not null ? refused
@@ -100,7 +100,7 @@ public sealed class JoinRoutes : IRoutes
     /// A hall full of people may wait behind one address and ask every few seconds, so each claim has a limit of its own.
     /// </summary>
     private static async Task<Answer<OwnClaim>> Status(
-        TicketRequest asked,
+        TicketRequest request,
         HttpContext context,
         Claims claims,
         Throttle throttle
@@ -112,23 +112,23 @@ public sealed class JoinRoutes : IRoutes
             return Answers.Refused(Rulebook.TooMany);
         }
 
-        var claim = await claims.Find(asked.Ticket ?? "");
-        return throttle.Allows(claim is null ? address : $"claim {asked.Ticket}")
+        var claim = await claims.Find(request.Ticket ?? "");
+        return throttle.Allows(claim is null ? address : $"claim {request.Ticket}")
             ? Answers.Found(claim)
             : Answers.Refused(Rulebook.TooMany);
     }
 
     private static async Task<Answer<MeView>> Enter(
-        TicketRequest asked,
+        TicketRequest request,
         HttpContext context,
         Claims claims,
         SignInDesk desk,
         MeReader me,
         CancellationToken cancellation
     ) =>
-        await claims.Spend(asked.Ticket ?? "") is { } opened
+        await claims.Spend(request.Ticket ?? "") is { } opened
             ? await me.AnswerAsync(
-                await desk.AdmitAsync(context, opened.Member, opened.Hash, asked.Device),
+                await desk.AdmitAsync(context, opened.Member, opened.Hash, request.Device),
                 cancellation
             )
             : Rulebook.NotFound;

@@ -32,7 +32,7 @@ public sealed class Slips(
         var (members, until) = (await organisation.Actors(ids, default), clock.Now() + AccountLimits.CodeLife);
         var refusal = ids.Select(id =>
                 members.TryGetValue(id, out var it) && it.Path.StartsWith(node.Path, StringComparison.Ordinal)
-                    ? AccountRules.AskCode(by, it)
+                    ? AccountRules.AuthorizeCode(by, it)
                     : Rulebook.NotFound
             )
             .FirstOrDefault(static it => it is not null);
@@ -67,7 +67,7 @@ public sealed class Slips(
             slip is not null
             && await organisation.Actor(slip.Member, default) is { } member
             && await organisation.Actor(slip.IssuedBy, default) is { } issuer
-            && AccountRules.AskCode(issuer, member) is null
+            && AccountRules.AuthorizeCode(issuer, member) is null
             ? new SlipHolder(slip.Id, member, slip.Branch, issuer.Member)
             : null;
     }

@@ -14,13 +14,13 @@ public sealed class KeptColumnRoutes : IRoutes
         api.MapLazyGet("/members/{id}/columns", Read).Shows(Shown.Roster, MemberActions.Look, "file");
         api.MapLazyPost(
             "/members/{id}/columns",
-            async (string id, CorrectKeptValue asked, Acting by, KeptColumnService columns) =>
-                Answers.Done(await columns.CorrectValue(by, id, asked))
+            async (string id, CorrectKeptValue request, Acting by, KeptColumnService columns) =>
+                Answers.Done(await columns.CorrectValue(by, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/columns",
-            async (string id, CorrectKeptColumn asked, Acting by, KeptColumnService columns) =>
-                Answers.Done(await columns.CorrectColumn(by, id, asked))
+            async (string id, CorrectKeptColumn request, Acting by, KeptColumnService columns) =>
+                Answers.Done(await columns.CorrectColumn(by, id, request))
         );
     }
 

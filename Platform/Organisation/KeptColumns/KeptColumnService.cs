@@ -68,16 +68,16 @@ public sealed class KeptColumnService(
         return new KeptColumnsView(values, top is null ? null : new KeptColumnsKeeper(top.Id, top.Name));
     }
 
-    public Task<Refusal?> CorrectValue(Actor by, string id, CorrectKeptValue asked) =>
-        commands.Run(by.Member, asked.RequestId, $"kept-value {id}", async _ =>
+    public Task<Refusal?> CorrectValue(Actor by, string id, CorrectKeptValue request) =>
+        commands.Run(by.Member, request.RequestId, $"kept-value {id}", async _ =>
         {
             if (await organisation.Actor(id, default) is not { } member || !await Keeps(by, member))
             {
                 return Rulebook.NotFound;
             }
 
-            var (heading, text) = (PlainText.Clean(asked.Heading), PlainText.Clean(asked.Text));
-            if ((asked.Text is null ? Rulebook.Invalid : AskText(text, KeptValue.MaxText)) is { } refusal)
+            var (heading, text) = (PlainText.Clean(request.Heading), PlainText.Clean(request.Text));
+            if ((request.Text is null ? Rulebook.Invalid : ValidateText(text, KeptValue.MaxText)) is { } refusal)
             {
                 return refusal;
             }
@@ -88,7 +88,7 @@ public sealed class KeptColumnService(
                 return KeptColumnRefusals.Gone;
             }
 
-            if (Edits.Merge(asked, asked with { Text = stored }, out var edit) is not null)
+            if (Edits.Merge(request, request with { Text = stored }, out var edit) is not null)
             {
                 // Without the stored value, because a look at a person's file is audited.
                 return Rulebook.EditClash;
@@ -105,16 +105,16 @@ public sealed class KeptColumnService(
         });
 
     /// <summary>For everybody at and below the organisation.</summary>
-    public Task<Refusal?> CorrectColumn(Actor by, string id, CorrectKeptColumn asked) =>
-        commands.Run(by.Member, asked.RequestId, $"kept-column {id}", async _ =>
+    public Task<Refusal?> CorrectColumn(Actor by, string id, CorrectKeptColumn request) =>
+        commands.Run(by.Member, request.RequestId, $"kept-column {id}", async _ =>
         {
-            if (await organisation.Node(id, default) is not { } node || DataRights.AskRolls(by, node.Path) is not null)
+            if (await organisation.Node(id, default) is not { } node || DataRights.AuthorizeRolls(by, node.Path) is not null)
             {
                 return Rulebook.NotFound;
             }
 
-            var (heading, renamed) = (PlainText.Clean(asked.Heading), PlainText.Clean(asked.NewHeading));
-            if ((asked.NewHeading is null ? Rulebook.Invalid : AskText(renamed, KeptValue.MaxHeading)) is { } refusal)
+            var (heading, renamed) = (PlainText.Clean(request.Heading), PlainText.Clean(request.NewHeading));
+            if ((request.NewHeading is null ? Rulebook.Invalid : ValidateText(renamed, KeptValue.MaxHeading)) is { } refusal)
             {
                 return refusal;
             }
@@ -136,7 +136,7 @@ public sealed class KeptColumnService(
                     .Audit(KeptColumnActions.RenameColumn, id);
         });
 
-    private static Refusal? AskText(string text, int max) =>
+    private static Refusal? ValidateText(string text, int max) =>
         PlainText.CodePoints(text) > max ? KeptColumnRefusals.Length
         : IdentityCard.IsIn(text) ? KeptColumnRefusals.IdentityCard
         : null;
@@ -145,7 +145,7 @@ public sealed class KeptColumnService(
         await database.First<string>($"select member from member_column where {which} limit 1") is not null;
 
     private async Task<bool> Keeps(Actor by, Actor member) =>
-        DataRights.AskRolls(by, member.Path) is null && await names.Shows(by, member.Member);
+        DataRights.AuthorizeRolls(by, member.Path) is null && await names.Shows(by, member.Member);
 }
 
 /// <summary>Audit action names. They are stored: never rename one.</summary>

@@ -31,20 +31,20 @@ public sealed class BirthdayRoutes : IRoutes
                         return month is < 1 or > 12 ? Rulebook.Invalid : Rulebook.NotFound;
                     }
 
-                    if (Rights.AskPersonnel(by, place.Node.Path) is { } refusal)
+                    if (Rights.AuthorizePersonnel(by, place.Node.Path) is { } refusal)
                     {
                         return refusal;
                     }
 
                     // Asked in December, January means next January.
-                    var asked = new DateOnly(
+                    var requested = new DateOnly(
                         month < today.Month - 6 ? today.Year + 1 : today.Year,
                         month ?? today.Month,
                         1
                     );
-                    var rows = await birthdays.In(place.Node.Path, asked, cancellation);
+                    var rows = await birthdays.In(place.Node.Path, requested, cancellation);
                     return new BirthdaysView(
-                        asked.Month,
+                        requested.Month,
                         [.. rows.Take(BirthdayQueries.Max)],
                         rows.Count > BirthdayQueries.Max
                     );

@@ -27,7 +27,7 @@ public sealed class CodeRoutes : IRoutes
             return Answers.Refused(Rulebook.NotFound);
         }
 
-        if (AccountRules.AskCode(by, member) is { } refusal)
+        if (AccountRules.AuthorizeCode(by, member) is { } refusal)
         {
             return Answers.Refused(refusal);
         }

@@ -22,25 +22,25 @@ public sealed class OwnStateRoutes : IRoutes
             .GuardsPrivateTexts();
         api.MapLazyPost(
             "/me/own/drafts",
-            async Task<Answer> (OwnDraftRequest asked, HttpContext context, IGrainFactory grains) =>
-                Shape.Id(asked.Place)
-                    ? Answers.Done(await Of(context, grains).Draft(asked.Place, Shape.Short(asked.Text)))
+            async Task<Answer> (OwnDraftRequest request, HttpContext context, IGrainFactory grains) =>
+                Shape.Id(request.Place)
+                    ? Answers.Done(await Of(context, grains).Draft(request.Place, Shape.Short(request.Text)))
                     : Rulebook.Invalid
         );
         api.MapLazyPost(
             "/me/own/muted",
-            async Task<Answer> (OwnMuteRequest asked, HttpContext context, IGrainFactory grains) =>
-                Shape.Id(asked.Place) && asked.Muted is { } muted
-                    ? Answers.Done(await Of(context, grains).Mute(asked.Place, muted))
+            async Task<Answer> (OwnMuteRequest request, HttpContext context, IGrainFactory grains) =>
+                Shape.Id(request.Place) && request.Muted is { } muted
+                    ? Answers.Done(await Of(context, grains).Mute(request.Place, muted))
                     : Rulebook.Invalid
         );
         api.MapLazyPost("/me/own/read", Mark);
         // What is seen only grows, so a position that can never be reached would stay for good.
         api.MapLazyPost(
             "/me/own/seen",
-            async Task<Answer> (OwnSeenRequest asked, HttpContext context, IGrainFactory grains) =>
-                asked.Points is >= 0 and <= MaxPoints
-                    ? Answers.Done(await Of(context, grains).See(asked.Points))
+            async Task<Answer> (OwnSeenRequest request, HttpContext context, IGrainFactory grains) =>
+                request.Points is >= 0 and <= MaxPoints
+                    ? Answers.Done(await Of(context, grains).See(request.Points))
                     : Rulebook.Invalid
         );
     }

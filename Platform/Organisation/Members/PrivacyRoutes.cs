@@ -13,8 +13,8 @@ public sealed class PrivacyRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/me/privacy", Read).Shows(Shown.Drafts).GuardsPrivateTexts();
-        api.MapLazyPost("/me/privacy", async (SetPrivacy asked, HttpContext context, PrivacyService privacy) =>
-            Answers.Done(await privacy.Set(context.User.Member(), asked))
+        api.MapLazyPost("/me/privacy", async (SetPrivacy request, HttpContext context, PrivacyService privacy) =>
+            Answers.Done(await privacy.Set(context.User.Member(), request))
         );
         api.MapLazyGet("/nodes/{id}/members", Members).Shows(Shown.Roster, MemberActions.Look, "names");
     }
@@ -54,7 +54,7 @@ public sealed class PrivacyRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        var files = DataRights.AskRolls(place.Actor, place.Node.Path) is null;
+        var files = DataRights.AuthorizeRolls(place.Actor, place.Node.Path) is null;
         showing.LookAt(files ? [id] : []);
 
         // People of one branch see each other, whichever 党小组 they are in.

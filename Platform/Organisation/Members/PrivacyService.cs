@@ -10,9 +10,9 @@ public sealed record SetPrivacy(string? RequestId, Audience? Audience, [Text(40)
 public sealed class PrivacyService(CommandRunner commands, HubDatabase database, UnconfirmedAccounts accounts)
     : IFeature
 {
-    public Task<Refusal?> Set(string member, SetPrivacy asked) =>
-        commands.Run(member, asked.RequestId, "privacy", async now =>
-            await CheckAccount(member) ?? Decide(member, asked, now)
+    public Task<Refusal?> Set(string member, SetPrivacy request) =>
+        commands.Run(member, request.RequestId, "privacy", async now =>
+            await CheckAccount(member) ?? Decide(member, request, now)
         );
 
     public async Task<PrivacySettings> OfAsync(string member, CancellationToken cancellation = default) =>
@@ -42,10 +42,10 @@ public sealed class PrivacyService(CommandRunner commands, HubDatabase database,
         );
 
     // The audit says that the settings changed, never whom they name.
-    private static Changes Decide(string member, SetPrivacy asked, DateTimeOffset now)
+    private static Changes Decide(string member, SetPrivacy request, DateTimeOffset now)
     {
         if (
-            asked is not { Audience: { } audience, Conflicts: { } typed }
+            request is not { Audience: { } audience, Conflicts: { } typed }
             || !Enum.IsDefined(audience)
             || typed.Contains(null)
         )
@@ -54,7 +54,7 @@ public sealed class PrivacyService(CommandRunner commands, HubDatabase database,
         }
 
         if (
-            Texts.Each(() => asked.Conflicts)?.Distinct().ToArray()
+            Texts.Each(() => request.Conflicts)?.Distinct().ToArray()
             is not { Length: <= PrivacySettings.MaxConflicts } names
         )
         {

@@ -21,7 +21,7 @@ public sealed class Dismissals(HubDatabase database, IOrganisationStore organisa
         );
 
     public Task<bool> MayWithdraw(Actor officer, Decision decision, NodeKind kind, string path) =>
-        Task.FromResult(Rights.AskAppoint(officer, Enum.Parse<Role>(decision.What), kind, path) is null);
+        Task.FromResult(Rights.AuthorizeAppoint(officer, Enum.Parse<Role>(decision.What), kind, path) is null);
 
     public async Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now)
     {
@@ -57,7 +57,7 @@ public sealed class Dismissals(HubDatabase database, IOrganisationStore organisa
             ) == 0;
         return
             !isFree
-            || OfficeRules.AskHolder(reviewer, role, node.Kind, node.Path, member.Category, member.Relation, isInReach)
+            || OfficeRules.AuthorizeHolder(reviewer, role, node.Kind, node.Path, member.Category, member.Relation, isInReach)
                 is not null
             ? Rulebook.AppealUndo
             : Tell(node.Id, member.Member)

@@ -12,18 +12,18 @@ public sealed class OfficeRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/nodes/{id}/offices", Read).Shows(Shown.Office);
-        api.MapLazyPost("/nodes/{id}/offices", async (string id, Appoint asked, Acting by, OfficeService offices) =>
-            Answers.Done(await offices.Appoint(by, id, asked))
+        api.MapLazyPost("/nodes/{id}/offices", async (string id, Appoint request, Acting by, OfficeService offices) =>
+            Answers.Done(await offices.Appoint(by, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/offices/end",
-            async (string id, EndOffice asked, Acting by, OfficeService offices) =>
-                Answers.Done(await offices.End(by, id, asked))
+            async (string id, EndOffice request, Acting by, OfficeService offices) =>
+                Answers.Done(await offices.End(by, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/offices/term",
-            async (string id, CorrectTerm asked, Acting by, TermCorrections terms) =>
-                Answers.Done(await terms.Correct(by, id, asked))
+            async (string id, CorrectTerm request, Acting by, TermCorrections terms) =>
+                Answers.Done(await terms.Correct(by, id, request))
         );
         api.MapLazyGet("/offices/due", Due).Shows(Shown.Office);
         api.MapLazyGet("/desk/nodes", Nodes);
@@ -51,10 +51,10 @@ public sealed class OfficeRoutes : IRoutes
                 .Where(role =>
                     place.Node.EndedAt is null
                     && OfficeRules.Has(place.Node.Kind, role)
-                    && Rights.AskAppoint(place.Actor, role, place.Node.Kind, place.Node.Path) is null
+                    && Rights.AuthorizeAppoint(place.Actor, role, place.Node.Kind, place.Node.Path) is null
                 ),
         ];
-        var files = Rights.AskPersonnel(place.Actor, place.Node.Path) is null;
+        var files = Rights.AuthorizePersonnel(place.Actor, place.Node.Path) is null;
         var reach = OfficeRules.Reach(place.Actor, place.Node.Path);
         return Answers.Ok(
             new OfficesView(
@@ -99,7 +99,7 @@ public sealed class OfficeRoutes : IRoutes
         NodeQueries pages,
         CancellationToken cancellation
     ) =>
-        DeskScope.NodesOf(by, DataRights.AskRolls) is { Length: > 0 } nodes
+        DeskScope.NodesOf(by, DataRights.AuthorizeRolls) is { Length: > 0 } nodes
             ? Answers.Ok<DeskNodeView[]>([
                 .. (await pages.WithBelow(nodes, cancellation))
                     .OrderBy(n => nodes.Contains(n.Id) ? "" : UnitOrder.KeyOf(n.Name), StringComparer.Ordinal)

@@ -4,25 +4,25 @@ namespace Platform.Organisation;
 public static class OfficeRules
 {
     /// <summary>Null: the appointment is in order.</summary>
-    public static Refusal? Ask(Actor by, Appoint asked, NodeRow? node, Actor? holder, IReadOnlyList<OfficeLine> running)
+    public static Refusal? Validate(Actor by, Appoint request, NodeRow? node, Actor? holder, IReadOnlyList<OfficeLine> running)
     {
-        if (asked.Role is not { } role || string.IsNullOrEmpty(asked.Member))
+        if (request.Role is not { } role || string.IsNullOrEmpty(request.Member))
         {
             return Rulebook.Invalid;
         }
 
-        if (node is null || (Rights.AskAppoint(by, role, node.Kind, node.Path) is not null && !IsThere(by, node)))
+        if (node is null || (Rights.AuthorizeAppoint(by, role, node.Kind, node.Path) is not null && !IsThere(by, node)))
         {
             return Rulebook.NotFound;
         }
 
-        return Rights.AskAppoint(by, role, node.Kind, node.Path)
+        return Rights.AuthorizeAppoint(by, role, node.Kind, node.Path)
             ?? (
                 !Has(node.Kind, role) ? OfficeRefusals.Role
-                : asked.Years is < OfficeService.MinYears or > OfficeService.MaxYears ? OfficeRefusals.Term
+                : request.Years is < OfficeService.MinYears or > OfficeService.MaxYears ? OfficeRefusals.Term
                 : holder is null ? Rulebook.NotFound
                 : Approval.Bars(by, holder.Member) ? OfficeRefusals.Self
-                : AskHolder(
+                : AuthorizeHolder(
                     by,
                     role,
                     node.Kind,
@@ -33,8 +33,8 @@ public static class OfficeRules
                 )
                     ?? (
                         running.Any(o => o.Role == role && o.Member == holder.Member) ? OfficeRefusals.Held
-                        : AskSeat(asked, running) is { } taken ? taken
-                        : Texts.Read(() => asked.Reason, required: Rights.IsElected(role, node.Kind)) is null
+                        : ValidateSeat(request, running) is { } taken ? taken
+                        : Texts.Read(() => request.Reason, required: Rights.IsElected(role, node.Kind)) is null
                             ? OfficeRefusals.Elected
                         : null
                     )
@@ -45,7 +45,7 @@ public static class OfficeRules
     /// Null: the officer may give this post of a node to somebody new in this standing, whose roster is the node's or
     /// one below it.
     /// </summary>
-    public static Refusal? AskPost(
+    public static Refusal? AuthorizePost(
         Actor by,
         Role role,
         NodeKind kind,
@@ -53,31 +53,31 @@ public static class OfficeRules
         Category category,
         Relation relation
     ) =>
-        Rights.AskAppoint(by, role, kind, nodePath)
+        Rights.AuthorizeAppoint(by, role, kind, nodePath)
         ?? (
             Has(kind, role)
-                ? AskHolder(by, role, kind, nodePath, category, relation, isInReach: true)
+                ? AuthorizeHolder(by, role, kind, nodePath, category, relation, isInReach: true)
                 : OfficeRefusals.Role
         );
 
     /// <summary>Null: the post may be ended by this person, its holder or who may appoint to it.</summary>
     /// <param name="running">The post, if it runs.</param>
-    public static Refusal? AskEnd(Actor by, EndOffice asked, NodeRow? node, OfficeLine? running)
+    public static Refusal? ValidateEnd(Actor by, EndOffice request, NodeRow? node, OfficeLine? running)
     {
-        if (asked.Role is not { } role || string.IsNullOrEmpty(asked.Member))
+        if (request.Role is not { } role || string.IsNullOrEmpty(request.Member))
         {
             return Rulebook.Invalid;
         }
 
-        var own = by.Member == asked.Member;
+        var own = by.Member == request.Member;
         return node is null ? Rulebook.NotFound
-            : !own && Rights.AskAppoint(by, role, node.Kind, node.Path) is { } notYours
+            : !own && Rights.AuthorizeAppoint(by, role, node.Kind, node.Path) is { } notYours
                 ? IsThere(by, node) ? notYours
                     : Rulebook.NotFound
             : running is null
                 ? own && !Rights.Belongs(by, node.Path) ? Rulebook.NotFound
                     : OfficeRefusals.Ended
-            : Texts.Read(() => asked.Reason, required: !own) is null ? OfficeRefusals.Reason
+            : Texts.Read(() => request.Reason, required: !own) is null ? OfficeRefusals.Reason
             : null;
     }
 
@@ -92,17 +92,17 @@ public static class OfficeRules
         ?? nodePath;
 
     /// <summary>Null: a term that began on that day is running today.</summary>
-    public static Refusal? AskStart(DateOnly beganOn, int years, DateOnly today) =>
+    public static Refusal? ValidateStart(DateOnly beganOn, int years, DateOnly today) =>
         beganOn > today ? OfficeRefusals.StartAhead
         : beganOn.AddYears(years) <= today ? OfficeRefusals.StartOver
         : null;
 
     // Whoever replaces a secretary names them, so that a stale page cannot dismiss their successor.
-    private static Refusal? AskSeat(Appoint asked, IReadOnlyList<OfficeLine> running)
+    private static Refusal? ValidateSeat(Appoint request, IReadOnlyList<OfficeLine> running)
     {
-        var holder = running.FirstOrDefault(o => o.Role == Role.Secretary && asked.Role == Role.Secretary)?.Member;
-        return holder == asked.Replaces ? null
-            : asked.Replaces is null ? OfficeRefusals.Secretary
+        var holder = running.FirstOrDefault(o => o.Role == Role.Secretary && request.Role == Role.Secretary)?.Member;
+        return holder == request.Replaces ? null
+            : request.Replaces is null ? OfficeRefusals.Secretary
             : OfficeRefusals.Replaced;
     }
 
@@ -112,7 +112,7 @@ public static class OfficeRules
 
     // Committee posts take the right to stand for election, which hangs on the formal relation; posts of work do not. But
     // a branch brings in guests itself: if it gave them posts too, one officer could be two wherever two have to agree.
-    internal static Refusal? AskHolder(
+    internal static Refusal? AuthorizeHolder(
         Actor by,
         Role role,
         NodeKind kind,
@@ -126,9 +126,9 @@ public static class OfficeRules
         : role != Role.Instructor && !isInReach ? OfficeRefusals.Place
         : Rights.IsPostOfWork(role)
             ? relation == Relation.Registered ? null
-                : DataRights.AskStanding(by, kind, nodePath) is null ? null
+                : DataRights.AuthorizeStanding(by, kind, nodePath) is null ? null
                 : OfficeRefusals.Confirmed
-        : Rights.Ask(category, relation, Right.Stand);
+        : Rights.Authorize(category, relation, Right.Stand);
 
     public static bool Has(NodeKind kind, Role role) =>
         Enum.IsDefined(role)

@@ -83,54 +83,54 @@ public sealed class OfficeService(
 
     public Job Job { get; } = new("terms-of-office", "登记任期届满", "Record expired terms of office");
 
-    public Task<Refusal?> Appoint(Actor by, string node, Appoint asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{node}/{asked.Role}/{asked.Member}", now =>
-            Appointment(by, node, asked, now)
+    public Task<Refusal?> Appoint(Actor by, string node, Appoint request) =>
+        commands.Run(by.Member, request.RequestId, $"{node}/{request.Role}/{request.Member}", now =>
+            Appointment(by, node, request, now)
         );
 
-    public async Task<Changes> Appointment(Actor by, string node, Appoint asked, DateTimeOffset now)
+    public async Task<Changes> Appointment(Actor by, string node, Appoint request, DateTimeOffset now)
     {
         var place = await organisation.Node(node, default);
-        var holder = await organisation.Actor(asked.Member ?? "", default);
+        var holder = await organisation.Actor(request.Member ?? "", default);
         var running = await Running(node, now);
-        var refusal = OfficeRules.Ask(by, asked, place, holder, running)
-            ?? (asked.BeganOn is { } day ? OfficeRules.AskStart(day, asked.Years, calendar.DateOf(now)) : null);
+        var refusal = OfficeRules.Validate(by, request, place, holder, running)
+            ?? (request.BeganOn is { } day ? OfficeRules.ValidateStart(day, request.Years, calendar.DateOf(now)) : null);
         if (refusal is not null)
         {
             return refusal;
         }
 
         // Nobody stands above the root who could give its new secretary a sign-in code.
-        var handsOverRoot = asked.Replaces == by.Member && place!.Parent is null;
+        var handsOverRoot = request.Replaces == by.Member && place!.Parent is null;
         if (handsOverRoot && !await KeepsWayIn(holder!.Member, node))
         {
             return OfficeRefusals.Successor;
         }
 
-        var vacated = asked.Replaces is null
+        var vacated = request.Replaces is null
             ? new Changes()
-            : await Ending(by, running.First(static it => it.Role == Role.Secretary), asked.OtherCause == true, now);
+            : await Ending(by, running.First(static it => it.Role == Role.Secretary), request.OtherCause == true, now);
         if (vacated.Refusal is not null)
         {
             return vacated;
         }
 
-        var until = asked.BeganOn is { } began
-            ? calendar.At(began.AddYears(asked.Years), TimeOnly.MinValue)
-            : now.AddYears(asked.Years);
-        var reason = PlainText.Clean(asked.Reason) is { Length: > 0 } given ? given : null;
+        var until = request.BeganOn is { } began
+            ? calendar.At(began.AddYears(request.Years), TimeOnly.MinValue)
+            : now.AddYears(request.Years);
+        var reason = PlainText.Clean(request.Reason) is { Length: > 0 } given ? given : null;
         // The root's outgoing secretary vouches for her successor's account while she still holds the post.
-        var promotion = Promotion.Of(holder!.Member, node, asked.Role!.Value);
+        var promotion = Promotion.Of(holder!.Member, node, request.Role!.Value);
         return (handsOverRoot ? promotion.Then(vacated) : vacated.Then(promotion))
-            .Then(Change(OfficeActions.Appoint, node, holder.Member, asked.Role.Value))
+            .Then(Change(OfficeActions.Appoint, node, holder.Member, request.Role.Value))
             .May(new Word(holder.Member, Urgency.Soon, now).Line)
             .Then(IdentityLock.AfterAppointment(holder.Member, by.Member, now))
-            .May(Expire(node, asked.Role.Value, now))
+            .May(Expire(node, request.Role.Value, now))
             .Must(
                 $"""
                 insert into office (member, node, role, since, until, appointed_by, reason, began_on, is_new_term)
-                values ({holder.Member}, {node}, {asked.Role}, {now}, {until}, {by.Member}, {reason},
-                    {asked.BeganOn}, {asked.BeganOn is null})
+                values ({holder.Member}, {node}, {request.Role}, {now}, {until}, {by.Member}, {reason},
+                    {request.BeganOn}, {request.BeganOn is null})
                 """
             );
     }
@@ -148,19 +148,19 @@ public sealed class OfficeService(
         );
     }
 
-    public Task<Refusal?> End(Actor by, string node, EndOffice asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{node}/{asked.Role}/{asked.Member}/end", async now =>
+    public Task<Refusal?> End(Actor by, string node, EndOffice request) =>
+        commands.Run(by.Member, request.RequestId, $"{node}/{request.Role}/{request.Member}/end", async now =>
         {
             var place = await organisation.Node(node, default);
             var running = (await Running(node, now)).FirstOrDefault(line =>
-                line.Member == asked.Member && line.Role == asked.Role
+                line.Member == request.Member && line.Role == request.Role
             );
-            if (OfficeRules.AskEnd(by, asked, place, running) is { } refusal)
+            if (OfficeRules.ValidateEnd(by, request, place, running) is { } refusal)
             {
                 return refusal;
             }
 
-            return await Ending(by, running!, asked.OtherCause, now);
+            return await Ending(by, running!, request.OtherCause, now);
         });
 
     public async Task<Changes> Ending(Actor by, OfficeLine post, bool otherCause, DateTimeOffset now)
@@ -288,7 +288,7 @@ public sealed class OfficeService(
             """;
         return (await Lines(ending, cancellation))
             .Where(line =>
-                Rights.IsPostOfWork(line.Role) || Rights.AskAppoint(officer, line.Role, line.Kind, line.Path) is null
+                Rights.IsPostOfWork(line.Role) || Rights.AuthorizeAppoint(officer, line.Role, line.Kind, line.Path) is null
             )
             .Select(static line => new Matter(MatterKind.Term, line.Node, line.Name, null, line.Until!.Value.Moment()));
     }

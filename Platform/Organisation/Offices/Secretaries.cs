@@ -72,7 +72,7 @@ public sealed class Secretaries(HubDatabase database, IJournal journal)
         if (
             (
                 OfficeRules.Has(node.Kind, Role.Secretary)
-                    ? Rights.Ask(member.Category, member.Relation, Right.Stand)
+                    ? Rights.Authorize(member.Category, member.Relation, Right.Stand)
                     : OfficeRefusals.Role
             ) is
             { } refusal

@@ -21,10 +21,10 @@ public sealed class TermCorrections(
     HubCalendar calendar
 ) : IFeature
 {
-    public Task<Refusal?> Correct(Actor by, string id, CorrectTerm asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{id}/{asked.Role}/{asked.Member}/term", async now =>
+    public Task<Refusal?> Correct(Actor by, string id, CorrectTerm request) =>
+        commands.Run(by.Member, request.RequestId, $"{id}/{request.Role}/{request.Member}/term", async now =>
         {
-            if (asked is not { Role: { } role, BeganOn: not null, Member: { } member })
+            if (request is not { Role: { } role, BeganOn: not null, Member: { } member })
             {
                 return Rulebook.Invalid;
             }
@@ -35,7 +35,7 @@ public sealed class TermCorrections(
             }
 
             var post = (await offices.Running(id, now)).FirstOrDefault(it => it.Member == member && it.Role == role);
-            var refusal = Rights.AskAppoint(by, role, node.Kind, node.Path)
+            var refusal = Rights.AuthorizeAppoint(by, role, node.Kind, node.Path)
                 ?? (
                     !OfficeRules.Has(node.Kind, role) ? OfficeRefusals.Role
                     : post is null ? OfficeRefusals.Ended
@@ -49,7 +49,7 @@ public sealed class TermCorrections(
 
             var start = StartOf(post!);
             var years = post!.Until is { } end ? calendar.DateOf(end.Moment()).Year - start.Year : 0;
-            if (Edits.Merge(asked, asked with { BeganOn = start, Years = years }, out var edit) is { } clash)
+            if (Edits.Merge(request, request with { BeganOn = start, Years = years }, out var edit) is { } clash)
             {
                 return clash;
             }
@@ -57,13 +57,13 @@ public sealed class TermCorrections(
             var began = edit.BeganOn!.Value;
             var unfit = edit.Years is < OfficeService.MinYears or > OfficeService.MaxYears
                 ? OfficeRefusals.Term
-                : OfficeRules.AskStart(began, edit.Years, calendar.DateOf(now));
+                : OfficeRules.ValidateStart(began, edit.Years, calendar.DateOf(now));
             if (unfit is not null)
             {
                 return unfit;
             }
 
-            if (Texts.Optional(() => asked.Reason) is not { } reason)
+            if (Texts.Optional(() => request.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }

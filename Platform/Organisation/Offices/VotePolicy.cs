@@ -30,30 +30,30 @@ public sealed record SetVotePolicy(
 public sealed class VotePolicyService(CommandRunner commands, HubDatabase database, IOrganisationStore organisation)
     : IFeature
 {
-    public Task<Refusal?> Set(Actor by, string node, SetVotePolicy asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{node}/vote-policy/{asked.Version}/{asked.Allowed}", async now =>
+    public Task<Refusal?> Set(Actor by, string node, SetVotePolicy request) =>
+        commands.Run(by.Member, request.RequestId, $"{node}/vote-policy/{request.Version}/{request.Allowed}", async now =>
         {
             var (place, last, reason) = (
                 await organisation.Node(node, default),
                 await Latest(node, default),
-                PlainText.Clean(asked.Reason ?? "")
+                PlainText.Clean(request.Reason ?? "")
             );
-            if (Ask(by, asked, place, last?.Version ?? 0, now.ToUnixTimeMilliseconds()) is { } refusal)
+            if (Validate(by, request, place, last?.Version ?? 0, now.ToUnixTimeMilliseconds()) is { } refusal)
             {
                 return refusal;
             }
 
             // Of two who decide at once the second finds the version taken.
-            var version = asked.Version + 1;
+            var version = request.Version + 1;
             return new Changes()
                 .Must(
                     $"""
                     insert into vote_policy (node, version, allowed, reason, since, until, decided_by, at)
-                    values ({node}, {version}, {asked.Allowed}, {reason}, {asked.Since}, {asked.Until}, {by.Member},
+                    values ({node}, {version}, {request.Allowed}, {reason}, {request.Since}, {request.Until}, {by.Member},
                         {now})
                     """
                 )
-                .Audit(asked.Allowed ? VotePolicyActions.Allow : VotePolicyActions.End, node, $"version {version}")
+                .Audit(request.Allowed ? VotePolicyActions.Allow : VotePolicyActions.End, node, $"version {version}")
                 .TellPage(node, NoticeKinds.Offices, node);
         });
 
@@ -73,24 +73,24 @@ public sealed class VotePolicyService(CommandRunner commands, HubDatabase databa
             cancellation
         );
 
-    private static Refusal? Ask(Actor by, SetVotePolicy asked, NodeRow? node, long version, long now) =>
+    private static Refusal? Validate(Actor by, SetVotePolicy request, NodeRow? node, long version, long now) =>
         node is null || !node.Path.StartsWith("/b-", StringComparison.Ordinal) ? Rulebook.NotFound
-        : DataRights.AskVotes(by, node.Kind, node.Path) is { } notYours
+        : DataRights.AuthorizeVotes(by, node.Kind, node.Path) is { } notYours
             ? Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path) ? notYours
                 : Rulebook.NotFound
-        : Texts.Required(() => asked.Reason) is null ? OfficeRefusals.VotePolicyReason
-        : !Moments.Is(asked.Since)
-        || !Moments.Is(asked.Until)
+        : Texts.Required(() => request.Reason) is null ? OfficeRefusals.VotePolicyReason
+        : !Moments.Is(request.Since)
+        || !Moments.Is(request.Until)
         || (
-            asked.Allowed
+            request.Allowed
             && (
-                asked.Until <= now
-                || asked.Until <= asked.Since
-                || asked.Until - asked.Since > VotePolicy.Longest.TotalMilliseconds
+                request.Until <= now
+                || request.Until <= request.Since
+                || request.Until - request.Since > VotePolicy.Longest.TotalMilliseconds
             )
         )
             ? OfficeRefusals.VotePolicyTime
-        : asked.Version != version ? OfficeRefusals.VotePolicyVersion
+        : request.Version != version ? OfficeRefusals.VotePolicyVersion
         : null;
 }
 

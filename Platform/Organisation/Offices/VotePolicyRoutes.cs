@@ -17,8 +17,8 @@ public sealed class VotePolicyRoutes : IRoutes
         api.MapLazyGet("/nodes/{id}/vote-policy", Read);
         api.MapLazyPost(
             "/nodes/{id}/vote-policy",
-            async (string id, SetVotePolicy asked, Acting by, VotePolicyService policies) =>
-                Answers.Done(await policies.Set(by, id, asked))
+            async (string id, SetVotePolicy request, Acting by, VotePolicyService policies) =>
+                Answers.Done(await policies.Set(by, id, request))
         );
     }
 
@@ -45,7 +45,7 @@ public sealed class VotePolicyRoutes : IRoutes
                 policy?.Reason ?? "",
                 policy?.Since.ToUnixTimeMilliseconds(),
                 policy?.Until.ToUnixTimeMilliseconds(),
-                DataRights.AskVotes(place.Actor, place.Node.Kind, place.Node.Path) is null
+                DataRights.AuthorizeVotes(place.Actor, place.Node.Kind, place.Node.Path) is null
             )
         );
     }

@@ -315,7 +315,7 @@ public sealed class PastService(
     private async Task<NodeRow?> KeptBranch(Actor by, string id) =>
         await organisation.Node(id, default) is { } node
         && RosterPath.IsBranch(node.Kind)
-        && DataRights.AskRolls(by, node.Path) is null
+        && DataRights.AuthorizeRolls(by, node.Path) is null
             ? node
             : null;
 

@@ -28,7 +28,7 @@ public sealed class PointsLeft(
 {
     public async Task<EarnableToday> Today(Actor by, CancellationToken cancellation)
     {
-        if (Rights.Ask(by.Category, by.Relation, Right.EarnPoints) is not null)
+        if (Rights.Authorize(by.Category, by.Relation, Right.EarnPoints) is not null)
         {
             return new EarnableToday(0, []);
         }

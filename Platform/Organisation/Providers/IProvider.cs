@@ -44,7 +44,7 @@ public interface IProvider
     /// <param name="state">Letters and digits.</param>
     /// <param name="verifier">A secret that stays in the browser's cookie until it is back.</param>
     /// <param name="inApp">False in any other browser, where a messenger shows a QR code.</param>
-    Task<Uri?> Ask(string state, string verifier, bool inApp);
+    Task<Uri?> BuildSignInUrl(string state, string verifier, bool inApp);
 
     /// <summary>The person behind a code; null for outsiders, and where it cannot be told.</summary>
     Task<OutsidePerson?> Who(string code, string verifier);

@@ -114,7 +114,7 @@ public sealed class Oidc(
     public bool IsOwnApp(string browser) =>
         _app.App.Length > 0 && browser.Contains(_app.App, StringComparison.OrdinalIgnoreCase);
 
-    public Task<Uri?> Ask(string state, string verifier, bool inApp) =>
+    public Task<Uri?> BuildSignInUrl(string state, string verifier, bool inApp) =>
         Try<Uri>(async () =>
         {
             var page = (await Discover(again: false)).Authorization;

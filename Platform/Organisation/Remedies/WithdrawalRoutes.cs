@@ -14,8 +14,8 @@ public sealed class WithdrawalRoutes : IRoutes
         api.MapLazyGet("/members/{id}/decisions", List).Shows(Shown.Roster, RemedyActions.Look);
         api.MapLazyPost(
             "/members/{id}/decisions/withdraw",
-            async (string id, WithdrawDecision asked, Acting by, WithdrawalService withdrawals) =>
-                Answers.Done(await withdrawals.Withdraw(by, id, asked))
+            async (string id, WithdrawDecision request, Acting by, WithdrawalService withdrawals) =>
+                Answers.Done(await withdrawals.Withdraw(by, id, request))
         );
     }
 

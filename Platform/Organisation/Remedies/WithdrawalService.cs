@@ -22,20 +22,20 @@ public sealed class WithdrawalService(
             .Select(static it => new WithdrawableDecision(it.Key, it.Kind, it.At, it.What))
             .ToArray();
 
-    public Task<Refusal?> Withdraw(Actor by, string member, WithdrawDecision asked) =>
-        commands.Run(by.Member, asked.RequestId, $"withdraw {member} {asked.Key}", async now =>
+    public Task<Refusal?> Withdraw(Actor by, string member, WithdrawDecision request) =>
+        commands.Run(by.Member, request.RequestId, $"withdraw {member} {request.Key}", async now =>
         {
             if (await Find(by, member) is not { } all)
             {
                 return Rulebook.NotFound;
             }
 
-            if (Texts.Required(() => asked.Reason) is not { } reason)
+            if (Texts.Required(() => request.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }
 
-            return all.Find(it => it.Key == asked.Key) is not { } chosen
+            return all.Find(it => it.Key == request.Key) is not { } chosen
                 ? RemedyRefusals.Gone
                 : new DecisionRecord(chosen.Kind, chosen.Id) { Word = chosen.Was, Members = [member] }
                     .Store(by, reason, now)
@@ -58,7 +58,7 @@ public sealed class WithdrawalService(
 
         var isShown = await names.Shows(by, id);
         found.RemoveAll(it => !isShown && it.MadeBy != by.Member);
-        return found.Count > 0 || (isShown && Rights.AskPersonnel(by, member.Path) is null) ? found : null;
+        return found.Count > 0 || (isShown && Rights.AuthorizePersonnel(by, member.Path) is null) ? found : null;
     }
 }
 

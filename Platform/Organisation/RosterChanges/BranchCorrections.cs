@@ -45,7 +45,7 @@ public sealed class BranchCorrections(HubDatabase database, IOrganisationStore o
     internal async Task<bool> ShowsNamesake(Actor by, RosterEntry entry, NodeRow target)
     {
         var path = BranchPath(target);
-        return DataRights.AskRolls(by, path) is null
+        return DataRights.AuthorizeRolls(by, path) is null
             && await database.First<long>(
                 $"""
                 select count(*) from member m join node n on n.id = m.node

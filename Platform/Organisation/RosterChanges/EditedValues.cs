@@ -11,24 +11,24 @@ internal static class EditedValues
 
     /// <summary>The fields that were given, as they are stored, and what is wrong with the first malformed one.</summary>
     public static (Refusal? Refusal, List<(RosterChangeKind Kind, string Value)> Values) Of(
-        EditMember asked,
+        EditMember request,
         RosterEntry entry,
         DateOnly today
     )
     {
         // A field that is not sent stays as it is.
-        var stored = asked with
+        var stored = request with
         {
-            Name = asked.Name is null ? null : entry.Person.Name,
-            Phone = asked.Phone is null ? null : entry.Phone,
-            Joined = asked.Joined is null ? null : entry.Joined?.Text(),
-            Department = asked.Department is null ? null : entry.Department,
-            Arrived = asked.Arrived is null ? null : entry.Arrived?.Text(),
-            Confirmed = asked.Confirmed is null ? null : entry.Confirmed?.Text(),
-            Category = asked.Category is null ? null : entry.Person.Category,
-            Relation = asked.Relation is null ? null : entry.Person.Relation,
+            Name = request.Name is null ? null : entry.Person.Name,
+            Phone = request.Phone is null ? null : entry.Phone,
+            Joined = request.Joined is null ? null : entry.Joined?.Text(),
+            Department = request.Department is null ? null : entry.Department,
+            Arrived = request.Arrived is null ? null : entry.Arrived?.Text(),
+            Confirmed = request.Confirmed is null ? null : entry.Confirmed?.Text(),
+            Category = request.Category is null ? null : entry.Person.Category,
+            Relation = request.Relation is null ? null : entry.Person.Relation,
         };
-        if (Edits.Merge(asked, stored, out var edit) is not null)
+        if (Edits.Merge(request, stored, out var edit) is not null)
         {
             // Without the stored values, because a look at a person's file is audited.
             return (Rulebook.EditClash, []);

@@ -12,7 +12,7 @@ public interface IRosterFollower
     Sql? TookPart(Sql member) => null;
 
     /// <summary>Whether the category may be corrected by hand.</summary>
-    Task<Refusal?> AskCategory(string member, Category from, Category to) => Task.FromResult<Refusal?>(null);
+    Task<Refusal?> ValidateCategory(string member, Category from, Category to) => Task.FromResult<Refusal?>(null);
 
     /// <summary>Runs after the <c>roster_change</c> rows are written, and before the standing is updated.</summary>
     Task<Changes> Apply(RosterStep step);

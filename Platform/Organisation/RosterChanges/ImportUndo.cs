@@ -107,7 +107,7 @@ public sealed class ImportUndo(
             order by i.at desc, i.id limit {MaxListed}
             """
         );
-        return [.. imports.Where(it => DataRights.AskRolls(by, it.Path) is null)];
+        return [.. imports.Where(it => DataRights.AuthorizeRolls(by, it.Path) is null)];
     }
 
     public async Task<(Refusal? Refusal, ImportPreview? Preview)> Preview(Actor by, string id)
@@ -116,12 +116,12 @@ public sealed class ImportUndo(
         return (refusal, plan?.Preview);
     }
 
-    public async Task<CommandOutcome> Undo(Actor by, string id, UndoImport asked)
+    public async Task<CommandOutcome> Undo(Actor by, string id, UndoImport request)
     {
-        var outcome = await commands.RunFor(by.Member, asked.RequestId, $"undo {id}", async now =>
+        var outcome = await commands.RunFor(by.Member, request.RequestId, $"undo {id}", async now =>
         {
             var (refusal, plan) = await PlanFor(by, id, now);
-            return plan is null ? refusal! : await Write(new RosterDraft(by, now), plan, [.. asked.Remove ?? []]);
+            return plan is null ? refusal! : await Write(new RosterDraft(by, now), plan, [.. request.Remove ?? []]);
         });
         // The tree decides about each organisation, and refuses one that still holds something.
         foreach (var node in outcome.Refusal is null ? await Founded(id) : [])
@@ -169,7 +169,7 @@ public sealed class ImportUndo(
 
     private async Task<(Refusal? Refusal, Plan? Plan)> PlanFor(Actor by, string id, DateTimeOffset now)
     {
-        if (await Imports($"i.id = {id}") is not [var import] || DataRights.AskRolls(by, import.Path) is not null)
+        if (await Imports($"i.id = {id}") is not [var import] || DataRights.AuthorizeRolls(by, import.Path) is not null)
         {
             return (Rulebook.NotFound, null);
         }
@@ -210,7 +210,7 @@ public sealed class ImportUndo(
         {
             var entry = people[change.Member];
             var home = new NodeRow(entry.Person.Node, null, entry.Kind, "", entry.Path);
-            if ((RosterDecisions.AskUndo(by, change, entry, home) ?? await effects.AskUndo(by, change, entry)) is null)
+            if ((RosterDecisions.AuthorizeUndo(by, change, entry, home) ?? await effects.AuthorizeUndo(by, change, entry)) is null)
             {
                 reverted.Add(change);
             }
@@ -265,7 +265,7 @@ public sealed class ImportUndo(
     }
 
     private static bool MayEnd(Actor by, GivenPost post) =>
-        post.Member != by.Member && Rights.AskAppoint(by, post.Role, post.Kind, post.Path) is null;
+        post.Member != by.Member && Rights.AuthorizeAppoint(by, post.Role, post.Kind, post.Path) is null;
 
     private Task<IReadOnlyList<GivenPost>> RunningPosts(string import) =>
         database.Query<GivenPost>(

@@ -72,7 +72,7 @@ public sealed record FormerMember(
     public string? EndedAloneBy { get; init; }
 
     public bool NeedsAbove(Actor reader) =>
-        EndedAloneBy != reader.Member && DataRights.AskStanding(reader, Kind, Path) is not null;
+        EndedAloneBy != reader.Member && DataRights.AuthorizeStanding(reader, Kind, Path) is not null;
 }
 
 /// <summary>Reads the changes of the roster, and shows those that wait under 待办.</summary>
@@ -262,7 +262,7 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
                 it.Answer,
                 [.. confirmers.Select(static person => person.Name)],
                 approval.Admits(by),
-                RosterDecisions.AskUndo(by, it, entry, home) is null
+                RosterDecisions.AuthorizeUndo(by, it, entry, home) is null
             )
             {
                 IsBranch = it.IsBranchCorrection ? true : null,

@@ -73,7 +73,7 @@ public sealed class RosterChangeReader(
     private static int? Next(int offset, int count) => count == Paging.Default ? offset + count : null;
 
     private async Task<NodeRow?> Kept(Actor by, string id, CancellationToken cancellation) =>
-        await archive.Open(by, id, cancellation) is var (node, reader) && DataRights.AskRolls(reader, node.Path) is null
+        await archive.Open(by, id, cancellation) is var (node, reader) && DataRights.AuthorizeRolls(reader, node.Path) is null
             ? node
             : null;
 

@@ -13,42 +13,42 @@ public sealed class RosterChangeRoutes : IRoutes
     {
         api.MapLazyPost(
             "/members/{id}/edit",
-            async (string id, EditMember asked, Acting by, RosterChangeService roster) =>
-                Done(await roster.Edit(by, id, asked))
+            async (string id, EditMember request, Acting by, RosterChangeService roster) =>
+                Done(await roster.Edit(by, id, request))
         );
         api.MapLazyPost(
             "/members/{id}/merge",
-            async (string id, MergeMember asked, Acting by, RosterChangeService roster) =>
-                Done(await roster.Merge(by, id, asked))
+            async (string id, MergeMember request, Acting by, RosterChangeService roster) =>
+                Done(await roster.Merge(by, id, request))
         );
         api.MapLazyPost(
             "/members/{id}/branch",
             async (string id, CorrectBranch request, Acting by, RosterChangeService roster) =>
                 Done(await roster.CorrectBranch(by, id, request))
         );
-        api.MapLazyPost("/roster/group", async (AssignGroup asked, Acting by, RosterChangeService roster) =>
-            Done(await roster.Group(by, asked))
+        api.MapLazyPost("/roster/group", async (AssignGroup request, Acting by, RosterChangeService roster) =>
+            Done(await roster.Group(by, request))
         );
-        api.MapLazyPost("/roster/end", async (EndMemberships asked, Acting by, RosterChangeService roster) =>
-            Done(await roster.End(by, asked))
+        api.MapLazyPost("/roster/end", async (EndMemberships request, Acting by, RosterChangeService roster) =>
+            Done(await roster.End(by, request))
         );
-        api.MapLazyPost("/roster/remove", async (RemoveMembers asked, Acting by, RosterChangeService roster) =>
-            Done(await roster.Remove(by, asked))
+        api.MapLazyPost("/roster/remove", async (RemoveMembers request, Acting by, RosterChangeService roster) =>
+            Done(await roster.Remove(by, request))
         );
         api.MapLazyPost(
             "/roster/changes/{id}/decide",
-            async (string id, DecideRosterChange asked, Acting by, RosterDecisions decisions) =>
-                Done(await decisions.Decide(by, id, asked))
+            async (string id, DecideRosterChange request, Acting by, RosterDecisions decisions) =>
+                Done(await decisions.Decide(by, id, request))
         );
         api.MapLazyPost(
             "/roster/changes/{id}/undo",
-            async (string id, UndoRosterChange asked, Acting by, RosterDecisions decisions) =>
-                Done(await decisions.Undo(by, id, asked))
+            async (string id, UndoRosterChange request, Acting by, RosterDecisions decisions) =>
+                Done(await decisions.Undo(by, id, request))
         );
         api.MapLazyPost(
             "/roster/imports/{id}/undo",
-            async (string id, UndoImport asked, Acting by, ImportUndo imports) =>
-                Done(await imports.Undo(by, id, asked))
+            async (string id, UndoImport request, Acting by, ImportUndo imports) =>
+                Done(await imports.Undo(by, id, request))
         );
 
         api.MapLazyGet("/me/roster-changes", async (Acting by, RosterChangeQueries changes) =>

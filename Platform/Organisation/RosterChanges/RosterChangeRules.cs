@@ -62,17 +62,17 @@ internal static class RosterChangeRules
 
     /// <summary>A corrected branch changes who votes in two branches, so it is for an officer above both.</summary>
     public static bool DecidesBranch(Actor by, RosterEntry entry, NodeRow target) =>
-        Outranks(by, entry) && HasStanding(by, entry) && DataRights.AskStanding(by, target.Kind, target.Path) is null;
+        Outranks(by, entry) && HasStanding(by, entry) && DataRights.AuthorizeStanding(by, target.Kind, target.Path) is null;
 
     /// <summary>Null: the officer may undo a change that holds.</summary>
     /// <param name="home">Where the person stands, or stood before they left.</param>
-    public static Refusal? AskUndo(Actor by, RosterChange change, RosterEntry entry, NodeRow home)
+    public static Refusal? AuthorizeUndo(Actor by, RosterChange change, RosterEntry entry, NodeRow home)
     {
         if (change.IsDeparture)
         {
             var wasOwn = change is { Needs: Confirmation.Nobody } && change.MadeBy == by.Member;
             return !entry.HasLeft ? RosterChangeRefusals.Stale
-                : wasOwn || DataRights.AskStanding(by, home.Kind, home.Path) is null ? null
+                : wasOwn || DataRights.AuthorizeStanding(by, home.Kind, home.Path) is null ? null
                 : RosterChangeRefusals.UndoAbove;
         }
 
@@ -84,21 +84,21 @@ internal static class RosterChangeRules
     }
 
     /// <summary>Null: the officer may put the person back where they stood. An import may have taken them from another branch.</summary>
-    public static Refusal? AskMoveBack(Actor by, RosterEntry entry, NodeRow was) =>
+    public static Refusal? AuthorizeMoveBack(Actor by, RosterEntry entry, NodeRow was) =>
         (was.Kind == NodeKind.Group ? NodePaths.Above(was.Path) : was.Path) == entry.BranchPath ? null
         : entry.Posts.Any() ? RosterChangeRefusals.Stale
-        : HasStanding(by, entry) && DataRights.AskStanding(by, was.Kind, was.Path) is null ? null
+        : HasStanding(by, entry) && DataRights.AuthorizeStanding(by, was.Kind, was.Path) is null ? null
         : RosterChangeRefusals.UndoAbove;
 
     /// <summary>Null: the person can still hold their posts in the standing that the change gives them.</summary>
-    public static Refusal? AskPosts(RosterChangeKind kind, string wanted, RosterEntry entry)
+    public static Refusal? ValidatePosts(RosterChangeKind kind, string wanted, RosterEntry entry)
     {
         var (category, relation) = (
             kind == RosterChangeKind.Category ? Enum.Parse<Category>(wanted) : entry.Person.Category,
             kind == RosterChangeKind.Relation ? Enum.Parse<Relation>(wanted) : entry.Person.Relation
         );
         return
-            Rights.Ask(category, relation, Right.Stand) is not null
+            Rights.Authorize(category, relation, Right.Stand) is not null
             && entry.Posts.Any(static it => !Rights.IsPostOfWork(it.Role))
             ? RosterChangeRefusals.Post
             : null;
@@ -127,10 +127,10 @@ internal static class RosterChangeRules
 
     /// <summary>Nobody changes their own record alone, or that of an officer beside or above them.</summary>
     private static bool Outranks(Actor by, RosterEntry entry) =>
-        by.Member != entry.Member && (!entry.Posts.Any() || AccountRules.AskCode(by, entry.Person) is null);
+        by.Member != entry.Member && (!entry.Posts.Any() || AccountRules.AuthorizeCode(by, entry.Person) is null);
 
-    private static bool IsAbove(Actor by, RosterEntry entry) => Rights.AskSuperior(by, entry.BranchPath) is null;
+    private static bool IsAbove(Actor by, RosterEntry entry) => Rights.AuthorizeSuperior(by, entry.BranchPath) is null;
 
     private static bool HasStanding(Actor by, RosterEntry entry) =>
-        DataRights.AskStanding(by, entry.Kind, entry.Path) is null;
+        DataRights.AuthorizeStanding(by, entry.Kind, entry.Path) is null;
 }

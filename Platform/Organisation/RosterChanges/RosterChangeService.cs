@@ -18,16 +18,16 @@ public sealed class RosterChangeService(
 {
     public const int MaxPeople = 200;
 
-    public Task<CommandOutcome> Edit(Actor by, string member, EditMember asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"edit {member}", async now =>
+    public Task<CommandOutcome> Edit(Actor by, string member, EditMember request) =>
+        commands.RunFor(by.Member, request.RequestId, $"edit {member}", async now =>
         {
             if (await entries.KeptBy(by, member) is not [var entry])
             {
                 return Rulebook.NotFound;
             }
 
-            var (refusal, values) = EditedValues.Of(asked, entry, calendar.DateOf(now));
-            var reason = Texts.Optional(() => asked.Reason);
+            var (refusal, values) = EditedValues.Of(request, entry, calendar.DateOf(now));
+            var reason = Texts.Optional(() => request.Reason);
             var changes = values
                 .Select(it => RosterChange.Of(entry, it.Kind, it.Value, reason ?? "", by, now))
                 .Where(static it => it.Was != it.Wanted)
@@ -38,15 +38,15 @@ public sealed class RosterChangeService(
                 : await Make(by, changes, [entry], now);
         });
 
-    public Task<CommandOutcome> Group(Actor by, AssignGroup asked) =>
-        ForEach(by, asked.RequestId, $"group {asked.Group}", asked.Members, async (people, now) =>
+    public Task<CommandOutcome> Group(Actor by, AssignGroup request) =>
+        ForEach(by, request.RequestId, $"group {request.Group}", request.Members, async (people, now) =>
         {
-            var group = await organisation.Node(asked.Group ?? "", default);
+            var group = await organisation.Node(request.Group ?? "", default);
             var branch = group?.Kind == NodeKind.Group ? NodePaths.Above(group.Path) : group?.Path;
             return
                 group is null
                 || people.Any(it => it.BranchPath != branch)
-                || DataRights.AskRolls(by, branch!) is not null
+                || DataRights.AuthorizeRolls(by, branch!) is not null
                 ? RosterChangeRefusals.Group
                 : await Make(
                     by,
@@ -98,20 +98,20 @@ public sealed class RosterChangeService(
             return await Make(by, [change], [entry], now);
         });
 
-    public Task<CommandOutcome> End(Actor by, EndMemberships asked) =>
-        ForEach(by, asked.RequestId, $"end {asked.Why}", asked.Members, async (people, now) =>
+    public Task<CommandOutcome> End(Actor by, EndMemberships request) =>
+        ForEach(by, request.RequestId, $"end {request.Why}", request.Members, async (people, now) =>
         {
-            if (asked.Why is not { } why || !Enum.IsDefined(why))
+            if (request.Why is not { } why || !Enum.IsDefined(why))
             {
                 return Rulebook.Invalid;
             }
 
-            if (Texts.Read(() => asked.Reason, required: why == EndReason.Other) is not { } reason)
+            if (Texts.Read(() => request.Reason, required: why == EndReason.Other) is not { } reason)
             {
                 return RosterChangeRefusals.Reason;
             }
 
-            return asked.Day is not { } day || day > calendar.DateOf(now) || day < RosterWords.Earliest
+            return request.Day is not { } day || day > calendar.DateOf(now) || day < RosterWords.Earliest
                     ? RosterChangeRefusals.Day
                 : people.Any(it => it.Joined > day) ? RosterChangeRefusals.BeforeJoining
                 : await Make(
@@ -129,9 +129,9 @@ public sealed class RosterChangeService(
                 );
         });
 
-    public Task<CommandOutcome> Remove(Actor by, RemoveMembers asked) =>
-        ForEach(by, asked.RequestId, "remove", asked.Members, async (people, now) =>
-            Texts.Required(() => asked.Reason) is not { } reason
+    public Task<CommandOutcome> Remove(Actor by, RemoveMembers request) =>
+        ForEach(by, request.RequestId, "remove", request.Members, async (people, now) =>
+            Texts.Required(() => request.Reason) is not { } reason
                 ? RosterChangeRefusals.Reason
                 : await Make(
                     by,
@@ -141,16 +141,16 @@ public sealed class RosterChangeService(
                 )
         );
 
-    public Task<CommandOutcome> Merge(Actor by, string member, MergeMember asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"merge {member} {asked.Into}", async now =>
+    public Task<CommandOutcome> Merge(Actor by, string member, MergeMember request) =>
+        commands.RunFor(by.Member, request.RequestId, $"merge {member} {request.Into}", async now =>
         {
-            if (await entries.KeptBy(by, member, asked.Into) is not { } people)
+            if (await entries.KeptBy(by, member, request.Into) is not { } people)
             {
                 return Rulebook.NotFound;
             }
 
             return people is not [var duplicate, var kept] ? RosterChangeRefusals.Same
-                : Texts.Required(() => asked.Reason) is not { } reason ? RosterChangeRefusals.Reason
+                : Texts.Required(() => request.Reason) is not { } reason ? RosterChangeRefusals.Reason
                 : duplicate.IsInUse && !kept.IsInUse ? RosterChangeRefusals.KeepUsed
                 : await Make(
                     by,
@@ -196,7 +196,7 @@ public sealed class RosterChangeService(
             var entry = entryOf[change.Member];
             var refusal = waiting.Contains((change.Member, change.Kind))
                 ? RosterChangeRefusals.Waiting
-                : await effects.Ask(change, entry);
+                : await effects.Validate(change, entry);
             if (refusal is not null)
             {
                 return refusal;

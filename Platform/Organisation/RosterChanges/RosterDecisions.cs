@@ -14,8 +14,8 @@ public sealed class RosterDecisions(
 {
     public DecisionKind Kind => DecisionKind.Roster;
 
-    public Task<CommandOutcome> Decide(Actor by, string id, DecideRosterChange asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"decide {id} {asked.Confirm}", async now =>
+    public Task<CommandOutcome> Decide(Actor by, string id, DecideRosterChange request) =>
+        commands.RunFor(by.Member, request.RequestId, $"decide {id} {request.Confirm}", async now =>
         {
             if (await Find(id) is not { } change || await organisation.Node(change.Node, default) is not { } home)
             {
@@ -25,7 +25,7 @@ public sealed class RosterDecisions(
             var isConcerned = change.People.Contains(by.Member);
             var people = await entries.Of(change.People);
             var entry = people[change.Member];
-            var reason = Texts.Read(() => asked.Reason, required: asked.Confirm == false && !isConcerned);
+            var reason = Texts.Read(() => request.Reason, required: request.Confirm == false && !isConcerned);
             if (!isConcerned && !Rights.IsOfficerOf(by, home.Path))
             {
                 return Rulebook.NotFound;
@@ -35,7 +35,7 @@ public sealed class RosterDecisions(
             var approval = RosterChangeRules.ApprovalOf(change, entry, officers, await branches.TargetOf(change));
             var refusal = approval.Settled
                 ?? approval.Check(by)
-                ?? (asked.Confirm is null ? Rulebook.Invalid : null)
+                ?? (request.Confirm is null ? Rulebook.Invalid : null)
                 ?? (reason is null ? RosterChangeRefusals.Reason : null);
             if (refusal is not null)
             {
@@ -44,7 +44,7 @@ public sealed class RosterDecisions(
 
             var draft = new RosterDraft(by, now);
             var decided = change with { DecidedBy = by.Member, DecidedAt = now, Answer = reason };
-            if (asked.Confirm == false)
+            if (request.Confirm == false)
             {
                 draft.Save(change, decided with { State = RosterChangeState.Declined }, RollActions.Decline);
             }
@@ -57,9 +57,9 @@ public sealed class RosterDecisions(
                 await Confirm(draft, change, decided with { State = RosterChangeState.Done }, people);
             }
 
-            if (asked.Confirm == false || change is not { Needs: Confirmation.Both, Agreed: null })
+            if (request.Confirm == false || change is not { Needs: Confirmation.Both, Agreed: null })
             {
-                var notice = new FlowNotice(Flow.RosterChange, asked.Confirm == true, home.Name, "/org/roster-changes")
+                var notice = new FlowNotice(Flow.RosterChange, request.Confirm == true, home.Name, "/org/roster-changes")
                 {
                     Note = reason,
                 };
@@ -69,8 +69,8 @@ public sealed class RosterDecisions(
             return draft.Finish();
         });
 
-    public Task<CommandOutcome> Undo(Actor by, string id, UndoRosterChange asked) =>
-        commands.RunFor(by.Member, asked.RequestId, $"undo {id}", async now =>
+    public Task<CommandOutcome> Undo(Actor by, string id, UndoRosterChange request) =>
+        commands.RunFor(by.Member, request.RequestId, $"undo {id}", async now =>
         {
             if (await Find(id) is not { } change)
             {
@@ -78,9 +78,9 @@ public sealed class RosterDecisions(
             }
 
             var entry = (await entries.Of([change.Member]))[change.Member];
-            var reason = Texts.Optional(() => asked.Reason);
+            var reason = Texts.Optional(() => request.Reason);
             if (
-                (await AskUndo(by, change, entry) ?? (reason is null ? RosterChangeRefusals.Reason : null)) is
+                (await AuthorizeUndo(by, change, entry) ?? (reason is null ? RosterChangeRefusals.Reason : null)) is
                 { } refusal
             )
             {
@@ -126,12 +126,12 @@ public sealed class RosterDecisions(
     }
 
     /// <summary>Null: the officer may withdraw or undo it.</summary>
-    internal async Task<Refusal?> AskUndo(Actor by, RosterChange change, RosterEntry entry) =>
-        AskUndo(by, change, entry, await organisation.Node(entry.HasLeft ? change.Node : entry.Person.Node, default));
+    internal async Task<Refusal?> AuthorizeUndo(Actor by, RosterChange change, RosterEntry entry) =>
+        AuthorizeUndo(by, change, entry, await organisation.Node(entry.HasLeft ? change.Node : entry.Person.Node, default));
 
     /// <param name="home">Where the person stands, or stood before they left.</param>
-    internal static Refusal? AskUndo(Actor by, RosterChange change, RosterEntry entry, NodeRow? home) =>
-        home is null || DataRights.AskRolls(by, home.Path) is not null
+    internal static Refusal? AuthorizeUndo(Actor by, RosterChange change, RosterEntry entry, NodeRow? home) =>
+        home is null || DataRights.AuthorizeRolls(by, home.Path) is not null
             ? Rulebook.NotFound
             : change.State switch
             {
@@ -139,7 +139,7 @@ public sealed class RosterDecisions(
                 RosterChangeState.Waiting => change.Member == by.Member && change.MadeBy != by.Member
                     ? RosterChangeRefusals.Confirmer
                     : null,
-                RosterChangeState.Done => RosterChangeRules.AskUndo(by, change, entry, home),
+                RosterChangeState.Done => RosterChangeRules.AuthorizeUndo(by, change, entry, home),
                 _ => RosterChangeRefusals.Settled,
             };
 
@@ -156,7 +156,7 @@ public sealed class RosterDecisions(
             people.Values.Any(static it => it.HasLeft)
             || entry.ValueOf(change.Kind) != change.Was
             || (change is { Kind: RosterChangeKind.Merge, Needs: not Confirmation.Both } && entry.IsInUse);
-        if ((isStale ? RosterChangeRefusals.Stale : await effects.Ask(change, entry)) is { } refusal)
+        if ((isStale ? RosterChangeRefusals.Stale : await effects.Validate(change, entry)) is { } refusal)
         {
             draft.Add(refusal);
             return;

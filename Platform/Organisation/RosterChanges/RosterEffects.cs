@@ -24,7 +24,7 @@ public sealed class RosterEffects(
     ];
 
     /// <summary>Null: nothing in the data stands against the change.</summary>
-    internal async Task<Refusal?> Ask(RosterChange change, RosterEntry entry)
+    internal async Task<Refusal?> Validate(RosterChange change, RosterEntry entry)
     {
         if (change.IsBranchCorrection)
         {
@@ -36,7 +36,7 @@ public sealed class RosterEffects(
             foreach (var follower in followers)
             {
                 if (
-                    await follower.AskCategory(
+                    await follower.ValidateCategory(
                         entry.Member,
                         entry.Person.Category,
                         Enum.Parse<Category>(change.Wanted)
@@ -49,7 +49,7 @@ public sealed class RosterEffects(
             }
         }
 
-        return await AskValue(change, change.Wanted, entry);
+        return await ValidateValue(change, change.Wanted, entry);
     }
 
     /// <param name="changes">Departures among them are of one kind, for one reason and on one day.</param>
@@ -85,7 +85,7 @@ public sealed class RosterEffects(
     /// <param name="action">For the audit; null where another entry covers it.</param>
     internal async Task Undo(RosterDraft draft, RosterChange change, RosterEntry entry, string reason, string? action)
     {
-        if (await AskUndo(draft.By, change, entry) is { } refusal)
+        if (await AuthorizeUndo(draft.By, change, entry) is { } refusal)
         {
             draft.Add(refusal);
             return;
@@ -128,14 +128,14 @@ public sealed class RosterEffects(
     }
 
     /// <summary>Null: the data still allows the change to be undone.</summary>
-    internal async Task<Refusal?> AskUndo(Actor by, RosterChange change, RosterEntry entry)
+    internal async Task<Refusal?> AuthorizeUndo(Actor by, RosterChange change, RosterEntry entry)
     {
         if (!change.IsDeparture)
         {
             return entry.HasLeft || entry.ValueOf(change.Kind) != change.Wanted ? RosterChangeRefusals.Stale
-                : change.Kind != RosterChangeKind.Place ? await AskValue(change, change.Was, entry)
+                : change.Kind != RosterChangeKind.Place ? await ValidateValue(change, change.Was, entry)
                 : await organisation.Node(change.Was, default) is { } was
-                    ? RosterChangeRules.AskMoveBack(by, entry, was)
+                    ? RosterChangeRules.AuthorizeMoveBack(by, entry, was)
                 : RosterChangeRefusals.Stale;
         }
 
@@ -152,7 +152,7 @@ public sealed class RosterEffects(
             : null;
     }
 
-    private async Task<Refusal?> AskValue(RosterChange change, string value, RosterEntry entry) =>
+    private async Task<Refusal?> ValidateValue(RosterChange change, string value, RosterEntry entry) =>
         change.Kind switch
         {
             RosterChangeKind.Phone
@@ -160,7 +160,7 @@ public sealed class RosterEffects(
                     $"select id from member where phone = {value} and id <> {entry.Member}"
                 )
                     is not null => RosterChangeRefusals.PhoneTaken,
-            _ => change.IsStanding ? RosterChangeRules.AskPosts(change.Kind, value, entry) : null,
+            _ => change.IsStanding ? RosterChangeRules.ValidatePosts(change.Kind, value, entry) : null,
         };
 
     private async Task Depart(RosterDraft draft, RosterChange[] changes, Dictionary<string, RosterEntry> entries)

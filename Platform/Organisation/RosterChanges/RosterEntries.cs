@@ -94,7 +94,7 @@ public sealed class RosterEntries(
             : null;
     }
 
-    internal static bool Keeps(Actor by, RosterEntry entry) => DataRights.AskRolls(by, entry.Path) is null;
+    internal static bool Keeps(Actor by, RosterEntry entry) => DataRights.AuthorizeRolls(by, entry.Path) is null;
 
     /// <summary>The committee members of the person's branch and of everything above it.</summary>
     public async Task<Actor[]> OfficersOver(string path)

@@ -37,7 +37,7 @@ public sealed class ExportRolls(
         }
 
         if (
-            (DataRights.AskRolls(actor, node.Path) ?? (numbers ? DataRights.AskNumbers(actor, node.Path) : null)) is
+            (DataRights.AuthorizeRolls(actor, node.Path) ?? (numbers ? DataRights.AuthorizeNumbers(actor, node.Path) : null)) is
             { } refusal
         )
         {

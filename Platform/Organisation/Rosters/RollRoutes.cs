@@ -76,7 +76,7 @@ public sealed class RollRoutes : IRoutes
                 { } node
             )
             {
-                nodes.Add(new RollNodeView(node.Id, node.Name, DataRights.AskNumbers(by, node.Path) is null));
+                nodes.Add(new RollNodeView(node.Id, node.Name, DataRights.AuthorizeNumbers(by, node.Path) is null));
             }
         }
 

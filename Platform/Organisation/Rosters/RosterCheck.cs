@@ -27,7 +27,7 @@ public sealed record RosterOptions(int Region, DateOnly Today, Func<string> Mint
 
     public TableChoices Choices { get; init; } = TableChoices.None;
 
-    internal bool MayTouch(RosterNode node) => By is null || DataRights.AskRolls(By, node.Path) is null;
+    internal bool MayTouch(RosterNode node) => By is null || DataRights.AuthorizeRolls(By, node.Path) is null;
 }
 
 /// <summary>What a check found: a plan, or problems in the order of sheets and lines. Never both.</summary>

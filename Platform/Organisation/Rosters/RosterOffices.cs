@@ -106,7 +106,7 @@ internal sealed class RosterOffices(RosterBook book, RosterOptions options, Tabl
         var refusal =
             options.By is not { } by ? null
             : Approval.Bars(by, holder.Member) ? OfficeRefusals.Self
-            : OfficeRules.AskPost(by, role, node.Kind, node.Path, holder.Category, holder.Relation);
+            : OfficeRules.AuthorizePost(by, role, node.Kind, node.Path, holder.Category, holder.Relation);
         var problem =
             !options.MayTouch(node) ? RosterProblem.PathScope(at)
             : !holder.Path.StartsWith(node.Path, StringComparison.Ordinal) ? RosterProblem.PostPlace(at)

@@ -248,11 +248,11 @@ internal sealed class RosterReader
         var chosen = _options.Choices.SamePeople.ToHashSet();
         foreach (var (line, namesakes) in unmatched)
         {
-            AskOrAdd(line, [.. namesakes.Where(IsUnlisted)], chosen);
+            DoubtOrAdd(line, [.. namesakes.Where(IsUnlisted)], chosen);
         }
     }
 
-    private void AskOrAdd(ListedPerson line, List<RosterPerson> namesakes, HashSet<SamePersonChoice> chosen)
+    private void DoubtOrAdd(ListedPerson line, List<RosterPerson> namesakes, HashSet<SamePersonChoice> chosen)
     {
         var (sheet, at) = line.At;
         namesakes.RemoveAll(it => _options.Withheld.Contains(it.Actor.Member));
@@ -319,7 +319,7 @@ internal sealed class RosterReader
             votes
             && _options.By is { } by
             && _options.MayTouch(node)
-            && DataRights.AskEnrol(by, node.Kind, node.Path) is not null
+            && DataRights.AuthorizeEnrol(by, node.Kind, node.Path) is not null
         )
         {
             Refuse(line, RosterProblem.MemberAbove(line.At.Line));

@@ -188,7 +188,7 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
             );
         }
 
-        if (by is null || AccountRules.AskCode(by, was.Actor) is null)
+        if (by is null || AccountRules.AuthorizeCode(by, was.Actor) is null)
         {
             if (by is not null && was.IsInUse && wanted.Phone != was.Phone)
             {
@@ -212,7 +212,7 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
                     .Any(other =>
                         other.Actor.Member != by.Member
                         && other.Actor.Offices.Length > 0
-                        && AccountRules.AskCode(by, other.Actor) is not null
+                        && AccountRules.AuthorizeCode(by, other.Actor) is not null
                     )
                 ? Keep(
                     wanted with
@@ -269,8 +269,8 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
                 : person
             : options.By is { } by
             && (
-                DataRights.AskCorrection(by, was.Member, tree[was.Node]!.Kind, was.Path, standing: true)
-                ?? DataRights.AskStanding(by, line.Node.Kind, now.Path)
+                DataRights.AuthorizeCorrection(by, was.Member, tree[was.Node]!.Kind, was.Path, standing: true)
+                ?? DataRights.AuthorizeStanding(by, line.Node.Kind, now.Path)
             )
                 is not null
                 ? Keep(

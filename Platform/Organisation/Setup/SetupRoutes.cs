@@ -63,8 +63,8 @@ public sealed class SetupRoutes : IRoutes
             ? await next(call)
             : Answers.Refused(SetupRefusals.Link);
 
-    private static async Task<Answer<SetupView>> Name(NameOrganisation asked, SetupService setup) =>
-        await setup.Name(asked) is { } refusal ? refusal : await ProgressAsync(setup);
+    private static async Task<Answer<SetupView>> Name(NameOrganisation request, SetupService setup) =>
+        await setup.Name(request) is { } refusal ? refusal : await ProgressAsync(setup);
 
     private static Task<IResult> Check(HttpContext context, SetupService setup) =>
         IntoRootAsync(setup, by => ImportRoutes.CheckAsync(context, by));
@@ -83,7 +83,7 @@ public sealed class SetupRoutes : IRoutes
             : Answers.Refused(Rulebook.Invalid);
 
     private static async Task<Answer> Finish(
-        FirstSecretaryRequest asked,
+        FirstSecretaryRequest request,
         HttpContext context,
         SetupService setup,
         MemberQueries members,
@@ -92,17 +92,17 @@ public sealed class SetupRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await members.Profile(asked.Member ?? "", cancellation) is not { } profile)
+        if (await members.Profile(request.Member ?? "", cancellation) is not { } profile)
         {
             return Rulebook.NotFound;
         }
 
-        var (refused, hash) = await passwords.HashAsync(context, asked.Password, (policy, password) =>
+        var (refused, hash) = await passwords.HashAsync(context, request.Password, (policy, password) =>
             policy.Advise(password, profile)
         );
         return refused is not null ? refused
             : await setup.Finish(profile.Id, hash) is { } refusal ? refusal
-            : Answers.Done((await desk.AdmitAsync(context, profile.Id, hash, asked.Device)).Refusal);
+            : Answers.Done((await desk.AdmitAsync(context, profile.Id, hash, request.Device)).Refusal);
     }
 
     private static async Task<SetupView> ProgressAsync(SetupService setup) =>

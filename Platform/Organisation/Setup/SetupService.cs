@@ -37,14 +37,14 @@ public sealed class SetupService(
     public Task<long> People() => database.First<long>($"select count(*) from member");
 
     /// <summary>Founds the root. Until something stands in it, it can be named anew.</summary>
-    public async Task<Refusal?> Name(NameOrganisation asked)
+    public async Task<Refusal?> Name(NameOrganisation request)
     {
-        if (asked.Kind is not (NodeKind.Branch or NodeKind.Committee))
+        if (request.Kind is not (NodeKind.Branch or NodeKind.Committee))
         {
             return Rulebook.Invalid;
         }
 
-        if (TreeRules.Name(asked.Name) is not { Length: > 0 } name)
+        if (TreeRules.Name(request.Name) is not { Length: > 0 } name)
         {
             return TreeRefusals.Name;
         }
@@ -60,10 +60,10 @@ public sealed class SetupService(
         var (id, now) = (there ?? Ids.New("b-"), clock.Now());
         var path = $"/{id}/";
         Sql found =
-            $"insert into node (id, kind, name, path, created_at) values ({id}, {asked.Kind}, {name}, {path}, {now})";
+            $"insert into node (id, kind, name, path, created_at) values ({id}, {request.Kind}, {name}, {path}, {now})";
         Sql rename = $"""
             update node set name = {name},
-                kind = case when exists (select 1 from node c where c.parent = {id}) then kind else {asked.Kind} end
+                kind = case when exists (select 1 from node c where c.parent = {id}) then kind else {request.Kind} end
             where id = {id} and not exists (select 1 from member)
             """;
         // Of two at once, the second finds the row of `setup` taken and is decided again.

@@ -94,7 +94,7 @@ public sealed class NamesakeHints(HubDatabase database, NameRule rule) : IFeatur
 
     private static NamesakeHint HintOf(Bearer person, Bearer[] same, ListReader reader)
     {
-        var keepsRoster = DataRights.AskRolls(reader.By, reader.RosterOf(person.Path)) is null;
+        var keepsRoster = DataRights.AuthorizeRolls(reader.By, reader.RosterOf(person.Path)) is null;
         return new NamesakeHint(
             Array.IndexOf(same, person) + 1,
             keepsRoster ? Unique(static it => it.Phone is { Length: >= Digits } phone ? phone[^Digits..] : null) : null,

@@ -34,8 +34,8 @@ public sealed class SightRoutes : IRoutes
     {
         api.MapLazyGet("/me/sights", Sights);
         api.MapLazyGet("/me/confirmation", Confirmation);
-        api.MapLazyPost("/me/confirmation", async (AskConfirmation request, Acting by, UnconfirmedAccounts accounts) =>
-            Answers.Done(await accounts.Ask(by, request))
+        api.MapLazyPost("/me/confirmation", async (RequestConfirmation request, Acting by, UnconfirmedAccounts accounts) =>
+            Answers.Done(await accounts.Request(by, request))
         );
     }
 

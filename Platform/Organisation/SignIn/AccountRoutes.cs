@@ -18,8 +18,8 @@ public sealed class AccountRoutes : IRoutes
         api.MapLazyGet("/members/{id}/account", OfMember);
         api.MapLazyPost(
             "/members/{id}/staff-number",
-            async (string id, SetStaffNumber asked, Acting by, Identities identities) =>
-                Answers.Done(await identities.Set(by, id, asked))
+            async (string id, SetStaffNumber request, Acting by, Identities identities) =>
+                Answers.Done(await identities.Set(by, id, request))
         );
     }
 
@@ -54,7 +54,7 @@ public sealed class AccountRoutes : IRoutes
     }
 
     private static async Task<Answer> Unlink(
-        UnlinkRequest asked,
+        UnlinkRequest request,
         HttpContext context,
         Identities identities,
         AccountService accounts,
@@ -67,7 +67,7 @@ public sealed class AccountRoutes : IRoutes
         }
 
         var refusal =
-            asked.Provider is { } provider && Enum.IsDefined(provider)
+            request.Provider is { } provider && Enum.IsDefined(provider)
                 ? await identities.Unlink(context.User.Member(), provider, context.User.Session())
                 : Rulebook.Invalid;
         sessions.ForgetMember(context.User.Member());
@@ -82,11 +82,11 @@ public sealed class AccountRoutes : IRoutes
         SecondFactors factors,
         CancellationToken cancellation
     ) =>
-        await organisation.Actor(id, cancellation) is { } member && Rights.AskPersonnel(by, member.Path) is null
+        await organisation.Actor(id, cancellation) is { } member && Rights.AuthorizePersonnel(by, member.Path) is null
             ? new MemberAccountView(
                 await identities.StaffNumberOf(id, cancellation),
                 await factors.IsOn(id),
-                AccountRules.AskCode(by, member) is null
+                AccountRules.AuthorizeCode(by, member) is null
             )
             {
                 Department = await identities.DepartmentOf(id, cancellation),

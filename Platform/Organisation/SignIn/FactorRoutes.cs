@@ -40,9 +40,9 @@ public sealed class FactorRoutes : IRoutes
         fresh.MapLazyPost("/me/factors/recovery", Renew);
         fresh.MapLazyPost(
             "/me/factors/drop",
-            async (DropFactor asked, HttpContext context, SecondFactors factors, SessionEnds ends) =>
+            async (DropFactor request, HttpContext context, SecondFactors factors, SessionEnds ends) =>
             {
-                await factors.Drop(context.User.Member(), asked.Passkey);
+                await factors.Drop(context.User.Member(), request.Passkey);
                 ends.Changed(context.User.Member(), []);
                 return Answers.Done(null);
             }
@@ -50,9 +50,9 @@ public sealed class FactorRoutes : IRoutes
         // These answer an offer, which only a fresh session gets.
         own.MapLazyPost(
             "/me/factors/app",
-            (AddApp asked, HttpContext context, SecondFactors factors, SessionEnds ends) =>
+            (AddApp request, HttpContext context, SecondFactors factors, SessionEnds ends) =>
                 Add(context, ends, AccountRefusals.FactorWrong, hashes =>
-                    factors.AddApp(context.User.Member(), context.User.Session(), asked.Code, hashes)
+                    factors.AddApp(context.User.Member(), context.User.Session(), request.Code, hashes)
                 )
         );
         own.MapLazyPost("/me/factors/passkey", AddPasskey);
@@ -70,7 +70,7 @@ public sealed class FactorRoutes : IRoutes
     }
 
     private static async Task<Answer> Confirm(
-        ConfirmPassword asked,
+        ConfirmPassword request,
         HttpContext context,
         AccountService accounts,
         SignInDesk desk,
@@ -78,7 +78,7 @@ public sealed class FactorRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (asked.Password is not { Length: > 0 and <= PasswordPolicy.Longest * 2 } password)
+        if (request.Password is not { Length: > 0 and <= PasswordPolicy.Longest * 2 } password)
         {
             return Rulebook.Invalid;
         }
@@ -113,17 +113,17 @@ public sealed class FactorRoutes : IRoutes
     }
 
     private static Task<Answer<RecoveryView>> AddPasskey(
-        AddPasskey asked,
+        AddPasskey request,
         HttpContext context,
         SecondFactors factors,
         SessionEnds ends,
         TimeProvider clock
     ) => Add(context, ends, AccountRefusals.FactorPasskey, async hashes =>
         {
-            var (member, name) = (context.User.Member(), SignInRoutes.DeviceName(asked.Name, context.Request));
+            var (member, name) = (context.User.Member(), SignInRoutes.DeviceName(request.Name, context.Request));
             return
                 await factors.Offered(member) is { } offer
-                && await new Passkeys(context.Request, member).Accept(offer, asked.Answer, name, clock.Now()) is { } key
+                && await new Passkeys(context.Request, member).Accept(offer, request.Answer, name, clock.Now()) is { } key
                 ? await factors.AddPasskey(member, context.User.Session(), offer, key, hashes)
                 : null;
         });
@@ -164,7 +164,7 @@ public sealed class FactorRoutes : IRoutes
     {
         var refusal = await organisation.Actor(id, cancellation) is not { } member
             ? Rulebook.NotFound
-            : AccountRules.AskCode(by, member) ?? (await factors.IsOn(id) ? null : AccountRefusals.FactorNone);
+            : AccountRules.AuthorizeCode(by, member) ?? (await factors.IsOn(id) ? null : AccountRefusals.FactorNone);
         if (refusal is null)
         {
             ends.Changed(id, await factors.Remove(id, by.Actor.Member));

@@ -31,7 +31,7 @@ public sealed class HandOverRoutes : IRoutes
             : Rulebook.NotFound;
 
     private static async Task<Answer> Take(
-        HandOverRequest asked,
+        HandOverRequest request,
         HttpContext context,
         HandOvers handOvers,
         SessionCache sessions,
@@ -39,7 +39,7 @@ public sealed class HandOverRoutes : IRoutes
     )
     {
         if (
-            await handOvers.Take(asked.Code ?? "") is not { } token
+            await handOvers.Take(request.Code ?? "") is not { } token
             || await sessions.FindAsync(SessionToken.IdOf(token), context.RequestAborted) is not { } session
         )
         {

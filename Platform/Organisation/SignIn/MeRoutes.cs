@@ -176,7 +176,7 @@ public sealed class MeReader(
             RightView.All(new Belonging(me.Category, me.Relation, Granted: granted)),
             await totals,
             me.Locale,
-            actor is not null && Rights.AskOperator(actor) is null
+            actor is not null && Rights.AuthorizeOperator(actor) is null
         )
         {
             Off = (await states).Off,

@@ -43,7 +43,7 @@ public sealed record RightView(Right Right, bool Allowed, string? Rule, string? 
         [
             .. Enum.GetValues<Right>()
                 .Select(right =>
-                    Rights.Ask(place, right) is { } refusal
+                    Rights.Authorize(place, right) is { } refusal
                         ? new RightView(right, false, refusal.Rule, refusal.Zh, refusal.En)
                         : new RightView(right, true, null, null, null)
                 ),

@@ -10,10 +10,10 @@ namespace Platform.Organisation;
 public sealed class OperatorDoor(IOrganisationStore organisation) : IWebFeature
 {
     /// <summary>Null: may look. Else the rule that refuses.</summary>
-    public async Task<Refusal?> AskAsync(HttpContext context, CancellationToken cancellation) =>
+    public async Task<Refusal?> AuthorizeAsync(HttpContext context, CancellationToken cancellation) =>
         (await context.AuthenticateAsync(Caller.OperatorScheme)).Principal?.IsInRole(nameof(Duty.System)) == true ? null
         : context.User.Identity?.IsAuthenticated != true ? Rulebook.NotSignedIn
         : context.User.MustChange() ? AccountRefusals.PasswordMustChange
-        : await organisation.Actor(context.User.Member(), cancellation) is { } actor ? Rights.AskOperator(actor)
+        : await organisation.Actor(context.User.Member(), cancellation) is { } actor ? Rights.AuthorizeOperator(actor)
         : RightRefusals.OperatorOnly;
 }

@@ -63,7 +63,7 @@ internal sealed class Passkeys(HttpRequest request, string member)
         });
 
     /// <summary>What the browser needs to use one, as JSON; null where none of them works at this host.</summary>
-    public string? Ask(string secret, IReadOnlyList<Passkey> held) =>
+    public string? CreateChallenge(string secret, IReadOnlyList<Passkey> held) =>
         held.Any(key => key.Host == Host) ? Assertion(secret, held).ToJson() : null;
 
     /// <summary>The passkey that signed and its new count; null where the answer does not hold.</summary>
@@ -79,8 +79,8 @@ internal sealed class Passkeys(HttpRequest request, string member)
                     OriginalOptions = Assertion(secret, held),
                     StoredPublicKey = Base64Url.DecodeFromChars(key.PublicKey),
                     StoredSignatureCounter = (uint)key.Counter,
-                    IsUserHandleOwnerOfCredentialIdCallback = (asked, _) =>
-                        Task.FromResult(asked.UserHandle.AsSpan().SequenceEqual(Encoding.UTF8.GetBytes(member))),
+                    IsUserHandleOwnerOfCredentialIdCallback = (input, _) =>
+                        Task.FromResult(input.UserHandle.AsSpan().SequenceEqual(Encoding.UTF8.GetBytes(member))),
                 }
             );
             return Tuple.Create(key, (long)verdict.SignCount);

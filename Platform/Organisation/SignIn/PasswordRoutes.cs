@@ -16,7 +16,7 @@ public sealed class PasswordRoutes : IRoutes
         api.MapLazyPost("/password", Change).RequireAuthorization(Caller.EvenMustChange);
 
     private static async Task<Answer> Change(
-        PasswordRequest asked,
+        PasswordRequest request,
         HttpContext context,
         MemberQueries members,
         AccountService accounts,
@@ -29,9 +29,9 @@ public sealed class PasswordRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var (member, session, current) = (context.User.Member(), context.User.Session(), asked.Current ?? "");
+        var (member, session, current) = (context.User.Member(), context.User.Session(), request.Current ?? "");
         if (
-            asked.Next is not { Length: > 0 } next
+            request.Next is not { Length: > 0 } next
             || current.Length > PasswordPolicy.Longest * 2
             || (current.Length == 0 && !await accounts.MaySetFirstPassword(session, cancellation))
         )

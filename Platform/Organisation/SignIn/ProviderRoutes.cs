@@ -98,7 +98,7 @@ public sealed class ProviderRoutes : IRoutes
             RandomNumberGenerator.GetHexString(VerifierLength)
         );
         IdentityCookie.Write(context, StateCookie, state + verifier + place);
-        return await provider.Ask(state, verifier, inApp) is { } page
+        return await provider.BuildSignInUrl(state, verifier, inApp) is { } page
             ? Results.Redirect(page.AbsoluteUri)
             : Page($"/sign-in?failed={provider.Provider}&", place);
     }

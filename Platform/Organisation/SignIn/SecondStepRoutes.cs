@@ -25,11 +25,11 @@ public sealed class SecondStepRoutes : IRoutes
         }
 
         var held = await factors.Of(entrant.Member);
-        return new SecondStepView(held.HasApp, new Passkeys(context.Request, entrant.Member).Ask(id, held.Passkeys));
+        return new SecondStepView(held.HasApp, new Passkeys(context.Request, entrant.Member).CreateChallenge(id, held.Passkeys));
     }
 
     private static async Task<Answer<MeView>> Take(
-        SecondStepRequest asked,
+        SecondStepRequest request,
         HttpContext context,
         SignInDesk desk,
         SecondFactors factors,
@@ -42,9 +42,9 @@ public sealed class SecondStepRoutes : IRoutes
             return AccountRefusals.SignInAgain;
         }
 
-        var (member, code) = (entrant.Member, asked.Code ?? "");
+        var (member, code) = (entrant.Member, request.Code ?? "");
         var (refusal, wait) =
-            asked.Passkey is { } answer ? (await SignsAsync(answer) ? null : AccountRefusals.FactorPasskey, null)
+            request.Passkey is { } answer ? (await SignsAsync(answer) ? null : AccountRefusals.FactorPasskey, null)
             : code.Count(char.IsLetterOrDigit) <= AppDigits ? await factors.TryApp(member, code)
             : (
                 await factors.TryRecovery(member, hash => InitialCode.Verify(hash, code))

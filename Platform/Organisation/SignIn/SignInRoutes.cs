@@ -19,7 +19,7 @@ public sealed class SignInRoutes : IRoutes
     }
 
     private static async Task<Answer<MeView>> SignIn(
-        SignInRequest asked,
+        SignInRequest request,
         HttpContext context,
         SignInDesk desk,
         MeReader me,
@@ -27,32 +27,32 @@ public sealed class SignInRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (asked.Password is not { Length: > 0 and <= PasswordPolicy.Longest * 2 } password)
+        if (request.Password is not { Length: > 0 and <= PasswordPolicy.Longest * 2 } password)
         {
             return Answers.Refused(Rulebook.Invalid);
         }
 
-        var number = RosterWords.ToTypedPhone(asked.Number);
-        if (number is null && RegistrationNumber.Parse(asked.Number, out number) is { } malformed)
+        var number = RosterWords.ToTypedPhone(request.Number);
+        if (number is null && RegistrationNumber.Parse(request.Number, out number) is { } malformed)
         {
             return Answers.Refused(malformed == RightRefusals.NumberShape ? AccountRefusals.SignInShape : malformed);
         }
 
-        var device = DeviceName(asked.Device, context.Request);
-        var outcome = await desk.TryAsync(context, number, password, device, asked.Phone, cancellation);
+        var device = DeviceName(request.Device, context.Request);
+        var outcome = await desk.TryAsync(context, number, password, device, request.Phone, cancellation);
         meter.SignIn(outcome.Refusal?.Rule ?? "ok");
         return await me.AnswerAsync(outcome, cancellation);
     }
 
     private static async Task<Answer> SignOut(
         HttpContext context,
-        SignOutRequest? asked,
+        SignOutRequest? request,
         SessionEnds ends,
         CancellationToken cancellation
     )
     {
         var member = context.User.Member();
-        await ends.EndAsync(member, asked?.Everywhere == true ? null : context.User.Session());
+        await ends.EndAsync(member, request?.Everywhere == true ? null : context.User.Session());
         if (OtherScheme.SessionOf(context.Request, SessionCookie.Name) is { } other)
         {
             await ends.EndAsync(member, other);

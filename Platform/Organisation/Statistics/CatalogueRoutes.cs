@@ -34,8 +34,8 @@ public sealed class CatalogueRoutes : IRoutes
     ) =>
         await door.OpenOnRecordAsync(id, by, cancellation) is not { } place ? Rulebook.NotFound
         : !place.Officer ? RightRefusals.OfficerOnly
-        : Period.Parse(period) is not { } asked ? Rulebook.Invalid
-        : await catalogue.Figures(place.Node, asked, cancellation);
+        : Period.Parse(period) is not { } requested ? Rulebook.Invalid
+        : await catalogue.Figures(place.Node, requested, cancellation);
 
     private static async Task<Answer<FigureParts>> Parts(
         string id,
@@ -49,7 +49,7 @@ public sealed class CatalogueRoutes : IRoutes
     ) =>
         await door.OpenOnRecordAsync(id, by, cancellation) is not { } place ? Rulebook.NotFound
         : !place.Officer ? RightRefusals.OfficerOnly
-        : Period.Parse(period) is not { } asked || catalogue.Find(figure) is not { } definition || offset < 0
+        : Period.Parse(period) is not { } requested || catalogue.Find(figure) is not { } definition || offset < 0
             ? Rulebook.Invalid
-        : await catalogue.Parts(definition, place.Node, asked, offset ?? 0, cancellation);
+        : await catalogue.Parts(definition, place.Node, requested, offset ?? 0, cancellation);
 }

@@ -94,14 +94,14 @@ public static class CountsFolder
     )
     {
         var rows = new List<CountedNode>();
-        var asked = new HashSet<string>(StringComparer.Ordinal);
+        var requested = new HashSet<string>(StringComparer.Ordinal);
         while (wanted.Count > 0)
         {
-            asked.UnionWith(wanted);
+            requested.UnionWith(wanted);
             var read = await store.Nodes(wanted, cancellation);
             rows.AddRange(read);
             wanted = read.SelectMany(CountsTree.Above)
-                .Where(id => !asked.Contains(id) && trees.Any(tree => tree.Find(id) is null))
+                .Where(id => !requested.Contains(id) && trees.Any(tree => tree.Find(id) is null))
                 .ToHashSet(StringComparer.Ordinal);
         }
 

@@ -17,7 +17,7 @@ public sealed class CoverageDoor(IOrganisationStore organisation, StatisticsDoor
             .Offices.Where(static it =>
                 Rights.IsOfficer(it.Role) && it.Path.StartsWith("/b-", StringComparison.Ordinal)
             )
-            .OrderBy(it => Rights.AskPersonnel(by, it.Path) is not null)
+            .OrderBy(it => Rights.AuthorizePersonnel(by, it.Path) is not null)
             .ThenBy(static it => it.Path.Length)
             .FirstOrDefault();
         return highest is null ? (null, RightRefusals.OfficerOnly)
@@ -40,7 +40,7 @@ public sealed class CoverageDoor(IOrganisationStore organisation, StatisticsDoor
         where T : class
     {
         var (top, refusal) = await Figures(by, node, cancellation);
-        refusal ??= Rights.AskPersonnel(by, top!.Path);
+        refusal ??= Rights.AuthorizePersonnel(by, top!.Path);
         return refusal is not null ? refusal : showing.Look(await read(top!), top!.Id);
     }
 }

@@ -52,9 +52,9 @@ public sealed class StatisticsRoutes : IRoutes
         StatisticsService statistics,
         CancellationToken cancellation
     ) =>
-        LineOf(line) is not { } asked ? Rulebook.Invalid
-        : await door.OpenAsync(id, context.User.Member(), asked, cancellation) is { } place
-        && await statistics.Figures(place.Actor, place.Node, asked, place.Names, cancellation) is { } figures
+        LineOf(line) is not { } requested ? Rulebook.Invalid
+        : await door.OpenAsync(id, context.User.Member(), requested, cancellation) is { } place
+        && await statistics.Figures(place.Actor, place.Node, requested, place.Names, cancellation) is { } figures
             ? figures
         : Rulebook.NotFound;
 
@@ -128,7 +128,7 @@ public sealed class StatisticsRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         (
-            await door.AskAsync(context, cancellation)
+            await door.AuthorizeAsync(context, cancellation)
             ?? await looks.NoteAsync(context.User.Member(), CountsActions.Recount, "", "")
         )
             is { } refusal
@@ -141,7 +141,7 @@ public sealed class StatisticsRoutes : IRoutes
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        await door.AskAsync(context, cancellation) is { } refusal
+        await door.AuthorizeAsync(context, cancellation) is { } refusal
             ? refusal
             : await grains.GetGrain<ICountsGrain>(ICountsGrain.Key).Recounted() ?? RecountState.None;
 
@@ -196,7 +196,7 @@ public sealed class StatisticsDoor(NodeDoor nodes, IOrganisationStore organisati
         [
             .. actor
                 .Offices.Where(office =>
-                    !OutsideTree.IsOutside(office.Path) && Rights.AskOfficer(actor, office.Path) is null
+                    !OutsideTree.IsOutside(office.Path) && Rights.AuthorizeOfficer(actor, office.Path) is null
                 )
                 .Select(static office => office.Node),
         ];

@@ -96,7 +96,7 @@ public sealed class StatisticsService(
             Math.Max(0, (long)(now - asOf).TotalMilliseconds),
             counts.Position.Seq,
             names,
-            Rights.AskOperator(by) is null,
+            Rights.AuthorizeOperator(by) is null,
             counts.Above,
             totals,
             counts.Cells.Where(static cell => Rights.IsPartyMember(cell.Category)).Sum(static cell => cell.Own),

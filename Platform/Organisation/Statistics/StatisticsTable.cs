@@ -26,12 +26,12 @@ public sealed class StatisticsTable(
         CancellationToken cancellation
     )
     {
-        if (StatisticsRoutes.LineOf(line) is not { } asked)
+        if (StatisticsRoutes.LineOf(line) is not { } requested)
         {
             return Answers.Refused(Rulebook.Invalid);
         }
 
-        if (await door.OpenAsync(id, context.User.Member(), asked, cancellation) is not { } place)
+        if (await door.OpenAsync(id, context.User.Member(), requested, cancellation) is not { } place)
         {
             return Answers.Refused(Rulebook.NotFound);
         }
@@ -47,15 +47,15 @@ public sealed class StatisticsTable(
         }
 
         if (
-            await statistics.Figures(place.Actor, place.Node, asked, place.Names, cancellation) is not { } figures
+            await statistics.Figures(place.Actor, place.Node, requested, place.Names, cancellation) is not { } figures
             || await statistics.Coverage(place.Node, cancellation) is not { } coverage
         )
         {
             return Answers.Refused(Rulebook.NotFound);
         }
 
-        var rows = Rows(figures, asked == Line.Territorial ? coverage : null);
-        foreach (var section in asked == Line.Territorial ? sections : [])
+        var rows = Rows(figures, requested == Line.Territorial ? coverage : null);
+        foreach (var section in requested == Line.Territorial ? sections : [])
         {
             rows = rows.Concat(await section.Rows(place, cancellation));
         }

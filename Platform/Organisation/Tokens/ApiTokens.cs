@@ -73,12 +73,12 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
     public async Task<IEnumerable<BotChat>> BotChats(Actor by, CancellationToken cancellation) =>
         (await chats.Of(by.Member, cancellation)).Where(chat => Led(by).Contains(chat.Node));
 
-    public async Task<(Refusal? Refusal, ShownOnce? Token)> Add(Actor by, NewToken asked)
+    public async Task<(Refusal? Refusal, ShownOnce? Token)> Add(Actor by, NewToken request)
     {
-        var (name, now) = (Texts.Required(() => asked.Name), clock.Now());
+        var (name, now) = (Texts.Required(() => request.Name), clock.Now());
         if (
             name is null
-            || asked is not { Scopes: [_, ..] scopes, Days: > 0 and <= MaxDays }
+            || request is not { Scopes: [_, ..] scopes, Days: > 0 and <= MaxDays }
             || !scopes.All(Enum.IsDefined)
         )
         {
@@ -86,20 +86,20 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
         }
 
         if (
-            asked.Node is not null
+            request.Node is not null
             && (
                 scopes is not [TokenScope.Post]
-                || (await BotChats(by, CancellationToken.None)).All(chat => chat.Node != asked.Node)
+                || (await BotChats(by, CancellationToken.None)).All(chat => chat.Node != request.Node)
             )
         )
         {
             return (TokenRefusals.Bot, null);
         }
 
-        var (id, secret) = (Ids.New(asked.Node is null ? "k-" : Bots.Prefix), Prefix + SessionToken.Create());
-        var (member, owner) = asked.Node is null
+        var (id, secret) = (Ids.New(request.Node is null ? "k-" : Bots.Prefix), Prefix + SessionToken.Create());
+        var (member, owner) = request.Node is null
             ? (by.Member, (Sql)$"member = {by.Member}")
-            : (null, (Sql)$"node = {asked.Node}");
+            : (null, (Sql)$"node = {request.Node}");
         var refusal = await commands.Run(
             new Changes()
                 .May($"delete from api_token where {owner} and until <= {now}")
@@ -107,12 +107,12 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
                     $"""
                     insert into api_token (id, hash, name, scopes, member, node, made_by, at, until)
                     select {id}, {SessionToken.IdOf(secret)}, {name}, {string.Join(' ', scopes.Distinct().Order())},
-                        nullif({member ?? ""}, ''), nullif({asked.Node ?? ""}, ''),
-                        {by.Member}, {now}, {now.AddDays(asked.Days)}
+                        nullif({member ?? ""}, ''), nullif({request.Node ?? ""}, ''),
+                        {by.Member}, {now}, {now.AddDays(request.Days)}
                     where (select count(*) from api_token where {owner}) < {Max}
                     """
                 )
-                .Audit(TokenActions.Add, asked.Node ?? by.Member, id),
+                .Audit(TokenActions.Add, request.Node ?? by.Member, id),
             by.Member
         );
         return refusal is null

@@ -26,8 +26,8 @@ public sealed class TokenRoutes : IRoutes
                 );
             }
         );
-        api.MapLazyPost("/me/tokens", static async (NewToken asked, Acting by, ApiTokens tokens) =>
-            Answers.Either(await tokens.Add(by, asked))
+        api.MapLazyPost("/me/tokens", static async (NewToken request, Acting by, ApiTokens tokens) =>
+            Answers.Either(await tokens.Add(by, request))
         );
         api.MapLazyDelete("/me/tokens/{id}", static async (string id, Acting by, ApiTokens tokens) =>
             Answers.Done(await tokens.Revoke(by, id))

@@ -10,7 +10,7 @@ public interface INodeEnds
     void Moves(Changes changes, string from, string to) { }
 
     /// <summary>Null: nothing of the feature stands against merging or dissolving the node now.</summary>
-    Task<Refusal?> AskEnd(string node) => Task.FromResult<Refusal?>(null);
+    Task<Refusal?> ValidateEnd(string node) => Task.FromResult<Refusal?>(null);
 
     /// <summary>The node is merged into another one, which takes over what belongs to it.</summary>
     void Merges(Changes changes, string node, string into, TreeEvent change) { }

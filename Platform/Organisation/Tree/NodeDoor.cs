@@ -14,16 +14,16 @@ public sealed class NodeDoor(IOrganisationStore organisation, NodeArchive archiv
 
     public async Task<NodePlace?> OpenAsync(string node, Actor actor, CancellationToken cancellation) =>
         await organisation.Node(node, cancellation) is { } row && Opens(actor, row.Path)
-            ? new NodePlace(row, actor, Rights.AskOfficer(actor, row.Path) is null)
+            ? new NodePlace(row, actor, Rights.AuthorizeOfficer(actor, row.Path) is null)
             : null;
 
     /// <summary>For reading history: also a node that has ended. Rights are then asked of the place's actor.</summary>
     public async Task<NodePlace?> OpenOnRecordAsync(string node, Actor actor, CancellationToken cancellation) =>
         await archive.Open(actor, node, cancellation) is var (row, reader) && Opens(reader, row.Path)
-            ? new NodePlace(row, reader, Rights.AskOfficer(reader, row.Path) is null)
+            ? new NodePlace(row, reader, Rights.AuthorizeOfficer(reader, row.Path) is null)
             : null;
 
     /// <summary>Whether the node at the path is there for somebody.</summary>
     public static bool Opens(Actor actor, string path) =>
-        Rights.Belongs(actor, path) || Rights.IsOfficerOf(actor, path) || DataRights.AskRolls(actor, path) is null;
+        Rights.Belongs(actor, path) || Rights.IsOfficerOf(actor, path) || DataRights.AuthorizeRolls(actor, path) is null;
 }

@@ -9,20 +9,20 @@ public sealed record CorrectNodeKind(string? RequestId, NodeKind? Kind, FieldVal
 public sealed class NodeKinds(HubDatabase database, TreeService tree, TreeQueries nodes, EnterpriseRegistry enterprises)
     : IFeature
 {
-    public Task<OrganisationAnswer> Correct(Actor by, string id, CorrectNodeKind asked) =>
-        tree.Run(by, asked.RequestId, TreeActions.Kind, $"kind {id} {asked.Kind}", async change =>
+    public Task<OrganisationAnswer> Correct(Actor by, string id, CorrectNodeKind request) =>
+        tree.Run(by, request.RequestId, TreeActions.Kind, $"kind {id} {request.Kind}", async change =>
         {
             if (await nodes.Seen(by, id) is not { } node)
             {
                 return Rulebook.NotFound;
             }
 
-            if (TreeRules.AskNode(by, node.Path) is { } refusal)
+            if (TreeRules.AuthorizeNode(by, node.Path) is { } refusal)
             {
                 return refusal;
             }
 
-            if (Edits.Merge(asked, asked with { Kind = node.Kind }, out var edit) is { } clash)
+            if (Edits.Merge(request, request with { Kind = node.Kind }, out var edit) is { } clash)
             {
                 return clash;
             }

@@ -18,15 +18,15 @@ public sealed class NodePapers(CommandRunner commands, HubDatabase database, Nod
 {
     private const int FirstYear = 1921;
 
-    public Task<Refusal?> Correct(Actor by, string id, CorrectNodePaper asked) =>
-        commands.Run(by.Member, asked.RequestId, $"paper {id} {asked.Change}", async now =>
+    public Task<Refusal?> Correct(Actor by, string id, CorrectNodePaper request) =>
+        commands.Run(by.Member, request.RequestId, $"paper {id} {request.Change}", async now =>
         {
             if (await archive.Open(by, id) is not { Node: var node } || !Rights.IsOfficerOf(by, node.Path))
             {
                 return Rulebook.NotFound;
             }
 
-            if (TreeRules.AskNode(by, node.Path) is { } refusal)
+            if (TreeRules.AuthorizeNode(by, node.Path) is { } refusal)
             {
                 return refusal;
             }
@@ -34,7 +34,7 @@ public sealed class NodePapers(CommandRunner commands, HubDatabase database, Nod
             var versions = await database.Query<long>(
                 $"""
                 select version from organisation_change
-                where seq = {asked.Change} and kind = 'Node' and subject = {id}
+                where seq = {request.Change} and kind = 'Node' and subject = {id}
                     and cause in ('moved', 'merged', 'dissolved')
                 """
             );
@@ -47,7 +47,7 @@ public sealed class NodePapers(CommandRunner commands, HubDatabase database, Nod
             var (day, number) = await database.First<(string?, string?)>($"select day, number from {paper}");
             var stored = new NodePaper(day is null ? null : DateOnly.Parse(day, CultureInfo.InvariantCulture), number);
             // A paper that has changed meanwhile is not deleted, which has the command decided again.
-            return Edits.Merge(asked, asked with { Paper = stored }, out var edit)
+            return Edits.Merge(request, request with { Paper = stored }, out var edit)
                 ?? TreeService
                     .Touch(id)
                     .May($"delete from {paper} and coalesce(day, '') = {day ?? ""} and number = {number ?? ""}")

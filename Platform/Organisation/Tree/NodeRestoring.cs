@@ -22,8 +22,8 @@ public sealed class NodeRestoring(
     private const string Cause = "restored";
     private const int MaxDays = 30;
 
-    public Task<OrganisationAnswer> Restore(Actor by, string id, RestoreNode asked) =>
-        tree.Run(by, asked.RequestId, TreeActions.Restore, $"restore {id}", async change =>
+    public Task<OrganisationAnswer> Restore(Actor by, string id, RestoreNode request) =>
+        tree.Run(by, request.RequestId, TreeActions.Restore, $"restore {id}", async change =>
         {
             if (await archive.Open(by, id) is not { Node: var node } || !Rights.IsOfficerOf(by, node.Path))
             {
@@ -31,14 +31,14 @@ public sealed class NodeRestoring(
             }
 
             if (
-                (TreeRules.AskNode(by, node.Path) ?? (node.EndedAt is null ? TreeRefusals.Running : null)) is
+                (TreeRules.AuthorizeNode(by, node.Path) ?? (node.EndedAt is null ? TreeRefusals.Running : null)) is
                 { } refusal
             )
             {
                 return refusal;
             }
 
-            if (Texts.Required(() => asked.Reason) is not { } reason)
+            if (Texts.Required(() => request.Reason) is not { } reason)
             {
                 return RemedyRefusals.Reason;
             }
@@ -71,7 +71,7 @@ public sealed class NodeRestoring(
             return TreeRefusals.RestoreOrder;
         }
 
-        return successor is not null && TreeRules.AskNode(by, successor.Path) is { } refusal ? refusal
+        return successor is not null && TreeRules.AuthorizeNode(by, successor.Path) is { } refusal ? refusal
             : !RosterPath.MayStand(node.Kind, parent.Kind) ? TreeRefusals.Kind
             : TreeRules.Depth(node.Path) > TreeRules.MaxDepth ? TreeRefusals.Depth
             : await tree.IsNameTaken(parent.Id, node.Name, node.Id) ? TreeRefusals.NameTaken

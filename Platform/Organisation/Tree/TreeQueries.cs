@@ -48,7 +48,7 @@ public sealed class TreeQueries(HubDatabase database) : IFeature
         && await One(id, cancellation) is { } node
         && (
             Rights.IsOfficerOf(by, node.Path)
-            || DataRights.AskRolls(by, node.Path) is null
+            || DataRights.AuthorizeRolls(by, node.Path) is null
             || (await SectorLine(node.Id, cancellation)).Any(step =>
                 by.Offices.Any(o => Rights.IsOfficer(o.Role) && o.Node == step.Id)
             )

@@ -26,34 +26,34 @@ public sealed class TreeRoutes : IRoutes
         api.MapLazyGet("/org/nodes/{id}/history", History).Shows(Shown.Office);
         api.MapLazyGet("/org/nodes/{id}/roster", Roster).Shows(Shown.Roster, NodeActions.PastRoster);
         api.MapLazyGet("/org/members/{id}/place", PlaceOf).Shows(Shown.Roster, MemberActions.PastPlace);
-        api.MapLazyPost("/org/nodes", (FoundNode asked, Acting by, TreeService tree, EnterpriseService enterprises) =>
-            Done(string.IsNullOrEmpty(asked.Enterprise) ? tree.Found(by, asked) : enterprises.Found(by, asked))
+        api.MapLazyPost("/org/nodes", (FoundNode request, Acting by, TreeService tree, EnterpriseService enterprises) =>
+            Done(string.IsNullOrEmpty(request.Enterprise) ? tree.Found(by, request) : enterprises.Found(by, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/rename", (string id, RenameNode asked, Acting by, TreeService tree) =>
-            Done(tree.Rename(by, id, asked))
+        api.MapLazyPost("/org/nodes/{id}/rename", (string id, RenameNode request, Acting by, TreeService tree) =>
+            Done(tree.Rename(by, id, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/move", (string id, MoveNode asked, Acting by, TreeService tree) =>
-            Done(tree.Move(by, id, asked))
+        api.MapLazyPost("/org/nodes/{id}/move", (string id, MoveNode request, Acting by, TreeService tree) =>
+            Done(tree.Move(by, id, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/merge", (string id, MergeNode asked, Acting by, TreeService tree) =>
-            Done(tree.Merge(by, id, asked))
+        api.MapLazyPost("/org/nodes/{id}/merge", (string id, MergeNode request, Acting by, TreeService tree) =>
+            Done(tree.Merge(by, id, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/dissolve", (string id, DissolveNode asked, Acting by, TreeService tree) =>
-            Done(tree.Dissolve(by, id, asked))
+        api.MapLazyPost("/org/nodes/{id}/dissolve", (string id, DissolveNode request, Acting by, TreeService tree) =>
+            Done(tree.Dissolve(by, id, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/restore", (string id, RestoreNode asked, Acting by, NodeRestoring restoring) =>
-            Done(restoring.Restore(by, id, asked))
+        api.MapLazyPost("/org/nodes/{id}/restore", (string id, RestoreNode request, Acting by, NodeRestoring restoring) =>
+            Done(restoring.Restore(by, id, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/kind", (string id, CorrectNodeKind asked, Acting by, NodeKinds kinds) =>
-            Done(kinds.Correct(by, id, asked))
+        api.MapLazyPost("/org/nodes/{id}/kind", (string id, CorrectNodeKind request, Acting by, NodeKinds kinds) =>
+            Done(kinds.Correct(by, id, request))
         );
         api.MapLazyPost(
             "/org/nodes/{id}/paper",
-            async (string id, CorrectNodePaper asked, Acting by, NodePapers papers) =>
-                Answers.Done(await papers.Correct(by, id, asked))
+            async (string id, CorrectNodePaper request, Acting by, NodePapers papers) =>
+                Answers.Done(await papers.Correct(by, id, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/sector", (string id, SetSector asked, Acting by, TreeService tree) =>
-            Done(tree.Sector(by, id, asked))
+        api.MapLazyPost("/org/nodes/{id}/sector", (string id, SetSector request, Acting by, TreeService tree) =>
+            Done(tree.Sector(by, id, request))
         );
     }
 
@@ -134,7 +134,7 @@ public sealed class TreeRoutes : IRoutes
         NodeArchive archive,
         CancellationToken cancellation
     ) =>
-        DeskScope.PathsOf(by, DataRights.AskRolls) is { Length: > 0 } paths
+        DeskScope.PathsOf(by, DataRights.AuthorizeRolls) is { Length: > 0 } paths
             ? new EndedNodesView(await archive.EndedIn(paths, cancellation))
             : RightRefusals.DataRolls;
 
@@ -153,8 +153,8 @@ public sealed class TreeRoutes : IRoutes
                 node,
                 await tree.Line(node.Path, cancellation),
                 await tree.SectorLine(id, cancellation),
-                TreeRules.AskBelow(by, node.Path) is null,
-                TreeRules.AskNode(by, node.Path) is null
+                TreeRules.AuthorizeBelow(by, node.Path) is null,
+                TreeRules.AuthorizeNode(by, node.Path) is null
             );
         }
 
@@ -173,7 +173,7 @@ public sealed class TreeRoutes : IRoutes
             line,
             line,
             MayFound: false,
-            MayChange: TreeRules.AskNode(by, ended.Path) is null
+            MayChange: TreeRules.AuthorizeNode(by, ended.Path) is null
         )
         {
             Ended = await archive.EndOf(id, cancellation),
@@ -248,7 +248,7 @@ public sealed class TreeRoutes : IRoutes
         // Names follow the territorial line alone: a sector's officer sees nodes there, not people.
         if (
             await ForOfficer(by, id, archive, cancellation) is not var (node, reader)
-            || Rights.AskOfficer(reader, node.Path) is not null
+            || Rights.AuthorizeOfficer(reader, node.Path) is not null
         )
         {
             return Rulebook.NotFound;
@@ -286,7 +286,7 @@ public sealed class TreeRoutes : IRoutes
 
         if (
             await organisation.Actor(id, cancellation) is not { } member
-            || Rights.AskOfficer(by, member.Path) is not null
+            || Rights.AuthorizeOfficer(by, member.Path) is not null
             || !await names.Shows(by, id)
         )
         {

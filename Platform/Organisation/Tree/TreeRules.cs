@@ -12,7 +12,7 @@ public static class TreeRules
     /// <summary>
     /// Whether the officer shapes what stands below <paramref name="path"/>: an office there or above.
     /// </summary>
-    public static Refusal? AskBelow(Actor actor, string path) =>
+    public static Refusal? AuthorizeBelow(Actor actor, string path) =>
         actor.Offices.Any(o => Shapes(o.Role) && path.StartsWith(o.Path, StringComparison.Ordinal))
             ? null
             : TreeRefusals.Officer;
@@ -21,7 +21,7 @@ public static class TreeRules
     /// Whether the officer may change the node itself: that is for the node above; a root has none, so its own officers
     /// may.
     /// </summary>
-    public static Refusal? AskNode(Actor actor, string path) => AskBelow(actor, NodePaths.Above(path) ?? path);
+    public static Refusal? AuthorizeNode(Actor actor, string path) => AuthorizeBelow(actor, NodePaths.Above(path) ?? path);
 
     public static int Depth(string path) => path.AsSpan().Count('/') - 1;
 
@@ -61,10 +61,10 @@ public static class TreeRules
     /// <summary>
     /// Whether the officer may put a node of that kind on the line of this sector. Both sides have to be theirs.
     /// </summary>
-    internal static Refusal? AskSector(Actor by, NodeKind kind, TreeNode? sector) =>
+    internal static Refusal? AuthorizeSector(Actor by, NodeKind kind, TreeNode? sector) =>
         sector is null ? Rulebook.NotFound
         : kind == NodeKind.Group || !LeadsSector(sector.Kind) ? TreeRefusals.Sector
-        : AskBelow(by, sector.Path);
+        : AuthorizeBelow(by, sector.Path);
 
     /// <summary>A name as stored; empty where it is none.</summary>
     public static string Name(string? typed)

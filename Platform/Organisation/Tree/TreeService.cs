@@ -43,32 +43,32 @@ public sealed class TreeService(
     /// <param name="then">What else is to happen to the new node in the same commit.</param>
     public Task<OrganisationAnswer> Found(
         Actor by,
-        FoundNode asked,
+        FoundNode request,
         Func<string, TreeEvent, Task<Changes>>? then = null
     )
     {
-        var (name, region) = (TreeRules.Name(asked.Name), Texts.Optional(() => asked.Region));
-        var subject = $"found {asked.Kind} {asked.Parent} {asked.SectorParent} {region} {asked.Enterprise} {name}";
-        return Run(by, asked.RequestId, TreeActions.Found, subject, async change =>
+        var (name, region) = (TreeRules.Name(request.Name), Texts.Optional(() => request.Region));
+        var subject = $"found {request.Kind} {request.Parent} {request.SectorParent} {region} {request.Enterprise} {name}";
+        return Run(by, request.RequestId, TreeActions.Found, subject, async change =>
         {
-            if (asked.Kind is not { } kind)
+            if (request.Kind is not { } kind)
             {
                 return Rulebook.Invalid;
             }
 
-            if (await tree.Seen(by, asked.Parent) is not { } parent)
+            if (await tree.Seen(by, request.Parent) is not { } parent)
             {
                 return Rulebook.NotFound;
             }
 
-            var (id, sector) = (Ids.New("b-"), asked.SectorParent ?? "");
-            var refusal = TreeRules.AskBelow(by, parent.Path)
+            var (id, sector) = (Ids.New("b-"), request.SectorParent ?? "");
+            var refusal = TreeRules.AuthorizeBelow(by, parent.Path)
                 ?? (
                     name.Length == 0 ? TreeRefusals.Name
                     : !TreeRules.InTree(kind) || region is null ? Rulebook.Invalid
                     : !RosterPath.MayStand(kind, parent.Kind) ? TreeRefusals.Kind
                     : TreeRules.Depth(parent.Path) + 1 > TreeRules.MaxDepth ? TreeRefusals.Depth
-                    : sector.Length > 0 ? TreeRules.AskSector(by, kind, await tree.One(sector))
+                    : sector.Length > 0 ? TreeRules.AuthorizeSector(by, kind, await tree.One(sector))
                     : null
                 )
                 ?? (await IsNameTaken(parent.Id, name, "") ? TreeRefusals.NameTaken : null);
@@ -86,39 +86,39 @@ public sealed class TreeService(
                         {change.At})
                     """
                 )
-                .Must(Note(change, "founded", asked.Enterprise ?? "", parent.Id, $"id = {id}"))
+                .Must(Note(change, "founded", request.Enterprise ?? "", parent.Id, $"id = {id}"))
                 .Answer(OrganisationAnswer.Text(id, 1));
             return then is null ? founded : founded.Then(await then(id, change));
         });
     }
 
-    public Task<OrganisationAnswer> Rename(Actor by, string id, RenameNode asked)
+    public Task<OrganisationAnswer> Rename(Actor by, string id, RenameNode request)
     {
-        var name = TreeRules.Name(asked.Name);
-        return Run(by, asked.RequestId, TreeActions.Rename, $"rename {id} {name}", async change => await tree.Seen(
+        var name = TreeRules.Name(request.Name);
+        return Run(by, request.RequestId, TreeActions.Rename, $"rename {id} {name}", async change => await tree.Seen(
                 by,
                 id
             )
                 is not { } node
                 ? Rulebook.NotFound
-            : TreeRules.AskNode(by, node.Path) is { } refusal ? refusal
+            : TreeRules.AuthorizeNode(by, node.Path) is { } refusal ? refusal
             : name.Length == 0 ? TreeRefusals.Name
-            : Edits.Merge(asked, asked with { Name = node.Name }, out var edit) is { } clash ? clash
+            : Edits.Merge(request, request with { Name = node.Name }, out var edit) is { } clash ? clash
             : name == node.Name || edit.Name == node.Name ? TreeRefusals.Same
             : node.Parent is not null && await IsNameTaken(node.Parent, name, id) ? TreeRefusals.NameTaken
             : Set(node, change, "renamed", "", $"name = {name}").Answer(OrganisationAnswer.Text(id)));
     }
 
-    public Task<OrganisationAnswer> Move(Actor by, string id, MoveNode asked) =>
-        RunWith(asked.Paper, id, by, asked.RequestId, TreeActions.Move, $"move {id} {asked.Parent}", async change =>
+    public Task<OrganisationAnswer> Move(Actor by, string id, MoveNode request) =>
+        RunWith(request.Paper, id, by, request.RequestId, TreeActions.Move, $"move {id} {request.Parent}", async change =>
         {
-            if (await tree.Seen(by, id) is not { } node || await tree.One(asked.Parent) is not { } parent)
+            if (await tree.Seen(by, id) is not { } node || await tree.One(request.Parent) is not { } parent)
             {
                 return Rulebook.NotFound;
             }
 
-            var refusal = TreeRules.AskNode(by, node.Path)
-                ?? TreeRules.AskBelow(by, parent.Path)
+            var refusal = TreeRules.AuthorizeNode(by, node.Path)
+                ?? TreeRules.AuthorizeBelow(by, parent.Path)
                 ?? (
                     node.Parent is null ? TreeRefusals.Root
                     : node.Parent == parent.Id ? TreeRefusals.Same
@@ -143,37 +143,37 @@ public sealed class TreeService(
                     .Answer(OrganisationAnswer.Text(id, reach.Nodes, reach.Members));
         });
 
-    public Task<OrganisationAnswer> Merge(Actor by, string id, MergeNode asked) =>
-        RunWith(asked.Paper, id, by, asked.RequestId, TreeActions.Merge, $"merge {id} {asked.Into}", change =>
-            Fold(by, id, asked.Into, "merged", change)
+    public Task<OrganisationAnswer> Merge(Actor by, string id, MergeNode request) =>
+        RunWith(request.Paper, id, by, request.RequestId, TreeActions.Merge, $"merge {id} {request.Into}", change =>
+            Fold(by, id, request.Into, "merged", change)
         );
 
-    public Task<OrganisationAnswer> Dissolve(Actor by, string id, DissolveNode asked) =>
-        RunWith(asked.Paper, id, by, asked.RequestId, TreeActions.Dissolve, $"dissolve {id} {asked.To}", async change =>
-            !string.IsNullOrEmpty(asked.To) ? await Fold(by, id, asked.To, "dissolved", change)
+    public Task<OrganisationAnswer> Dissolve(Actor by, string id, DissolveNode request) =>
+        RunWith(request.Paper, id, by, request.RequestId, TreeActions.Dissolve, $"dissolve {id} {request.To}", async change =>
+            !string.IsNullOrEmpty(request.To) ? await Fold(by, id, request.To, "dissolved", change)
             : await tree.Seen(by, id) is not { } node ? Rulebook.NotFound
-            : TreeRules.AskNode(by, node.Path) is { } refusal ? refusal
+            : TreeRules.AuthorizeNode(by, node.Path) is { } refusal ? refusal
             : node.Parent is null ? TreeRefusals.Root
             : await Reach(node) is not { Own: 0, Children: 0, SectorChildren: 0 } || await IsNeeded(id)
                 ? TreeRefusals.NotEmpty
-            : await AskEnd(id) is { } obstacle ? obstacle
+            : await ValidateEnd(id) is { } obstacle ? obstacle
             : End(await Farewells(Touch(id, node.Parent), id, change), id, "dissolved", "", change)
                 .Answer(OrganisationAnswer.Text(id, 1))
         );
 
-    public Task<OrganisationAnswer> Sector(Actor by, string id, SetSector asked) =>
-        Run(by, asked.RequestId, TreeActions.Sector, $"sector {id} {asked.Sector}", async change =>
+    public Task<OrganisationAnswer> Sector(Actor by, string id, SetSector request) =>
+        Run(by, request.RequestId, TreeActions.Sector, $"sector {id} {request.Sector}", async change =>
         {
             if (await tree.Seen(by, id) is not { } node)
             {
                 return Rulebook.NotFound;
             }
 
-            var clash = Edits.Merge(asked, asked with { Sector = node.SectorParent }, out var edit);
+            var clash = Edits.Merge(request, request with { Sector = node.SectorParent }, out var edit);
             var sector = edit.Sector ?? "";
-            return (TreeRules.AskNode(by, node.Path) ?? clash) is { } refusal ? refusal
+            return (TreeRules.AuthorizeNode(by, node.Path) ?? clash) is { } refusal ? refusal
                 : sector == (node.SectorParent ?? "") ? TreeRefusals.Same
-                : sector.Length > 0 && TreeRules.AskSector(by, node.Kind, await tree.One(sector)) is { } unfit ? unfit
+                : sector.Length > 0 && TreeRules.AuthorizeSector(by, node.Kind, await tree.One(sector)) is { } unfit ? unfit
                 : (sector.Length > 0 ? sector : node.Parent) is { } above && await IsAboveBySector(id, above)
                     ? TreeRefusals.Cycle
                 : Set(node, change, "sector", sector, $"sector_parent = nullif({sector}, '')")
@@ -233,8 +233,8 @@ public sealed class TreeService(
             return Rulebook.NotFound;
         }
 
-        var refusal = TreeRules.AskNode(by, node.Path)
-            ?? TreeRules.AskNode(by, into.Path)
+        var refusal = TreeRules.AuthorizeNode(by, node.Path)
+            ?? TreeRules.AuthorizeNode(by, into.Path)
             ?? (
                 id == into.Id ? TreeRefusals.Same
                 : node.Parent is null ? TreeRefusals.Root
@@ -268,7 +268,7 @@ public sealed class TreeService(
             return TreeRefusals.NameTaken;
         }
 
-        if (await AskEnd(id) is { } obstacle)
+        if (await ValidateEnd(id) is { } obstacle)
         {
             return obstacle;
         }
@@ -340,8 +340,8 @@ public sealed class TreeService(
             return decided.Refusal is null ? decided.Then(papers.Note(id, paper, change)) : decided;
         });
 
-    private async Task<Refusal?> AskEnd(string id) =>
-        (await Task.WhenAll(features.Select(feature => feature.AskEnd(id)))).FirstOrDefault(static it =>
+    private async Task<Refusal?> ValidateEnd(string id) =>
+        (await Task.WhenAll(features.Select(feature => feature.ValidateEnd(id)))).FirstOrDefault(static it =>
             it is not null
         );
 

@@ -18,8 +18,8 @@ public sealed class DeskRoutes : IRoutes
                 Answers.Ok(await desk.Read(by, cancellation))
             )
             .Shows(Shown.Request);
-        api.MapLazyPost("/desk/put-off", async (PutOffLine asked, Acting by, DeskService desk) =>
-            Answers.Done(await desk.PutOff(by, asked))
+        api.MapLazyPost("/desk/put-off", async (PutOffLine request, Acting by, DeskService desk) =>
+            Answers.Done(await desk.PutOff(by, request))
         );
         api.MapLazyGet("/flows/{name}", async (string name, string? node, Acting by, FlowQueries flows) =>
             Answers.Found(

@@ -6,7 +6,7 @@ namespace Platform.Organisation;
 public static class DeskScope
 {
     /// <summary>Nodes whose files the actor keeps by an office of their own.</summary>
-    public static string[] NodesOf(Actor actor) => NodesOf(actor, Rights.AskPersonnel);
+    public static string[] NodesOf(Actor actor) => NodesOf(actor, Rights.AuthorizePersonnel);
 
     /// <summary>Nodes of the offices for which there is no refusal.</summary>
     public static string[] NodesOf(Actor actor, Func<Actor, string, Refusal?> ask) =>
@@ -47,7 +47,7 @@ public static class DeskScope
             """;
 
     /// <summary>Paths of the nodes whose files the actor keeps, without those that lie below another.</summary>
-    public static string[] PathsOf(Actor actor) => PathsOf(actor, Rights.AskPersonnel);
+    public static string[] PathsOf(Actor actor) => PathsOf(actor, Rights.AuthorizePersonnel);
 
     /// <summary>Paths of the offices for which there is no refusal, without those that lie below another.</summary>
     public static string[] PathsOf(Actor actor, Func<Actor, string, Refusal?> ask)

@@ -93,25 +93,25 @@ public sealed class DeskService(
     }
 
     /// <summary>Only the matters that wait now are put off: a new one of the same kind shows at once.</summary>
-    public Task<Refusal?> PutOff(Actor by, PutOffLine asked) =>
-        commands.Run(by.Member, asked.RequestId, $"put off {asked.Kind} {asked.Node} {asked.Days}", async now =>
+    public Task<Refusal?> PutOff(Actor by, PutOffLine request) =>
+        commands.Run(by.Member, request.RequestId, $"put off {request.Kind} {request.Node} {request.Days}", async now =>
         {
             // Putting a report off would store that there is one, and its deadline, where the reader's data and the commands are kept.
             Matter[] line =
-                asked.Kind == MatterKind.Sealed
+                request.Kind == MatterKind.Sealed
                     ? []
                     :
                     [
                         .. (await Waiting(by, now, default))
-                            .Where(it => it.Node == asked.Node && it.Matter.Kind == asked.Kind)
+                            .Where(it => it.Node == request.Node && it.Matter.Kind == request.Kind)
                             .Select(static it => it.Matter),
                     ];
             var due = line.Min(static it => it.Due);
             if (
                 (
-                    asked.Days is < 0 or > MaxDays ? WorklistRefusals.PutOffDays
+                    request.Days is < 0 or > MaxDays ? WorklistRefusals.PutOffDays
                     : line is [] ? Rulebook.NotFound
-                    : asked.Days > 0 && due <= now ? WorklistRefusals.PutOffLate
+                    : request.Days > 0 && due <= now ? WorklistRefusals.PutOffLate
                     : null
                 ) is
                 { } refusal
@@ -120,9 +120,9 @@ public sealed class DeskService(
                 return refusal;
             }
 
-            var until = due < now.AddDays(asked.Days) ? due.Value : now.AddDays(asked.Days);
+            var until = due < now.AddDays(request.Days) ? due.Value : now.AddDays(request.Days);
             var changes = new Changes()
-                .Tell(by.Member, NoticeKinds.Desk, asked.Node!)
+                .Tell(by.Member, NoticeKinds.Desk, request.Node!)
                 .May($"delete from desk_put_off where member = {by.Member} and until <= {now}");
             return line.Select(KeyOf)
                 .Distinct()

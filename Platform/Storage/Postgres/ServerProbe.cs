@@ -45,7 +45,7 @@ internal sealed class ServerProbe(NpgsqlConnectionStringBuilder server, bool ask
                 var refusals = 0;
                 do
                 {
-                    var answer = Ask(connection);
+                    var answer = Probe(connection);
                     Volatile.Write(ref _heard, answer);
                     refusals = answer.IsPrimary ? 0 : refusals + 1;
                 } while (!stop.WaitHandle.WaitOne(Pause) && refusals < MaxRefusals);
@@ -62,7 +62,7 @@ internal sealed class ServerProbe(NpgsqlConnectionStringBuilder server, bool ask
         }
     }
 
-    private ServerAnswer Ask(NpgsqlConnection connection)
+    private ServerAnswer Probe(NpgsqlConnection connection)
     {
         using var command = new NpgsqlCommand(
             """

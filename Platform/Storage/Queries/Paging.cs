@@ -9,5 +9,5 @@ public static class Paging
     public const int Max = 200;
 
     /// <summary>What a caller asked for, within the limits; null asks for the default.</summary>
-    public static int Clamp(int? asked) => Math.Clamp(asked ?? Default, 1, Max);
+    public static int Clamp(int? requested) => Math.Clamp(requested ?? Default, 1, Max);
 }

@@ -45,7 +45,7 @@ public sealed record TalkScene(Dictionary<string, string> Ids)
                     .Set(secretary, new SetPeerCard("r-matrix-card", new PeerCard(PeerLevel.Branch, "物流", [], [])));
             }
 
-            return await it.Ask(by, new AskPeer("r-matrix-joint", Tenant.OfficerAbove.Id, "借用仓库", ""));
+            return await it.Request(by, new RequestPeerHelp("r-matrix-joint", Tenant.OfficerAbove.Id, "借用仓库", ""));
         });
         return new TalkScene(ids);
 

@@ -21,8 +21,8 @@ public sealed class ConsultationFileTests(TalkativeHub hub) : IClassFixture<Talk
         using var member = await hub.SignInAsync(asker);
         using var officer = await hub.CallAsync(Tenant.Officer);
         var id = Questions.NewId();
-        var asked = await UploadAsync(member, id, Paper);
-        (await member.PostAsync("/api/consultations", Questions.Body(id, extra: $",\"file\":{asked}"))).Expect(
+        var requested = await UploadAsync(member, id, Paper);
+        (await member.PostAsync("/api/consultations", Questions.Body(id, extra: $",\"file\":{requested}"))).Expect(
             HttpStatusCode.Created
         );
         var answered = await UploadAsync(officer, id, Paper);
@@ -30,7 +30,7 @@ public sealed class ConsultationFileTests(TalkativeHub hub) : IClassFixture<Talk
 
         var entries = (await member.GetAsync($"/api/consultations/{id}")).Json.GetProperty("entries");
         Assert.Equal(
-            [asked.GetRawText(), answered.GetRawText()],
+            [requested.GetRawText(), answered.GetRawText()],
             entries
                 .EnumerateArray()
                 .Where(static it => it.GetProperty("k").GetString() == "message")
@@ -38,7 +38,7 @@ public sealed class ConsultationFileTests(TalkativeHub hub) : IClassFixture<Talk
         );
         using var above = await hub.CallAsync(Tenant.OfficerAbove);
         using var neighbour = await hub.CallAsync(Tenant.Member);
-        foreach (var path in new[] { PathOf(asked), PathOf(answered) })
+        foreach (var path in new[] { PathOf(requested), PathOf(answered) })
         {
             Assert.Equal(Paper, (await member.GetAsync(path)).Expect(HttpStatusCode.OK).Bytes);
             Assert.Equal(Paper, (await officer.GetAsync(path)).Expect(HttpStatusCode.OK).Bytes);

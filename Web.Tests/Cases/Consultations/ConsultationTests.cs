@@ -18,15 +18,15 @@ public sealed class ConsultationTests(TalkativeHub hub) : IClassFixture<Talkativ
         await using var tablet = await RoomClient.ConnectAsync(hub, Tenant.Member);
         await using var above = await RoomClient.ConnectAsync(hub, Tenant.OfficerAbove);
         var id = await hub.AskAsync();
-        var asked = await PushAsync(desk, id, 2);
+        var requested = await PushAsync(desk, id, 2);
         Assert.Equal(
             ("officer", "waiting"),
             (
-                asked.GetProperty("consultation").GetProperty("as").GetString(),
-                asked.GetProperty("consultation").GetProperty("state").GetString()
+                requested.GetProperty("consultation").GetProperty("as").GetString(),
+                requested.GetProperty("consultation").GetProperty("state").GetString()
             )
         );
-        Assert.Equal("想问一下", asked.GetProperty("entries")[1].GetProperty("text").GetString());
+        Assert.Equal("想问一下", requested.GetProperty("entries")[1].GetProperty("text").GetString());
         await PushAsync(colleague, id, 2);
 
         using var officer = await hub.SignInAsync(Tenant.Officer);

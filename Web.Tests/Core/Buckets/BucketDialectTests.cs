@@ -81,17 +81,17 @@ public sealed class BucketDialectTests
     [Fact]
     public async Task A_silent_store_is_given_up()
     {
-        var (clock, asked) = (new FakeClock(), new TaskCompletionSource());
+        var (clock, requested) = (new FakeClock(), new TaskCompletionSource());
         using var store = FakeBucket.Oss();
         store.Before = (_, cancellation) =>
         {
-            asked.TrySetResult();
+            requested.TrySetResult();
             return new TaskCompletionSource<HttpResponseMessage?>().Task.WaitAsync(cancellation);
         };
         using var bucket = store.Open(clock);
         var reading = bucket.LengthAsync("a", default);
 
-        await asked.Task.WaitAsync(Timing.Hang);
+        await requested.Task.WaitAsync(Timing.Hang);
         clock.Advance(Bucket.Patience);
 
         Assert.Equal("the bucket does not answer", (await Assert.ThrowsAsync<BucketException>(() => reading)).Message);

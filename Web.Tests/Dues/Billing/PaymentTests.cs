@@ -485,7 +485,7 @@ public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, I
         Done(
             await _scene
                 .Get<DuesRequests>()
-                .Ask(
+                .Request(
                     _member,
                     new(
                         NewId(),
@@ -629,11 +629,11 @@ public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, I
             $"c-{NewId()[..22]}",
             _scene.Get<CardService>()
         );
-        var asked = new PayDues(PayChannel.Wallet, June, 50_00, Host: host.Id);
-        Assert.Equal(Rulebook.NotFound, (await _scene.Dues.Pay(_member, asked, "")).Item1);
-        Done(await cards.Ask(_member, new(NewId(), card, host.Id, June.AddMonths(3))));
+        var requested = new PayDues(PayChannel.Wallet, June, 50_00, Host: host.Id);
+        Assert.Equal(Rulebook.NotFound, (await _scene.Dues.Pay(_member, requested, "")).Item1);
+        Done(await cards.Request(_member, new(NewId(), card, host.Id, June.AddMonths(3))));
         Done(await cards.Give(_scene.Branch.Secretary, card, new(NewId())));
-        await Bank.Pay((await _scene.Dues.Pay(await _scene.ActorAsync(_member.Member), asked, "")).Item2!.Id);
+        await Bank.Pay((await _scene.Dues.Pay(await _scene.ActorAsync(_member.Member), requested, "")).Item2!.Id);
         Assert.True(
             await OwnAsync() is { LastChannel: PayChannel.Wallet, Receipts: [{ Branch: "二支部", Fen: 50_00 }] }
         );

@@ -289,13 +289,13 @@ public sealed class CashierTests(PayingHub paying) : PayingSuite(paying), IClass
     [Fact]
     public async Task H5_is_not_ordered_with_the_address_of_a_proxy_on_the_same_machine()
     {
-        var asked = new PayDues(PayChannel.WeChat, June, 50_00);
+        var requested = new PayDues(PayChannel.WeChat, June, 50_00);
 
-        var (refusal, _) = await Scene.Dues.Pay(Member, asked, "::ffff:127.0.0.1", "https://hub.example.cn");
+        var (refusal, _) = await Scene.Dues.Pay(Member, requested, "::ffff:127.0.0.1", "https://hub.example.cn");
 
         Assert.Equal("dues.merchant", refusal?.Rule);
         Assert.Contains("Proxies", Assert.Single(await ErrorsAsync()).En, StringComparison.Ordinal);
-        var (_, checkout) = await Scene.Dues.Pay(Member, asked, "::ffff:203.0.113.9", "https://hub.example.cn");
+        var (_, checkout) = await Scene.Dues.Pay(Member, requested, "::ffff:203.0.113.9", "https://hub.example.cn");
         Assert.Contains("\"203.0.113.9\"", Bank.Orders[checkout!.Id].Terms, StringComparison.Ordinal);
     }
 }

@@ -78,8 +78,8 @@ public sealed partial class TalkingTests
     public async Task Neither_a_mail_address_in_a_reply_nor_a_mention_that_was_edited_out_is_a_mention()
     {
         var (reader, writer) = (Branch.Leader, Branch.Colleague);
-        var asked = await _chat.SayAsync(reader, "材料发到哪里？");
-        await _chat.SayAsync(writer, "发到 dang@example.cn", asked);
+        var requested = await _chat.SayAsync(reader, "材料发到哪里？");
+        await _chat.SayAsync(writer, "发到 dang@example.cn", requested);
         await _chat.SayAsync(writer, $"或者 mail@{reader.Name}.cn");
         var edited = await _chat.SayAsync(writer, $"@{reader.Name} 请看");
         var kept = await _chat.SayAsync(writer, $"OK@{reader.Name} 再看");

@@ -461,7 +461,7 @@ public sealed partial class MeetingRecordTests
         var planned = await Call(type, ahead: Tomorrow);
         Assert.Equal(
             RightRefusals.OfficerOnly,
-            MeetingPapers.AskChange(
+            MeetingPapers.AuthorizeChange(
                 (await hub.Services.GetRequiredService<GatheringQueries>().One(planned))!,
                 await As(Above)
             )

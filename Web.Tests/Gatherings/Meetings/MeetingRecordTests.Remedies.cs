@@ -275,7 +275,7 @@ public sealed partial class MeetingRecordTests
         async Task<string> Enter(params Person[] came)
         {
             var present = came.Select(static it => it.Id);
-            var asked = new
+            var requested = new
             {
                 requestId = Request,
                 type = "lesson",
@@ -284,7 +284,7 @@ public sealed partial class MeetingRecordTests
                 minutes = 60,
                 present,
             };
-            return $"{(await Do(Secretary, $"/api/nodes/{Tenant.Branch}/backfills", asked)).Json.GetProperty("meeting")}";
+            return $"{(await Do(Secretary, $"/api/nodes/{Tenant.Branch}/backfills", requested)).Json.GetProperty("meeting")}";
         }
     }
 

@@ -99,7 +99,7 @@ public sealed partial class MeetingRecordTests
     public async Task What_would_outlast_a_trial_is_refused(string type, bool sms, string? emergency, int ahead)
     {
         long? opensAt = ahead > 0 ? Now.AddMinutes(ahead).ToUnixTimeMilliseconds() : null;
-        var asked = new
+        var requested = new
         {
             id = TestGatherings.NewId(),
             node = Tenant.Branch,
@@ -112,7 +112,7 @@ public sealed partial class MeetingRecordTests
             opensAt,
         };
 
-        await Do(Secretary, "/api/gatherings", asked, "trial.plain");
+        await Do(Secretary, "/api/gatherings", requested, "trial.plain");
     }
 
     [Theory]

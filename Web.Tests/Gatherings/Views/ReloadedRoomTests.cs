@@ -65,11 +65,11 @@ public sealed class ReloadedRoomTests(UnpacedHub hub) : IClassFixture<UnpacedHub
     {
         var people = await Task.WhenAll(new[] { Tenant.Officer, Tenant.Member, Tenant.Spare }.Select(hub.ActorAsync));
         var grain = hub.Services.GetRequiredService<ILiveGrains>().Room(room);
-        var (officer, said, asked) = (people[0], new List<long>(), new List<long>());
+        var (officer, said, requested) = (people[0], new List<long>(), new List<long>());
         for (var step = 0; step < Steps; step++)
         {
             var (who, id, text) = (people[random.Next(people.Length)], $"c-{step}", $"第 {step} 句话");
-            var any = Pick(random.Next(3) == 0 ? asked : said);
+            var any = Pick(random.Next(3) == 0 ? requested : said);
             // Some of these are refused, which must leave no trace either.
             RoomCommand command = random.Next(100) switch
             {
@@ -80,12 +80,12 @@ public sealed class ReloadedRoomTests(UnpacedHub hub) : IClassFixture<UnpacedHub
                 < 84 => new Edit(who, any, id, text),
                 < 91 => new TakeBack(who, any),
                 < 94 => new Hide(officer, any, "离题"),
-                < 97 => new MergeQuestion(officer, Pick(asked), Pick(asked)),
-                _ => new AnswerQuestion(officer, Pick(asked), text),
+                < 97 => new MergeQuestion(officer, Pick(requested), Pick(requested)),
+                _ => new AnswerQuestion(officer, Pick(requested), text),
             };
             if (await grain.Submit("test", [command]) is [{ Refusal: null } done] && command is Post or AskQuestion)
             {
-                (command is Post ? said : asked).Add(done.Seq);
+                (command is Post ? said : requested).Add(done.Seq);
             }
         }
 

@@ -81,9 +81,9 @@ public abstract class FlowSuite(FlowHub hub)
         }
 
         await play.PlayAsync(Steps("ask"));
-        var asked = await LinesAsync(flow, asker, play.Values["node"]);
-        var decider = asked.Keys.FirstOrDefault(it =>
-            (flow.Rule().Line is null || asked[it] > before[it]) && IsNamed(it)
+        var requested = await LinesAsync(flow, asker, play.Values["node"]);
+        var decider = requested.Keys.FirstOrDefault(it =>
+            (flow.Rule().Line is null || requested[it] > before[it]) && IsNamed(it)
         );
         Assert.True(decider is not null, $"It is said to wait for {waits}, but none of them has it in 待办.");
         play.Values["decider"] = decider.Member;

@@ -45,13 +45,13 @@ public sealed partial class PhoneTests
             HttpStatusCode.Conflict,
             await phone.PostAsync(hub.Origin, "/api/me/identities/unlink", """{"provider":"oidc"}""")
         );
-        var asked = await IsAskedAsync();
+        var isRequested = await IsAskedAsync();
         HttpStatusCode[] answers =
         [
             await phone.PostAsync(hub.Origin, "/api/password", First),
             await phone.PostAsync(hub.Origin, "/api/password", First),
         ];
-        Assert.Equal((true, false), (asked, await IsAskedAsync()));
+        Assert.Equal((true, false), (isRequested, await IsAskedAsync()));
 
         await Database.Execute(
             $"update credential set hash = {before.Hash}, must_change = 1 where member = {before.Member}"
@@ -106,10 +106,10 @@ public sealed partial class PhoneTests
         Connect(node.Services);
         using var http = new HttpClient(new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false });
         var (own, other) = (await GoAsync($"{OidcDoor}?to=//evil.example", ""), await GoAsync(OidcDoor, ""));
-        var asked = HttpUtility.ParseQueryString(new Uri(own.To).Query);
+        var requested = HttpUtility.ParseQueryString(new Uri(own.To).Query);
         Assert.Equal(
             ("code", "query", "S256", $"{OidcDoor}/back"),
-            (asked["response_type"], asked["response_mode"], asked["code_challenge_method"], asked["redirect_uri"])
+            (requested["response_type"], requested["response_mode"], requested["code_challenge_method"], requested["redirect_uri"])
         );
         var back = (await GoAsync(own.To, "phone=E17")).To.Replace(hub.Origin, node.Origin, StringComparison.Ordinal);
 
@@ -118,7 +118,7 @@ public sealed partial class PhoneTests
         var state = HttpUtility.ParseQueryString(new Uri(other.To).Query)["state"];
         Assert.Equal(
             "/sign-in?failed=Oidc&to=%2F",
-            (await GoAsync(back.Replace(asked["state"]!, state, StringComparison.Ordinal), other.Cookies)).To
+            (await GoAsync(back.Replace(requested["state"]!, state, StringComparison.Ordinal), other.Cookies)).To
         );
         var entered = await GoAsync(back, own.Cookies);
         Assert.Contains("hub-session=", entered.Cookies, StringComparison.Ordinal);
@@ -161,7 +161,7 @@ public sealed partial class PhoneTests
                 Options.Create(settings),
                 Options.Create(new OutsideOptions { Trusted = trusted })
             );
-            return await oidc.Ask("s", "v", inApp: false);
+            return await oidc.BuildSignInUrl("s", "v", inApp: false);
         }
     }
 

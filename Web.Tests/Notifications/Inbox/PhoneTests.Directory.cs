@@ -62,11 +62,11 @@ public sealed partial class PhoneTests
         }
 
         var id = Moves.NewId("t-");
-        var asked =
+        var requested =
             $$"""{"requestId":"{{Moves.Request()}}","id":"{{id}}","target":"{{Tenant.Elsewhere}}","reason":"work"}""";
         using var elsewhere = await hub.CallAsync(Tenant.OfficerElsewhere);
-        (await elsewhere.PostAsync($"/api/leavers/{Tenant.Member.Id}/transfer", asked)).Expect(HttpStatusCode.NotFound);
-        (await officer.PostAsync($"/api/leavers/{Tenant.Member.Id}/transfer", asked)).Expect(HttpStatusCode.NoContent);
+        (await elsewhere.PostAsync($"/api/leavers/{Tenant.Member.Id}/transfer", requested)).Expect(HttpStatusCode.NotFound);
+        (await officer.PostAsync($"/api/leavers/{Tenant.Member.Id}/transfer", requested)).Expect(HttpStatusCode.NoContent);
         Assert.Null(await officer.WaitingAsync("leaver"));
         Assert.Contains(id, (await own.GetAsync("/api/me/notices")).Text, StringComparison.Ordinal);
         Assert.Equal(
@@ -121,7 +121,7 @@ public sealed partial class PhoneTests
     private async Task<DirectoryRun> RunAsync()
     {
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
-        Assert.Null(await Runs.Ask("hub"));
+        Assert.Null(await Runs.Validate("hub"));
         await Runs.Next();
         return (await Runs.Latest(1))[0];
     }

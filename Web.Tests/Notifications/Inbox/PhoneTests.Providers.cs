@@ -111,7 +111,7 @@ public sealed partial class PhoneTests
     {
         await OnlyBySmsAsync(provider, _app!.Urls.First());
 
-        var (refusal, _) = await hub.Services.GetRequiredService<Addresses>().Ask(Branch[0].Id, Way.Sms, typed: null);
+        var (refusal, _) = await hub.Services.GetRequiredService<Addresses>().RequestCode(Branch[0].Id, Way.Sms, typed: null);
 
         Assert.Null(refusal);
         Assert.Matches(@"^【党建平台】验证码 \d{6}，", Assert.Single(_provider.Rung).Title);
@@ -144,7 +144,7 @@ public sealed partial class PhoneTests
     {
         await using var listener = await Listener.StartAsync(_ => Results.Text(ok, "application/json"));
         await OnlyBySmsAsync(provider, listener.Url, "Sms:Sign=党建 (A)*~+", $"Sms:Gateway={listener.Url}");
-        await hub.Services.GetRequiredService<Addresses>().Ask(Branch[0].Id, Way.Sms, typed: null);
+        await hub.Services.GetRequiredService<Addresses>().RequestCode(Branch[0].Id, Way.Sms, typed: null);
 
         var opinion = await SecondOpinion.AskAsync(
             "sms.mjs",

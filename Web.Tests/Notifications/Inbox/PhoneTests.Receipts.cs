@@ -24,10 +24,10 @@ public sealed partial class PhoneTests
     [Fact]
     public async Task A_receipt_is_asked_for_again_until_patience_ends_and_the_SMS_is_sent_once()
     {
-        var asked = 0;
+        var requested = 0;
         await using var provider = await Listener.StartAsync(heard =>
         {
-            if (heard.Headers["x-acs-action"] == "QuerySendDetails" && ++asked == 2)
+            if (heard.Headers["x-acs-action"] == "QuerySendDetails" && ++requested == 2)
             {
                 hub.Clock.Elapse(SmsReceipts.Patience);
             }

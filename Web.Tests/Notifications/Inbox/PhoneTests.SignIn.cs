@@ -254,7 +254,7 @@ public sealed partial class PhoneTests
     {
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
         var before = _provider.Rung.Count(static it => it.User == Mobile);
-        await hub.Services.GetRequiredService<PhoneResets>().Ask(Mobile);
+        await hub.Services.GetRequiredService<PhoneResets>().RequestCode(Mobile);
         return _provider.Rung.Count(static it => it.User == Mobile) > before;
     }
 

@@ -178,10 +178,10 @@ public sealed class MailTests : IAsyncLifetime
         Assert.False(proxy.Pending());
 
         var call = outside.Http.GetAsync(new Uri("https://push.example.invalid/x"));
-        using var asked = await proxy.AcceptTcpClientAsync();
-        using var reader = new StreamReader(asked.GetStream());
+        using var requested = await proxy.AcceptTcpClientAsync();
+        using var reader = new StreamReader(requested.GetStream());
         Assert.Equal("CONNECT push.example.invalid:443 HTTP/1.1", await reader.ReadLineAsync());
-        await asked.GetStream().WriteAsync("HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n"u8.ToArray());
+        await requested.GetStream().WriteAsync("HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n"u8.ToArray());
 
         await Assert.ThrowsAsync<HttpRequestException>(() => call);
     }

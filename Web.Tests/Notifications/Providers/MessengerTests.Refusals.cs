@@ -228,7 +228,7 @@ public sealed partial class MessengerTests
     private static async Task<string> CodeAsync(Messenger messenger, string person)
     {
         using var phone = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false });
-        using var tap = new HttpRequestMessage(HttpMethod.Get, messenger.Ask("s1"))
+        using var tap = new HttpRequestMessage(HttpMethod.Get, messenger.BuildSignInUrl("s1"))
         {
             Headers = { { "Cookie", $"phone={Uri.EscapeDataString(person)}" } },
         };

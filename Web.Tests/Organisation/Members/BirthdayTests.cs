@@ -28,12 +28,12 @@ public sealed class BirthdayTests(HubServer hub) : IClassFixture<HubServer>
             .Json.GetProperty("birthdays")
             .EnumerateArray();
 
-        Person[] asked = [Tenant.Member, Tenant.Spare, Tenant.Officer, Tenant.Activist];
+        Person[] requested = [Tenant.Member, Tenant.Spare, Tenant.Officer, Tenant.Activist];
         Assert.Equal(
             [(Tenant.Spare.Id, 1), (Tenant.Member.Id, year - 2001)],
             lines
                 .Select(static line => (line.GetProperty("member").GetString()!, line.GetProperty("years").GetInt32()))
-                .Where(line => asked.Any(one => one.Id == line.Item1))
+                .Where(line => requested.Any(one => one.Id == line.Item1))
         );
         Assert.NotEqual(
             0,

@@ -136,7 +136,7 @@ public sealed class CodeTests(HubServer hub) : IClassFixture<HubServer>, IAsyncL
 
         Assert.Equal(
             may,
-            AccountRules.AskCode(
+            AccountRules.AuthorizeCode(
                 secretary with
                 {
                     Member = "m-2",

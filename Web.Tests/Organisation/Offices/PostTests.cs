@@ -68,12 +68,12 @@ public sealed class PostTests(HubServer hub) : IClassFixture<HubServer>
         };
         await hub.DoAsync(clerk, "/api/org/nodes", group, TreeRefusals.Officer.Rule);
         var actor = await hub.ActorAsync(clerk);
-        Assert.NotNull(Rights.AskDesk(actor, secretary.Node));
-        Assert.NotNull(DataRights.AskCorrection(actor, secretary.Id, NodeKind.Branch, actor.Path, standing: false));
-        Assert.NotNull(DataRights.AskEnrol(actor, NodeKind.Branch, actor.Path));
+        Assert.NotNull(Rights.AuthorizeDesk(actor, secretary.Node));
+        Assert.NotNull(DataRights.AuthorizeCorrection(actor, secretary.Id, NodeKind.Branch, actor.Path, standing: false));
+        Assert.NotNull(DataRights.AuthorizeEnrol(actor, NodeKind.Branch, actor.Path));
         var ofCommittee = actor with { Offices = [new Office(Role.Clerk, Tenant.Root, $"/{Tenant.Root}/")] };
-        Assert.Null(DataRights.AskEnrol(ofCommittee, NodeKind.Branch, actor.Path));
-        Assert.NotNull(DataRights.AskStanding(ofCommittee, NodeKind.Branch, actor.Path));
+        Assert.Null(DataRights.AuthorizeEnrol(ofCommittee, NodeKind.Branch, actor.Path));
+        Assert.NotNull(DataRights.AuthorizeStanding(ofCommittee, NodeKind.Branch, actor.Path));
     }
 
     [Fact]
@@ -136,7 +136,7 @@ public sealed class PostTests(HubServer hub) : IClassFixture<HubServer>
     {
         var (secretary, clerk) = await BranchWithClerk();
         var heldAt = Now.AddHours(-2).ToUnixTimeMilliseconds();
-        var asked = new
+        var requested = new
         {
             requestId = Request,
             type = "lesson",
@@ -146,7 +146,7 @@ public sealed class PostTests(HubServer hub) : IClassFixture<HubServer>
             present = new[] { clerk.Id },
         };
 
-        var entered = await hub.DoAsync(clerk, $"/api/nodes/{secretary.Node}/backfills", asked);
+        var entered = await hub.DoAsync(clerk, $"/api/nodes/{secretary.Node}/backfills", requested);
 
         var path = $"/api/gatherings/{entered.Json.GetProperty("meeting")}";
         Assert.Empty((await hub.ReadAsync(clerk, "/api/desk")).Each("matters", "kind"));
@@ -159,7 +159,7 @@ public sealed class PostTests(HubServer hub) : IClassFixture<HubServer>
     public async Task A_committee_has_a_discipline_secretary_who_receives_reports_and_reads_the_audit()
     {
         var holder = await hub.AddMemberAsync();
-        var asked = new
+        var requested = new
         {
             requestId = Request,
             member = holder.Id,
@@ -168,8 +168,8 @@ public sealed class PostTests(HubServer hub) : IClassFixture<HubServer>
             reason = "上级批复",
         };
 
-        await hub.DoAsync(Above, $"/api/nodes/{Tenant.Branch}/offices", asked, "office.role");
-        await hub.DoAsync(Above, $"/api/nodes/{Tenant.Root}/offices", asked);
+        await hub.DoAsync(Above, $"/api/nodes/{Tenant.Branch}/offices", requested, "office.role");
+        await hub.DoAsync(Above, $"/api/nodes/{Tenant.Root}/offices", requested);
 
         await hub.ReadAsync(holder, "/api/audit");
         Assert.Contains("passphrase", (await hub.ReadAsync(holder, "/api/desk")).Each("matters", "kind"));
@@ -314,7 +314,7 @@ public sealed class PostTests(HubServer hub) : IClassFixture<HubServer>
         var founded = Now.ToUnixTimeMilliseconds();
         var secretary = await hub.AddSecretaryAsync();
         var heldAt = Now.AddDays(-5).ToUnixTimeMilliseconds();
-        var asked = new
+        var requested = new
         {
             requestId = Request,
             type = "lesson",
@@ -323,7 +323,7 @@ public sealed class PostTests(HubServer hub) : IClassFixture<HubServer>
             minutes = 60,
             present = new[] { secretary.Id },
         };
-        await hub.DoAsync(secretary, $"/api/nodes/{secretary.Node}/backfills", asked);
+        await hub.DoAsync(secretary, $"/api/nodes/{secretary.Node}/backfills", requested);
 
         var line = (await hub.ReadAsync(secretary, "/api/desk"))
             .GetProperty("matters")
@@ -337,14 +337,14 @@ public sealed class PostTests(HubServer hub) : IClassFixture<HubServer>
     {
         var secretary = await hub.AddSecretaryAsync();
         var clerk = await hub.AddMemberAsync(secretary.Node);
-        var asked = new
+        var requested = new
         {
             requestId = Request,
             member = clerk.Id,
             role = "clerk",
             years = 3,
         };
-        await hub.DoAsync(secretary, $"/api/nodes/{secretary.Node}/offices", asked);
+        await hub.DoAsync(secretary, $"/api/nodes/{secretary.Node}/offices", requested);
         return (secretary, clerk);
     }
 }

@@ -81,7 +81,7 @@ public sealed class OidcProviderTests : IAsyncLifetime
         using var browser = new HttpClient(
             new SocketsHttpHandler { AllowAutoRedirect = false, CookieContainer = new CookieContainer() }
         );
-        var place = (await oidc.Ask("s1", Verifier, inApp: false))!;
+        var place = (await oidc.BuildSignInUrl("s1", Verifier, inApp: false))!;
         while (!place.AbsolutePath.StartsWith("/api/", StringComparison.Ordinal))
         {
             using var answer = await browser.GetAsync(place);

@@ -6,12 +6,12 @@ namespace Web.Live;
 public sealed partial class ActivityHub
 {
     /// <summary><see cref="Hello"/>, <see cref="Join"/> and <see cref="Listen"/>, when it is the caller's turn.</summary>
-    public Task<IHubAnswer> Arrive(string? gathering, ArriveAsk? ask) =>
-        Shape.Id(gathering) && IsSoundForm(ask?.Listen)
-            ? Me().Move(() => WaitAndEnter(gathering, ask))
+    public Task<IHubAnswer> Arrive(string? gathering, ArriveRequest? request) =>
+        Shape.Id(gathering) && IsSoundForm(request?.Listen)
+            ? Me().Move(() => WaitAndEnter(gathering, request))
             : Task.FromResult<IHubAnswer>(new Joined { Refusal = Rulebook.Invalid });
 
-    private async Task<IHubAnswer> WaitAndEnter(string gathering, ArriveAsk? ask)
+    private async Task<IHubAnswer> WaitAndEnter(string gathering, ArriveRequest? request)
     {
         var me = Me();
         await line.TurnOf(me.Actor, gathering, Lane.Seat);
@@ -21,7 +21,7 @@ public sealed partial class ActivityHub
         }
 
         // First, so that its failure leaves no seat of which the caller knows nothing.
-        var welcome = ask?.Hello is null ? null : await Hello(ask.Hello);
+        var welcome = request?.Hello is null ? null : await Hello(request.Hello);
         var answer = await Enter(gathering, null, null, watching: false);
         if (answer is not Joined { Refusal: null } joined || me.Gone)
         {
@@ -33,7 +33,7 @@ public sealed partial class ActivityHub
         return joined with
         {
             Welcome = welcome,
-            IsListening = hasVoice && ask?.Listen is { } form && Tune(gathering, form) is null,
+            IsListening = hasVoice && request?.Listen is { } form && Tune(gathering, form) is null,
         };
     }
 }

@@ -40,7 +40,7 @@ public sealed class WaitingLine(Turnstile turnstile, RelayDirectory relays, Entr
     }
 
     private static bool Leads(Actor actor, RelayRoom room) =>
-        room.AskRoster(actor) is null
+        room.AuthorizeRoster(actor) is null
         || room.Proceedings?.Chair?.Member == actor.Member
         || room.Proceedings?.Lecturer?.Member == actor.Member;
 

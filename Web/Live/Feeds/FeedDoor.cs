@@ -54,7 +54,7 @@ public sealed class FeedDoor(
                     null => Rulebook.NotFound,
                     { Officer: false } => RightRefusals.OfficerOnly,
                     { Gathering.Terms.State: not GatheringState.Open } => GatheringRefusals.NotOpen,
-                    _ => await logs.Ask(id, member),
+                    _ => await logs.Authorize(id, member),
                 }) { IsHall = true };
     }
 

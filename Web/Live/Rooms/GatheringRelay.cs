@@ -248,7 +248,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         Review.FollowRecorder();
         if (before != 0 && before != snapshot.Incarnation)
         {
-            Review.AskForAll();
+            Review.ReviewAll();
         }
 
         if (Room.Target > Room.Head)

@@ -21,7 +21,7 @@ public sealed partial class RelayFan
             }
 
             var actor = seat.Connection.Actor;
-            if (room.AskRoster(actor) is not null)
+            if (room.AuthorizeRoster(actor) is not null)
             {
                 continue;
             }

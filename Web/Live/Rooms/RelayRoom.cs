@@ -317,8 +317,8 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     /// <summary>False while the room is not known.</summary>
     public bool ReadsReasons(Actor actor) => _charter is { } charter && RosterScope.ReadsReasons(charter, actor);
 
-    public Refusal? AskRoster(Actor actor) =>
-        _charter is { } charter ? RosterScope.AskRoster(charter, actor) : RightRefusals.OfficerOnly;
+    public Refusal? AuthorizeRoster(Actor actor) =>
+        _charter is { } charter ? RosterScope.AuthorizeRoster(charter, actor) : RightRefusals.OfficerOnly;
 
     private void TakeRoster(RosterStatus[] lines)
     {

@@ -22,7 +22,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandGate gate, ILiveGrai
     {
         if (always || !seat.Connection.Actor.HasRightsOf(seat.GivenTo))
         {
-            Ask(seat).Ignore();
+            Review(seat).Ignore();
         }
     }
 
@@ -33,7 +33,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandGate gate, ILiveGrai
         {
             relay.Room.Move(path);
             _moving = grains.Room(Id).Moved(path);
-            AskForAll();
+            ReviewAll();
         }
     }
 
@@ -45,29 +45,29 @@ public sealed class SeatReview(GatheringRelay relay, CommandGate gate, ILiveGrai
         {
             foreach (var seat in SeatsOf(former))
             {
-                Ask(seat).Ignore();
+                Review(seat).Ignore();
             }
         }
     }
 
     /// <summary>A new activation knows of no device: it is told of all that sit here.</summary>
-    public void AskForAll()
+    public void ReviewAll()
     {
         foreach (var seat in relay.Fan.Snapshot())
         {
-            Ask(seat).Ignore();
+            Review(seat).Ignore();
         }
     }
 
-    /// <summary>A command may reach a new activation before <see cref="AskForAll"/> has.</summary>
-    public Task Remind(RelaySeat seat) => Ask(seat);
+    /// <summary>A command may reach a new activation before <see cref="ReviewAll"/> has.</summary>
+    public Task Remind(RelaySeat seat) => Review(seat);
 
     /// <summary>Asks again where the room could not be reached.</summary>
     public void Retry()
     {
         for (var left = _unanswered.Count; left > 0 && _unanswered.TryDequeue(out var seat); left--)
         {
-            Ask(seat).Ignore();
+            Review(seat).Ignore();
         }
     }
 
@@ -79,7 +79,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandGate gate, ILiveGrai
         }
     }
 
-    private async Task Ask(RelaySeat seat)
+    private async Task Review(RelaySeat seat)
     {
         var device = seat.Connection;
         var isOfficer = !RoomId.IsGroup(Id) && RosterScope.IsOfficer(relay.Room.Charter!, device.Actor);

@@ -89,12 +89,12 @@ public sealed partial class ActivityHub
             return new Dealt(GatheringRefusals.NotInside);
         }
 
-        var asked = move(await actors.Of(me));
-        var answer = await relay.RoundGate.Submit(asked);
+        var requested = move(await actors.Of(me));
+        var answer = await relay.RoundGate.Submit(requested);
         if (answer.Refusal?.Rule == GatheringRefusals.NotInside.Rule && !me.IsProgram && !seat.Watching)
         {
             await relay.Review.Remind(seat);
-            answer = await relay.RoundGate.Submit(asked);
+            answer = await relay.RoundGate.Submit(requested);
         }
 
         return new Dealt(answer.Refusal, answer.Hand);

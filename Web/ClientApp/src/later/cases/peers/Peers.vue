@@ -91,13 +91,13 @@ async function ask() {
         <Field
           v-model="form.subject"
           :label="$t('peers.subject')"
-          limit="AskPeer.subject"
+          limit="RequestPeerHelp.subject"
           testid="peer-subject"
         />
         <Field
           v-model="form.text"
           :label="$t('peers.text')"
-          limit="AskPeer.text"
+          limit="RequestPeerHelp.text"
           optional
           :hint="$t('cases.readers.two')"
           testid="peer-text"

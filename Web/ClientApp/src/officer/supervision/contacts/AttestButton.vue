@@ -39,13 +39,13 @@ const ask = () =>
     <Field
       v-model="form.bank"
       :label="$t('contacts.attestations.bank')"
-      limit="AskAttestation.bank"
+      limit="RequestAttestation.bank"
       testid="bank"
     />
     <Field
       v-model="form.purpose"
       :label="$t('contacts.attestations.purpose')"
-      limit="AskAttestation.purpose"
+      limit="RequestAttestation.purpose"
       testid="purpose"
     />
     <NumberField v-model="form.days" :label="$t('contacts.attestations.days')" :min="1" :max="90" />

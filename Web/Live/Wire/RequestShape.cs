@@ -5,7 +5,7 @@ using Platform.Http;
 namespace Web.Live;
 
 /// <summary>Whether the arguments of hub methods are well formed.</summary>
-public static class AskShape
+public static class RequestShape
 {
     private const int MaxMeant = 100;
 
@@ -14,16 +14,16 @@ public static class AskShape
         members is null
         || (room is not null && !RoomId.IsThread(room) && members.Length <= MaxMeant && members.All(Shape.Id));
 
-    public static bool Picture(PictureAsk? picture) =>
+    public static bool Picture(PictureRequest? picture) =>
         picture is null || Shape.Picture(picture.Media, picture.Width, picture.Height);
 
-    public static bool Clip(ClipAsk? clip) =>
+    public static bool Clip(ClipRequest? clip) =>
         // As long as was taken in with the upload.
         clip is null
         || (Shape.Id(clip.Media) && clip.Kind is "voice" or "video" && clip.Seconds > 0 && clip.Bytes > 0);
 
     /// <summary>Files are for chats and gatherings; notices and good deeds for chats alone.</summary>
-    public static bool Extras(string? room, PostAsk message) =>
+    public static bool Extras(string? room, PostRequest message) =>
         message is { File: null, Until: null, Good: false }
         || (
             room is not null
@@ -33,7 +33,7 @@ public static class AskShape
         );
 
     /// <summary>A poll's form as the grain gets it; null where it can mean none.</summary>
-    public static PollForm? Poll(PollAsk? poll) =>
+    public static PollForm? Poll(PollRequest? poll) =>
         poll is { Options: { Length: <= 64 } options }
         && Shape.ClientId(poll.Id)
         && Enum.TryParse<Electorate>(poll.Electorate, ignoreCase: true, out var electorate)
